@@ -7,23 +7,23 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 /**
- * Faults that wait for something to happen, and then strike whom it happened to. Much goes wrong only when one thing follows
- * the other within milliseconds: chance alone would need very many clusters for it.
+ * Holds faults that wait for an event and then hit the agent where the event occurred. Many bugs show only when two
+ * events are milliseconds apart, and random timing alone would need very many runs to find them.
  */
 public final class Ambush {
     private final Map<Cue, Deque<Consumer<FakeAgent>>> waiting = new EnumMap<>(Cue.class);
 
-    /** What is waited for. */
+    /** The events that can trigger a fault. */
     public enum Cue {
-        /** An agent promises to refuse promotions. */
+        /** An agent grants a peer lease, during which it refuses promotions. */
         PROMISE,
-        /** A node's writes were paused by order. */
+        /** A command has paused the writes of a node. */
         PAUSE,
-        /** A node has been promoted by order. */
+        /** A command has promoted a node. */
         PROMOTION
     }
 
-    /** The next one that it happens to is struck. */
+    /** Registers a fault that hits the next agent where the event occurs. */
     public void lay(Cue cue, Consumer<FakeAgent> strike) {
         waiting.computeIfAbsent(cue, c -> new ArrayDeque<>()).add(strike);
     }
@@ -32,7 +32,7 @@ public final class Ambush {
         return waiting.values().stream().anyMatch(strikes -> !strikes.isEmpty());
     }
 
-    /** It happens to somebody. */
+    /** Runs the oldest fault that waits for this event, if there is one. */
     void happened(Cue cue, FakeAgent agent) {
         Deque<Consumer<FakeAgent>> strikes = waiting.get(cue);
         if (strikes != null && !strikes.isEmpty()) {

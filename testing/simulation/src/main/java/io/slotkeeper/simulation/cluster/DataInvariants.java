@@ -30,11 +30,11 @@ import java.util.Optional;
 public final class DataInvariants implements FakeRedisCluster.Listener, CheckedCluster {
     private final FakeCluster cluster;
     private final LossChecker checker = new LossChecker(this);
-    /** By shard and epoch. */
+    /** The committed elections, by shard and epoch. */
     private final Map<String, Election> elections = new HashMap<>();
 
     private final Map<NodeId, Guard> promotions = new HashMap<>();
-    /** When an agent last read a state of its node. */
+    /** When an agent last read each node state. */
     private final Map<Progress, Long> readNanos = new HashMap<>();
     /** When the committed map last left a shard without slots. */
     private final Map<String, Long> withoutSlotsNanos = new HashMap<>();
@@ -51,7 +51,7 @@ public final class DataInvariants implements FakeRedisCluster.Listener, CheckedC
         this.cluster = cluster;
     }
 
-    /** Starts checking. What the primaries hold now counts as acknowledged. */
+    /** Starts checking. The data that the primaries hold now counts as acknowledged. */
     public void begin() {
         begun = true;
         checker.begin(cluster.map().shards());
@@ -67,7 +67,7 @@ public final class DataInvariants implements FakeRedisCluster.Listener, CheckedC
         checker.checkEnd(cluster.map().shards());
     }
 
-    /** An agent has read the state of its node. */
+    /** Records that an agent has read the state of its node. */
     void read(NodeView view) {
         if (begun) {
             readNanos.put(new Progress(view), cluster.nanos());
@@ -96,7 +96,7 @@ public final class DataInvariants implements FakeRedisCluster.Listener, CheckedC
         checker.onCommitted(record, before);
     }
 
-    /** An agent is about to promote its node. */
+    /** Records that an agent is about to promote its node. */
     void promoting(FakeNode node, Guard guard) {
         promotions.put(node.id, guard);
     }
@@ -119,8 +119,7 @@ public final class DataInvariants implements FakeRedisCluster.Listener, CheckedC
 
     @Override
     public void lostSlots(FakeNode node, FakeNode winner) {
-        cluster.trace(() -> nameOf(node) + " loses slots " + node.slots.intersect(winner.slots) + " to "
-                + nameOf(winner) + ", epoch " + node.configEpoch + " to " + winner.configEpoch);
+        cluster.trace(() -> nameOf(node) + " loses slots " + node.slots.intersect(winner.slots) + " to " + nameOf(winner) + ": config epoch " + node.configEpoch + " against " + winner.configEpoch);
         cluster.invariants().movedKeys().checkNotWonBack(node, winner);
     }
 
@@ -131,15 +130,13 @@ public final class DataInvariants implements FakeRedisCluster.Listener, CheckedC
 
     @Override
     public void started(FakeNode node, boolean withLess, boolean duringOtherFault) {
-        cluster.trace(() -> nameOf(node) + " has started with " + node.data + " and had " + node.held);
+        cluster.trace(() -> nameOf(node) + " has started with " + node.data + "; its previous process had " + node.held);
         checker.onStart(node, withLess, duringOtherFault);
     }
 
     @Override
     public void overwrites(FakeNode primary, FakeNode replica) {
-        cluster.trace(() -> "a full sync replaces " + replica.data + " on " + nameOf(replica) + " by " + primary.data
-                + " of " + nameOf(primary) + "; lineages [" + replica.lineage.text() + "] and ["
-                + primary.lineage.text() + "]");
+        cluster.trace(() -> "a full sync replaces " + replica.data + " on " + nameOf(replica) + " with " + primary.data + " from " + nameOf(primary) + "; replication histories [" + replica.lineage.text() + "] and [" + primary.lineage.text() + "]");
         checker.onOverwrite(primary, replica);
     }
 

@@ -28,7 +28,7 @@ import java.util.EnumMap;
 import java.util.Map;
 import java.util.Optional;
 
-/** An agent process that obeys orders, unless it was told how to react. */
+/** A simulated agent process. It executes every command, unless a test has scheduled a different {@link Reaction}. */
 public final class FakeAgent {
     private static final long DOWN_MICROS = 150;
     private static final long HEARTBEAT_MILLIS = 100;
@@ -80,22 +80,22 @@ public final class FakeAgent {
         return process.isUp();
     }
 
-    /** What runs on it: everything of the agent but not its node. */
+    /** Returns the process that runs the agent. The node is a separate process. */
     public FakeProcess process() {
         return process;
     }
 
-    /** The agent's own monotonic clock, which has nothing to do with the coordinators'. */
+    /** Returns the agent's own monotonic clock, which is unrelated to the clocks of the coordinators. */
     public long clockNanos() {
         return process.clockNanos();
     }
 
-    /** From now on the clock runs at another rate; 1 is that of the simulation. */
+    /** Sets the rate of the agent's clock; 1 is the rate of the simulation's clock. */
     public void clockRate(double rate) {
         process.clockRate(rate);
     }
 
-    /** Whether its node's process has come back with less than the one before it held. */
+    /** Returns whether the node is empty, or has restarted with less data than its previous process held. */
     boolean lacksData(NodeView view) {
         return view.keys() == 0 || dataMemory().isOlder(view.runId());
     }
@@ -120,7 +120,7 @@ public final class FakeAgent {
         process.run(() -> guard.answer(request, asker));
     }
 
-    /** The next order of that type meets this reaction. */
+    /** Schedules the reaction to the next command of this type. */
     public void next(OrderType type, Reaction reaction) {
         reactions.computeIfAbsent(type, t -> new ArrayDeque<>()).add(reaction);
     }
@@ -129,12 +129,12 @@ public final class FakeAgent {
         problem = present;
     }
 
-    /** Another node answers where its node was. */
+    /** Replaces the node that answers at the address of this agent's node. */
     void finds(FakeNode other) {
         node = other;
     }
 
-    /** Whether a message to that address is for this very process, and not for one before it. */
+    /** Returns whether the address belongs to this agent process, and not to an earlier one. */
     boolean takes(String address) {
         return address.endsWith(identity.instance());
     }
@@ -149,7 +149,7 @@ public final class FakeAgent {
         guard.stop();
     }
 
-    /** Unless it runs again by then. */
+    /** Restarts the agent after a delay, unless it is running again by then. */
     public void restartAfter(long millis) {
         time.after(millis * 1000, () -> {
             if (!isRunning()) {
@@ -179,19 +179,22 @@ public final class FakeAgent {
         cluster.known(this);
     }
 
-    /** Whether its rhythm asks for a report now. */
+    /** Returns whether a periodic heartbeat is due, and if so schedules the next one. */
     boolean isDue() {
         long now = clockNanos();
         if (now - dueNanos < 0) {
             return false;
         }
         reports.beaten((now - dueNanos) / 1_000_000 - HEARTBEAT_MILLIS / 2, now);
-        // Half a beat of tolerance: a clock may run slower than the rhythm that asks.
+        // Allow half an interval of tolerance: the agent's clock may run slower than the timer that calls this method.
         dueNanos = now + reports.millis(guard.timing(), now) * 1_000_000 - HEARTBEAT_MILLIS * 500_000;
         return true;
     }
 
-    /** A real agent reads the data after the view, so a heartbeat carries the data of the previous look. */
+    /**
+     * Builds a heartbeat. A real agent reads the replication history after the node state, so a heartbeat carries the
+     * history from the previous probe.
+     */
     Heartbeat heartbeat() {
         sentData = data.memory().newest();
         AgentReport report = report();
@@ -206,16 +209,16 @@ public final class FakeAgent {
                 Optional.empty());
     }
 
-    /** Whether the agent has read data that must not wait for the next periodic heartbeat. */
+    /** Returns whether the agent has read a replication history that must not wait for the next periodic heartbeat. */
     boolean hasDataNews() {
         return !data.memory().newest().equals(sentData)
                 && sentData.filter(data.memory().newest().orElseThrow()::repeats)
                         .isEmpty();
     }
 
-    /** All heartbeats carry this condition from now on. The leader receives one at once. */
-    public void reportCondition(NodeCondition next) {
-        condition = Optional.of(next);
+    /** Adds this condition to all further heartbeats. The leader receives a heartbeat at once. */
+    public void reportCondition(NodeCondition newCondition) {
+        condition = Optional.of(newCondition);
         cluster.leader().heard(heartbeat());
     }
 
@@ -262,17 +265,17 @@ public final class FakeAgent {
         return planned == null || planned.isEmpty() ? Reaction.OBEY : planned.remove();
     }
 
-    /** Whether the agent has to wait before it can carry the command out. */
+    /** Returns whether the agent has to wait before it can execute the command. */
     boolean mustWait(GuardedOrder command) {
         return FakeOrders.mustWait(command.order(), node);
     }
 
-    /** The highest rank of a term that it has seen. */
+    /** Returns the fencing token of the highest term that the agent has seen. */
     public long obeyed() {
         return executor.obeyed();
     }
 
-    /** It has had orders of another group of coordinators. */
+    /** Makes the agent remember this fencing token, as if it had received commands from another coordinator group. */
     public void obeyed(long rank) {
         executor.admits(new GuardedOrder(1, new Guard(rank, "", 0, Long.MAX_VALUE), new Order.Report()));
     }

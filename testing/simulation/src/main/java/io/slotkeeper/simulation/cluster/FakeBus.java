@@ -13,7 +13,7 @@ import java.util.EnumMap;
 import java.util.Map;
 import java.util.Optional;
 
-/** What coordinators and agents say to each other: reports, commands and their replies, leases. */
+/** Carries the messages between coordinators and agents: heartbeats, commands with their replies, and leases. */
 public final class FakeBus {
     private static final long WAIT_MICROS = 1000;
     private static final long WAIT_LIMIT_NANOS = 1_000_000_000L;
@@ -26,14 +26,15 @@ public final class FakeBus {
         this.cluster = cluster;
     }
 
-    /** An agent tells all coordinators how its node is. */
+    /** Sends a heartbeat of the agent to all coordinators. */
     public void report(FakeAgent agent) {
         agent.process().run(() -> {
             Heartbeat heartbeat = cluster.codec().coded(agent.heartbeat());
             for (FakeCoordinator coordinator : cluster.coordinators()) {
                 int life = coordinator.process().life();
                 cluster.network().send(agent.name(), coordinator.name(), () -> {
-                    // Connections end with the process: the next one gets nothing that was under way.
+                    // Connections close when a process exits, so a restarted coordinator receives no message that was
+                    // in flight.
                     if (coordinator.process().life() == life) {
                         coordinator.heard(heartbeat);
                     }
@@ -60,7 +61,7 @@ public final class FakeBus {
                 .send(sender.name(), agent.name(), () -> agent.guard().granted(given)));
     }
 
-    /** The next order of that type is on its way for so much longer. */
+    /** Delays the next command of this type. */
     public void delayNext(OrderType type, long millis) {
         delays.put(type, millis);
     }
@@ -95,7 +96,7 @@ public final class FakeBus {
         }
     }
 
-    /** An order that has to wait is judged when it arrives, and once more when the wait is over. */
+    /** Starts a command. A command that has to wait is validated when it arrives, and again after the wait. */
     private void begin(Asker sender, FakeAgent agent, GuardedOrder command, Reaction reaction, long waitUntilNanos) {
         boolean waits = reaction.carriedOut() && agent.mustWait(command);
         if (waits && agent.executor().admits(command).isEmpty()) {
@@ -128,7 +129,7 @@ public final class FakeBus {
         report(agent);
     }
 
-    /** Who is to get the answer: the process that asked, and none that has come after it. */
+    /** The recipient of a reply: the coordinator process that sent the command, and never a later incarnation. */
     private record Asker(FakeCoordinator coordinator, int life) {
         String name() {
             return coordinator.name();

@@ -33,12 +33,13 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * A whole cluster in memory and virtual time: nodes, agents, a log and two coordinators around real control loops.
- * Deterministic; {@link Invariants} are checked after every step. One test, one cluster, one thread.
+ * A whole cluster in memory and virtual time: nodes, agents, a consensus log, and coordinators that run the real
+ * control loop. It is deterministic, and {@link Invariants} are checked after every step. Each test uses its own
+ * cluster, from one thread.
  */
 public class FakeCluster {
     private static final long HEARTBEAT_MICROS = 100_000;
-    /** A node that answers a probe so late has answered it. */
+    /** A probe succeeds if the node answers within this time. */
     private static final long PROBE_PATIENCE_NANOS = 400_000_000;
 
     private static final long NOTE_MICROS = 1_000_000;
@@ -69,7 +70,10 @@ public class FakeCluster {
     private long nextRequest = 1;
     private int readableLevel = FeatureLevel.LATEST;
 
-    /** No coordinators yet. Everything goes through its encoding, and what coordinators want done is kept. */
+    /**
+     * Creates a cluster without coordinators. All messages are encoded and decoded, and the coordinators' effects are
+     * recorded.
+     */
     FakeCluster(ControlOptions options, Function<FakeCluster, FakeConsensus> log) {
         this.options = options;
         this.thorough = true;
@@ -94,9 +98,9 @@ public class FakeCluster {
     }
 
     /**
-     * Coordinators that elect each other, and nothing else yet.
+     * Creates a cluster whose coordinators elect a leader by Raft. It has no agents or nodes yet.
      *
-     * @param random the one source of chance
+     * @param random the only source of randomness
      */
     public static FakeCluster electing(
             ControlOptions options, int coordinators, Random random, Set<Flaw> flaws, boolean traced) {
@@ -115,12 +119,12 @@ public class FakeCluster {
         return coordinator;
     }
 
-    /** Starts another agent with a fresh node of its own, a1 first. */
+    /** Starts another agent with a new node. Agents are named a1, a2, and so on. */
     public FakeAgent addAgent() {
         return addAgent("a" + (agents.size() + 1), "i1", addNode());
     }
 
-    /** A fresh node, without an agent. */
+    /** Adds a new node without an agent. */
     public FakeNode addNode() {
         int number = redis.nodes().size() + 1;
         FakeNode node = new FakeNode(FakeNode.id(number), FIRST_PORT + number);
@@ -128,7 +132,7 @@ public class FakeCluster {
         return node;
     }
 
-    /** Starts another agent process beside a node, whoever guards that node already. */
+    /** Starts another agent process for a node, even if the node already has an agent. */
     public FakeAgent addAgent(String name, String instance, FakeNode node) {
         return addAgent(
                 node,
@@ -152,23 +156,23 @@ public class FakeCluster {
         return agent;
     }
 
-    /** An agent process has begun: from now on it takes commands at its address. */
+    /** Registers the addresses of an agent process that has started, so that it receives commands and leases. */
     void known(FakeAgent agent) {
         agentsByAddress.put(agent.identity().commandAddress(), agent);
         agentsByAddress.put(agent.identity().leaseAddress(), agent);
     }
 
-    /** The agent process that takes leases at an address. */
+    /** Returns the agent process that receives leases at an address. */
     Optional<FakeAgent> leaseholderAt(String address) {
         return Optional.ofNullable(agentsByAddress.get(address)).filter(a -> a.takes(address));
     }
 
-    /** The living agent process that takes commands at an address. */
+    /** Returns the running agent process that receives commands at an address. */
     Optional<FakeAgent> agentAt(String address) {
         return Optional.ofNullable(agentsByAddress.get(address)).filter(a -> a.isRunning() && a.takes(address));
     }
 
-    /** From now on some coordinator can read no records above that level: it is of an earlier release. */
+    /** Simulates a coordinator of an earlier release, which cannot read records above this feature level. */
     public void readableLevel(int level) {
         readableLevel = level;
     }
@@ -181,7 +185,7 @@ public class FakeCluster {
         return network;
     }
 
-    /** From now on the machinery makes that mistake. */
+    /** Injects a deliberate bug. */
     public void add(Flaw flaw) {
         flaws.add(flaw);
         switch (flaw) {
@@ -195,23 +199,23 @@ public class FakeCluster {
         }
     }
 
-    /** How far a clock's rate may be off: the given share, or far more with {@link Flaw#CLOCKS_DRIFT}. */
+    /** Returns the maximum error of a clock's rate: the given fraction, or far more with {@link Flaw#CLOCKS_DRIFT}. */
     public double clockDrift(double withoutFlaw) {
         return has(Flaw.CLOCKS_DRIFT) ? FLAWED_CLOCK_DRIFT : withoutFlaw;
     }
 
-    /** Keeps a line for the one who has to understand a failure. */
+    /** Adds a line to the trace that explains a failed run. */
     public void trace(Supplier<String> line) {
         trace.ifPresent(lines -> lines.add(String.format(Locale.ROOT, "%10.1f ms  %s", time.millis(), line.get())));
     }
 
-    /** What happened last, one line each. */
+    /** Returns the last lines of the trace. */
     public String trace() {
         List<String> lines = trace.orElse(List.of());
         return String.join("\n", lines.subList(Math.max(0, lines.size() - TRACE_LINES), lines.size()));
     }
 
-    /** All that happened. */
+    /** Returns the whole trace. */
     public List<String> traceLines() {
         return trace.orElse(List.of());
     }
@@ -220,7 +224,7 @@ public class FakeCluster {
         return flaws.contains(flaw);
     }
 
-    /** Cuts an agent and its node off from everybody, both ways. */
+    /** Cuts an agent and its node off from all other hosts, in both directions. */
     public void isolate(FakeAgent agent) {
         agents.values().stream()
                 .filter(other -> !other.equals(agent))
@@ -228,12 +232,12 @@ public class FakeCluster {
         isolateFromCoordinators(agent);
     }
 
-    /** Cuts an agent and its node off from the coordinators, both ways. */
+    /** Cuts an agent and its node off from the coordinators, in both directions. */
     public void isolateFromCoordinators(FakeAgent agent) {
         coordinators.forEach(c -> network.cutBothWays(agent.name(), c.name()));
     }
 
-    /** Mends all cuts; the nodes hear of each other at once. */
+    /** Removes all network cuts. The nodes exchange gossip at once. */
     public void healNetwork() {
         network.heal();
         consensus.noticed();
@@ -252,7 +256,7 @@ public class FakeCluster {
         return Optional.ofNullable(agentsByNode.get(id));
     }
 
-    /** Whom somebody on another host finds at a node's address. */
+    /** Returns the result of probing a node's address from another host. */
     Presence find(String from, NodeId id) {
         FakeNode node = redis.node(id);
         if (node == null || !network.connectsBothWays(from, hostOf(id))) {
@@ -280,7 +284,7 @@ public class FakeCluster {
         return codec;
     }
 
-    /** Faults that wait for something to happen. */
+    /** Returns the faults that wait for an event. */
     public Ambush ambush() {
         return ambush;
     }
@@ -305,7 +309,7 @@ public class FakeCluster {
         return exemptions;
     }
 
-    /** Whose node it is, for people. */
+    /** Returns the name of the node's agent, or the node ID if it has no agent. */
     public String nameOf(FakeNode node) {
         return agentBeside(node.id).map(FakeAgent::name).orElse(node.id.hex());
     }
@@ -318,7 +322,7 @@ public class FakeCluster {
         return coordinators;
     }
 
-    /** Whether what coordinators wanted done is kept for the tests to look at. */
+    /** Returns whether the coordinators' effects are recorded for tests. */
     boolean keepsEffects() {
         return thorough;
     }
@@ -347,7 +351,10 @@ public class FakeCluster {
         return consensus.leader();
     }
 
-    /** Asked after every action, of which most are those of the formation. */
+    /**
+     * Returns whether the cluster is ready. Tests call this after every action, mostly during cluster formation, so
+     * that case is checked first.
+     */
     public boolean isReady() {
         boolean forming = map().shards().stream().allMatch(shard -> shard.state() == ShardState.FORMING);
         return !forming && leader().loop().overview(leader().now()).ready();
@@ -357,7 +364,7 @@ public class FakeCluster {
         return map().shards().stream().allMatch(shard -> shard.state() == ShardState.ACTIVE);
     }
 
-    /** The time that the leader sees. */
+    /** Returns the time on the leader's clocks. */
     public Moment now() {
         return leader().now();
     }
@@ -370,32 +377,32 @@ public class FakeCluster {
         time.runFor(millis);
     }
 
-    /** {@code kill -9} of a node; its agent notices and reports at once. */
+    /** Kills a node, like {@code kill -9}. Its agent notices and sends a heartbeat at once. */
     public void crash(FakeAgent agent) {
         redis.crash(agent.node());
         bus.report(agent);
     }
 
-    /** The node starts again, with or without its data; its agent reports at once. */
+    /** Starts a node again, with or without its data. Its agent sends a heartbeat at once. */
     public void start(FakeAgent agent, boolean empty) {
         redis.start(agent.node(), empty);
         bus.report(agent);
     }
 
-    /** The node dies and is back before its agent could see it gone. */
+    /** Restarts a node so fast that its agent never sees the process down. */
     public void restartUnseen(FakeAgent agent, boolean empty) {
         redis.crash(agent.node());
         start(agent, empty);
     }
 
-    /** The node dies and is back before its agent could see it gone, with the copy of its data files that somebody has kept. */
+    /** Restarts a node from the backup of its data files, so fast that its agent never sees the process down. */
     public void restoreUnseen(FakeAgent agent) {
         redis.crash(agent.node());
         agent.node().disk.restore(agent.node());
         start(agent, false);
     }
 
-    /** The node stops answering, as with SIGSTOP, or goes on. */
+    /** Makes a node stop answering, or resume. Its agent cannot see why the node does not answer. */
     public void hang(FakeAgent agent, boolean hung) {
         if (hung) {
             agent.node().hung = true;
@@ -406,19 +413,19 @@ public class FakeCluster {
         bus.report(agent);
     }
 
-    /** The node is stopped, as with SIGSTOP, and its agent can see that. */
+    /** Suspends a node, like SIGSTOP. Its agent can see that the process is stopped. */
     public void stopProcess(FakeAgent agent) {
         agent.node().hung = true;
         agent.node().stopped = true;
         bus.report(agent);
     }
 
-    /** Whether the shard's primary in the slot map acknowledged the keys. */
+    /** Writes keys to the shard's primary in the slot map, and returns whether the write was acknowledged. */
     public boolean write(String shard, long keys) {
         return redis.write(primaryOf(shard).node(), keys);
     }
 
-    /** Whether the node beside an agent would acknowledge a write. */
+    /** Returns whether the agent's node would acknowledge a write. */
     public boolean acceptsWrites(FakeAgent agent) {
         return redis.acceptsWrites(agent.node());
     }
@@ -427,14 +434,14 @@ public class FakeCluster {
         return redis.write(agent.node(), keys);
     }
 
-    /** Asks the leader for something. */
+    /** Sends a request to the leader, and returns the ID of the request. */
     public long request(Request<?> request) {
         long id = nextRequest++;
         leader().step(new ControlEvent.Requested(id, request));
         return id;
     }
 
-    /** The next order of that type is on its way for so much longer. */
+    /** Delays the next command of this type. */
     public void delayNext(OrderType type, long millis) {
         bus.delayNext(type, millis);
     }

@@ -12,8 +12,8 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Sends everything through its encoding, as between real processes, or hands it over as it is: encoding costs more than all the
- * rest of a simulation, and finds nothing new in the millionth run.
+ * Encodes and decodes every message, as between real processes, or passes it through unchanged. Encoding costs more
+ * than the rest of a simulation, and repeating it in a million runs finds no new bugs.
  */
 final class FakeCodec {
     private final boolean encodes;

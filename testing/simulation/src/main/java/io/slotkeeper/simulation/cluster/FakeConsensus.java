@@ -5,26 +5,29 @@ import io.slotkeeper.core.record.SlotMapRecord;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** The replicated log under the coordinators. */
+/** The replicated log of the simulated coordinators. */
 public interface FakeConsensus {
-    /** What all committed records make of an empty state. */
+    /** Returns the state that results from all committed records. */
     ClusterState state();
 
-    /** The highest term that anybody was elected for. */
+    /** Returns the highest term in which a leader was elected. */
     long term();
 
-    /** Everything that was committed, rejected records included. */
+    /** Returns all committed records, including those that the state machine rejected. */
     List<SlotMapRecord> records();
 
-    /** The coordinator that was elected last; it may be dead, or unaware of its successor. */
+    /** Returns the coordinator that was elected last. It may be down, or unaware of its successor. */
     FakeCoordinator leader();
 
-    /** Asks for a record to be committed; the proposer hears of its end. */
+    /** Proposes a record. The proposer receives the outcome as an event. */
     void propose(FakeCoordinator proposer, SlotMapRecord record);
 
-    /** Asks a majority whether it knows a term above that one. Hears true, or false, or nothing. */
+    /** Asks a quorum to confirm that no higher term exists. The callback receives true or false, or is never called. */
     void confirm(FakeCoordinator asker, long term, Consumer<Boolean> answer);
 
-    /** The network is whole again: who was deposed without knowing learns of it, where it does not find out by itself. */
+    /**
+     * Called when the network has healed, so that a deposed leader learns of its successor. Only implementations in
+     * which it does not find out by itself need this.
+     */
     default void noticed() {}
 }

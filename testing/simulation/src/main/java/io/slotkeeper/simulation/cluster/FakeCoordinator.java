@@ -20,11 +20,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** The shell around one control loop: hands every effect to the cluster and keeps it for the tests. */
+/** Runs one control loop, applies its effects to the simulated cluster, and records them for tests. */
 public final class FakeCoordinator implements Effect.Handler {
     private static final long DAY_MILLIS = 86_400_000;
     private static final long WALL_CLOCK_SET_EVERY_MILLIS = 700;
-    /** Far from every fraction of a day. */
+    /** The size of a wall-clock jump, chosen to be far from any simple fraction of a day. */
     private static final long WALL_CLOCK_STEP = 31_415_927;
 
     private static final long TICK_MICROS = 100_000;
@@ -51,7 +51,7 @@ public final class FakeCoordinator implements Effect.Handler {
         plan(TICK_MICROS / 2);
     }
 
-    /** Ticks know how late they are, as in the product. */
+    /** Schedules the next tick. As in production, a tick carries how late it is. */
     private void plan(long micros) {
         tickDueNanos = process.clockNanos() + micros * 1000;
         process.after(micros, () -> {
@@ -71,7 +71,7 @@ public final class FakeCoordinator implements Effect.Handler {
                 effects.add(effect);
             }
             if (effect instanceof Effect.Note note) {
-                cluster.trace(() -> name + " notes " + note.shard() + " " + note.code());
+                cluster.trace(() -> name + " reports event " + note.shard() + " " + note.code());
             }
             effect.accept(this);
         }
@@ -85,7 +85,7 @@ public final class FakeCoordinator implements Effect.Handler {
         return process;
     }
 
-    /** The version of the map that its clients saw last. */
+    /** Returns the map version that this coordinator's clients saw last. */
     long shownVersion() {
         return shownVersion;
     }
@@ -94,12 +94,15 @@ public final class FakeCoordinator implements Effect.Handler {
         shownVersion = version;
     }
 
-    /** What its control loop takes for the time. */
+    /** Returns the time that this coordinator's control loop sees. */
     public Moment now() {
         return new Moment(process.clockNanos(), wallMillis());
     }
 
-    /** Somebody sets the wall clock of each host again and again, by up to half a day: nothing may hang on it. */
+    /**
+     * Returns a wall clock that keeps jumping by up to half a day, differently on each host. No decision may depend on
+     * it.
+     */
     private long wallMillis() {
         long right = cluster.time().epochMillis();
         long setting = (right / WALL_CLOCK_SET_EVERY_MILLIS) * WALL_CLOCK_STEP + name.hashCode();
@@ -110,12 +113,12 @@ public final class FakeCoordinator implements Effect.Handler {
         return loop;
     }
 
-    /** Everything that this loop ever wanted done, in order. */
+    /** Returns all effects that this coordinator's loop has produced, in order. */
     public List<Effect> effects() {
         return effects;
     }
 
-    /** The process dies, and with it all that is not in the log. */
+    /** Kills the process. All state that is not in the log is lost. */
     void crash() {
         process.end();
     }
@@ -123,14 +126,17 @@ public final class FakeCoordinator implements Effect.Handler {
     void restart() {
         process.begin();
         loop = new ControlLoop(options);
-        // Its clients wait until it has caught up (docs/design/consensus.md).
+        // Clients wait until a restarted coordinator has caught up (docs/design/consensus.md).
         shownVersion = 0;
 
         deaf.clear();
         plan(TICK_MICROS);
     }
 
-    /** What it knows of a node. An agent that has restarted is not believed while the process before it may still run. */
+    /**
+     * Returns the last node state that the control loop has accepted. The loop ignores a restarted agent while its
+     * previous process may still run.
+     */
     Optional<NodeView> lastHeard(NodeId node) {
         return loop.overview(now()).nodes().stream()
                 .flatMap(status -> status.view().stream())
@@ -154,7 +160,7 @@ public final class FakeCoordinator implements Effect.Handler {
         });
     }
 
-    /** With {@link Flaw#PRIMARY_NOT_RECHECKED}: what the primary says after the decision to replace it goes unheard. */
+    /** With {@link Flaw#PRIMARY_NOT_RECHECKED}, ignores a primary's reports after the decision to replace it. */
     private boolean isDeafTo(AgentReport report) {
         if (deaf.isEmpty()) {
             return false;
@@ -229,11 +235,11 @@ public final class FakeCoordinator implements Effect.Handler {
         cluster.bus().grant(this, effect);
     }
 
-    /** Kept in {@link #effects()}; nothing else happens. */
+    /** Does nothing; tests read the effect from {@link #effects()}. */
     @Override
     public void answer(Effect.Answer effect) {}
 
-    /** Kept in {@link #effects()}; nothing else happens. */
+    /** Does nothing; tests read the effect from {@link #effects()}. */
     @Override
     public void note(Effect.Note effect) {}
 }

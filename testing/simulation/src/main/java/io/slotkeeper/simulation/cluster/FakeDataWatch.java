@@ -10,7 +10,9 @@ import io.slotkeeper.simulation.redis.FakeNode;
 import io.slotkeeper.simulation.redis.Write;
 import java.util.Optional;
 
-/** The part of an agent that asks its node for the lineage of its data, and notes it in the data of a primary. */
+/**
+ * The part of a simulated agent that reads the replication history of its node, and stores it in the data of a primary.
+ */
 final class FakeDataWatch {
     private static final long SECOND_NANOS = 1_000_000_000;
 
@@ -33,7 +35,7 @@ final class FakeDataWatch {
         memory.ordered(command.order(), command.guard().epoch());
     }
 
-    /** The node has answered. */
+    /** Processes the result of a successful probe of the node. */
     void look(NodeView view) {
         memory.seen(view);
         long now = cluster.nanos();

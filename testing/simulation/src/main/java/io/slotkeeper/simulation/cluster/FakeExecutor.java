@@ -17,7 +17,7 @@ import io.slotkeeper.simulation.redis.FakeRedisCluster;
 import java.util.Map;
 import java.util.Optional;
 
-/** Judges and carries out the commands of one process of a {@link FakeAgent}. */
+/** Validates and executes the commands for one process of a {@link FakeAgent}. */
 final class FakeExecutor {
     private final FakeCluster cluster;
     private final FakeRedisCluster redis;
@@ -36,7 +36,7 @@ final class FakeExecutor {
         this.data = data;
     }
 
-    /** The highest rank of a term that it has seen. */
+    /** Returns the fencing token of the highest term that this process has seen. */
     long obeyed() {
         return commands.obeyed();
     }
@@ -45,7 +45,7 @@ final class FakeExecutor {
         return commands.isNew(command);
     }
 
-    /** Why a command is not carried out, if so; its numbers are remembered. */
+    /** Returns the reason to refuse a command, if there is one. Also remembers the command's term and epoch. */
     Optional<Result> admits(GuardedOrder command) {
         return refusal(command).or(() -> promised(command.order()));
     }
@@ -65,7 +65,9 @@ final class FakeExecutor {
     }
 
     /**
-     * @param waited it was judged when it arrived, which is some time ago
+     * Executes a command, or fails it as the reaction prescribes.
+     *
+     * @param waited whether the command was validated on arrival and has waited since
      */
     CommandReply execute(GuardedOrder command, Reaction reaction, boolean waited) {
         Result result = Result.DONE;

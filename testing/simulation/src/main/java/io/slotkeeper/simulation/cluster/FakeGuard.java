@@ -22,7 +22,10 @@ import io.slotkeeper.simulation.redis.FakeNode;
 import java.util.List;
 import java.util.Optional;
 
-/** The shell around an agent's lease keeper and promises. Commands on the own node take no time while it is not hung. */
+/**
+ * Runs the lease and peer lease logic of a simulated agent. Commands to the agent's own node take no time, unless the
+ * node hangs.
+ */
 final class FakeGuard {
     private static final long RETRY_MICROS = 10_000;
     private static final long LONG_AGO_NANOS = 60_000_000_000L;
@@ -46,7 +49,7 @@ final class FakeGuard {
         this.promises = new Promises(agent.clockNanos() - (cluster.has(Flaw.PROMISE_FORGOTTEN) ? LONG_AGO_NANOS : 0));
     }
 
-    /** The agent process has ended: it does nothing any more. */
+    /** Disables this guard because the agent process has exited. */
     void stop() {
         stopped = true;
     }
@@ -105,7 +108,7 @@ final class FakeGuard {
     }
 
     void fencedByOrder(long epoch) {
-        cluster.trace(() -> agent.name() + " is fenced by order");
+        cluster.trace(() -> agent.name() + " is fenced by command");
         step(new LeaseEvent.FenceOrdered(epoch));
     }
 
@@ -122,7 +125,10 @@ final class FakeGuard {
         step(new LeaseEvent.WritesResumed());
     }
 
-    /** A real agent reaches a restarted node only over a new connection, and reads the node's state first. */
+    /**
+     * Returns whether the node may serve full syncs. Probes first, because a real agent reaches a restarted node only
+     * over a new connection, and reads the node's state first.
+     */
     boolean mayFeed(Guard guard) {
         look();
         return keeper.mayFeed(guard);
@@ -132,7 +138,7 @@ final class FakeGuard {
         if (!keeper.mayUnfence(epoch, agent.clockNanos()) && !cluster.has(Flaw.UNFENCED_WITHOUT_LEASE)) {
             return false;
         }
-        cluster.trace(() -> agent.name() + " is unfenced by order");
+        cluster.trace(() -> agent.name() + " is unfenced by command");
         step(new LeaseEvent.UnfenceOrdered());
         return true;
     }
@@ -222,11 +228,10 @@ final class FakeGuard {
                         () -> other.endorse(cluster.codec().coded(request), this)));
     }
 
-    /** Another agent asks. */
+    /** Answers another agent's request for a peer lease. */
     void answer(EndorseRequest request, FakeGuard asker) {
         EndorseReply reply = promises.answer(request, agent.lastView(), agent.dataMemory(), agent.clockNanos());
-        cluster.trace(() -> agent.name() + " asked by " + asker.agent.name() + " to endorse " + request.runId() + ": "
-                + reply.promised());
+        cluster.trace(() -> asker.agent.name() + " asks " + agent.name() + " for a peer lease for " + request.runId() + ": " + (reply.promised() ? "granted" : "refused"));
         if (reply.promised()) {
             cluster.ambush().happened(Ambush.Cue.PROMISE, agent);
         }

@@ -18,8 +18,8 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /**
- * The log of coordinators that elect each other, over the network of the simulation. It also knows what nobody in a real cluster
- * does: what is committed, in one order, and that nothing committed is ever replaced.
+ * A Raft log whose members communicate over the simulated network. Unlike a real member, it has a global view of the
+ * committed records, and checks that none of them is ever replaced.
  */
 public final class FakeRaft implements FakeConsensus {
     public static final long DISK_MICROS = 500;
@@ -50,7 +50,7 @@ public final class FakeRaft implements FakeConsensus {
         open.put(coordinator, new ArrayList<>());
     }
 
-    /** All members hold these records, and the first of them leads. */
+    /** Starts all members with these committed records, and makes the first member the leader. */
     public void begin(List<SlotMapRecord> records) {
         first = records.stream()
                 .map(r -> new RaftMember.Entry(1, Optional.of(r)))
@@ -65,7 +65,7 @@ public final class FakeRaft implements FakeConsensus {
         members.values().iterator().next().lead();
     }
 
-    /** A leader that hears no majority steps down after so long; until then it does not know better. */
+    /** Sets how long a leader without a quorum keeps acting as the leader before it steps down. */
     public void stepDownMicros(long micros) {
         stepDownMicros = micros;
     }
@@ -74,7 +74,7 @@ public final class FakeRaft implements FakeConsensus {
         return stepDownMicros;
     }
 
-    /** From now on a coordinator's disk takes so long for every write. */
+    /** Sets how long each write to a coordinator's disk takes. */
     public void disk(FakeCoordinator coordinator, long micros) {
         slowDisks.put(members.get(coordinator), micros);
     }
@@ -96,7 +96,7 @@ public final class FakeRaft implements FakeConsensus {
         members.get(coordinator).restart(cluster.has(Flaw.DISK_FORGETS));
     }
 
-    /** The leader hands over; nothing happens when there is none. */
+    /** Transfers the leadership to a coordinator. Does nothing if there is no leader. */
     public void transfer(FakeCoordinator to) {
         cluster.network().send(leader().name(), to.name(), () -> members.get(to).electNow());
     }
@@ -145,7 +145,7 @@ public final class FakeRaft implements FakeConsensus {
         return leader.coordinator();
     }
 
-    /** Whether somebody leads, and a majority could follow. */
+    /** Returns whether the last elected leader is running and has not stepped down. */
     public boolean isLed() {
         return leader.isLeader();
     }
@@ -165,7 +165,7 @@ public final class FakeRaft implements FakeConsensus {
         }
         proposer.process().after(PROPOSAL_LASTS_MICROS, () -> {
             if (open.get(proposer).remove(record)) {
-                proposer.step(failed(record, "no majority in time"));
+                proposer.step(failed(record, "no quorum in time"));
             }
         });
     }
@@ -188,7 +188,7 @@ public final class FakeRaft implements FakeConsensus {
         asker.process().after(ROUND_LASTS_MICROS, () -> round.end(false));
     }
 
-    /** One question to all. */
+    /** One round of asking all members to confirm the leader's term. */
     private final class Round {
         private final Consumer<Boolean> answer;
         private final Set<RaftMember> agreeing = new HashSet<>();
@@ -233,22 +233,24 @@ public final class FakeRaft implements FakeConsensus {
 
     void deposed(RaftMember member) {
         FakeCoordinator coordinator = member.coordinator();
-        cluster.trace(() -> coordinator.name() + " leads no more");
+        cluster.trace(() -> coordinator.name() + " is no longer the leader");
         List<SlotMapRecord> unknown = List.copyOf(open.get(coordinator));
         open.get(coordinator).clear();
         unknown.forEach(r -> coordinator.step(failed(r, "it lost the leadership")));
         coordinator.step(new ControlEvent.LeadershipLost());
     }
 
-    /** A member says that so much of its log is committed: the first to say so decides what all others must have there. */
+    /**
+     * Records that a member considers this prefix of its log committed. The first member to commit a position defines
+     * the entry that all others must have there.
+     */
     void committed(RaftMember member, List<RaftMember.Entry> log, int length) {
         for (int i = Math.max(0, Math.min(length, committed.size()) - 1); i < length; i++) {
             if (i == committed.size()) {
                 append(log.get(i));
             }
             if (!committed.get(i).equals(log.get(i))) {
-                throw new InvariantViolation("a committed record was replaced: at " + i + " "
-                        + member.coordinator().name() + " has " + log.get(i) + " instead of " + committed.get(i));
+                throw new InvariantViolation("a committed record was replaced: at index " + i + ", " + member.coordinator().name() + " has " + log.get(i) + " instead of " + committed.get(i));
             }
         }
     }
@@ -258,7 +260,7 @@ public final class FakeRaft implements FakeConsensus {
         ApplyOutcome outcome = entry.record().map(r -> r.applyTo(state)).orElse(null);
         outcomes.add(outcome);
         if (outcome != null) {
-            cluster.trace(() -> "the log has " + entry.record().orElseThrow());
+            cluster.trace(() -> "committed " + entry.record().orElseThrow());
             ClusterState before = state;
             state = outcome.state();
             cluster.invariants().committed(state.map());

@@ -10,7 +10,10 @@ import io.slotkeeper.simulation.redis.FakeNode;
 import io.slotkeeper.simulation.redis.FakeOrders;
 import io.slotkeeper.simulation.redis.FakeRedisCluster;
 
-/** What an agent process knows of the slots that its node gives away. Copies take no time here; that writes wait does. */
+/**
+ * An agent's state for the slots that migrate away from its node. The copy takes no simulated time, but the write pause
+ * does.
+ */
 final class FakeSlotCopy {
     private final FakeCluster cluster;
     private final FakeAgent agent;
@@ -18,7 +21,7 @@ final class FakeSlotCopy {
     private final FakeGuard guard;
     private final VirtualTime time;
     private SlotSet copied = SlotSet.empty();
-    /** Writes wait until these are given away. */
+    /** The slots whose cutover the paused writes are waiting for. */
     private SlotSet awaited = SlotSet.empty();
 
     FakeSlotCopy(FakeCluster cluster, FakeAgent agent, FakeGuard guard) {
@@ -29,7 +32,7 @@ final class FakeSlotCopy {
         this.time = cluster.time();
     }
 
-    /** Whether the order would send keys to a node that could take them only by evicting others. */
+    /** Returns whether the command would send keys to a node that could store them only by evicting other keys. */
     boolean lacksRoom(SlotOrder.CopySlots order) {
         return order.step() != CopyStep.STOP && redis.node(order.target().id()).memoryFull;
     }
@@ -72,7 +75,7 @@ final class FakeSlotCopy {
                 || !redis.commands().giveSlots(node, target, order.slots())) {
             return Result.FAILED;
         } else {
-            // Its own agent hears nothing of that.
+            // The target's own agent is not informed of this.
             target.pausedUntilNanos = Long.MIN_VALUE;
         }
         if (awaited.isEmpty() || awaited.equals(order.slots())) {

@@ -1,47 +1,50 @@
 package io.slotkeeper.simulation.cluster;
 
-/** A deliberate mistake in the machinery around the control loop. The invariants must find each of them. */
+/** A deliberate bug in the simulated components around the control loop. The invariants must detect each one. */
 public enum Flaw {
-    /** The agents' leases outlast what the leader waits for. */
+    /** The agents' leases last longer than the leader waits. */
     LEASE_NOT_WAITED_FOR,
-    /** A replica's agent promotes although it has promised not to. */
+    /** A replica's agent promotes its node during a peer lease that it has granted. */
     PROMISE_IGNORED,
-    /** Leases are granted although nobody else confirmed the leadership. */
+    /** The leader grants leases without confirming its quorum. */
     MAJORITY_NOT_ASKED,
-    /** An agent obeys orders of a deposed leader. */
+    /** An agent executes commands of a deposed leader. */
     STALE_TERM_OBEYED,
-    /** What a primary says after the decision to replace it is not heard. */
+    /** The leader ignores a primary's heartbeats and replies after the decision to replace it. */
     PRIMARY_NOT_RECHECKED,
-    /** An agent looks at the deadline of an order when it arrives, and not again when it has waited to carry it out. */
+    /** An agent checks a command's deadline on arrival, but not again after waiting to execute it. */
     DEADLINE_NOT_RECHECKED,
-    /** An agent that has just started promotes, although the process before it may have promised not to. */
+    /** A restarted agent promotes its node without waiting for the peer leases of its previous process to expire. */
     PROMISE_FORGOTTEN,
-    /** An agent lifts the fence of a primary that has no lease when a leader orders it. */
+    /** An agent executes a command to unfence a primary that has no lease. */
     UNFENCED_WITHOUT_LEASE,
-    /** A leader acts on a record before a majority has it. */
+    /** A leader acts on a record before a quorum has stored it. */
     UNCOMMITTED_OBEYED,
-    /** A coordinator that restarts has forgotten its vote and what it had synced. */
+    /** A restarted coordinator loses its vote and its synced log entries. */
     DISK_FORGETS,
-    /** A node that restarts feeds its replicas at once, also when it is empty. */
+    /** A restarted node allows full syncs at once, even if it is empty. */
     SYNC_NOT_HELD,
-    /** A node that takes over goes on listening to a former primary, whose config epoch may be as high as its own. */
+    /** A promoted node keeps accepting gossip from a former primary, whose config epoch may be as high as its own. */
     EPOCHS_COLLIDE,
-    /** Agents do not tell how old their nodes' data is. */
+    /** Agents do not report the replication history of their nodes. */
     DATA_NOT_TOLD,
-    /** An agent promotes a process that has started since another one was chosen. */
+    /** An agent promotes a candidate that has restarted since its election. */
     RESTART_NOT_NOTICED,
-    /** A replica of a move's target is taken to have the keys: nobody waits for it, nor sends them again when it is promoted. */
+    /**
+     * A replica of a migration's target is assumed to have the keys. The migration neither waits for the replica, nor
+     * sends the keys again when it is promoted.
+     */
     MOVED_KEYS_ASSUMED,
-    /** Scripts write to a fenced server, as before Redis 6.2.7. */
+    /** Scripts can write to a fenced server, as before Redis 6.2.7. */
     FENCE_LEAKS,
-    /** A replica counts as linked as long as it is up. */
+    /** A running replica is reported as connected to its primary even if it cannot authenticate. */
     LINK_NOT_WATCHED,
-    /** Keys are copied to a target whatever room it has, so that it evicts others. */
+    /** Keys are copied to a target that is out of memory, so the target evicts other keys. */
     MEMORY_NOT_WATCHED,
-    /** Whoever answers at a node's address is taken for that node. */
+    /** Any server that answers at a node's address is taken for that node. */
     STRANGER_BELIEVED,
-    /** A server that waits for a processor is taken to have had the time to confirm its fence. */
+    /** The time that a server waits for a CPU counts against its fence timeout. */
     WAITING_NOT_COUNTED,
-    /** Clocks run at rates that differ by more than the product assumes. */
+    /** Clock rates differ by more than Slotkeeper assumes. */
     CLOCKS_DRIFT
 }

@@ -20,15 +20,17 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What must hold after every step (docs/simulator.md).
+ * Checks the invariants of docs/simulator.md.
  *
  * <pre>
- * 1  of any slot, at most one node accepts writes                        after every step
- * 2  epochs and version never go back, for any coordinator               at every change of a map
- * 3  every slot has one shard                                            at every change of the map
- * 4  what is ordered, and what coordinators hold, is committed           at every order, at every change of a map
- * 5  6  see {@link DataInvariants}                                       at every write and promotion
- * 7  see {@link Storm}                                                   at the end
+ *    invariant                                                  checked
+ * 1  at most one node accepts writes for a slot                 after every step
+ * 2  epochs and the version never decrease on any coordinator   at every map change
+ * 3  every slot belongs to exactly one shard                    at every committed map change
+ * 4  commands and published maps rest on committed records      at every command and map change
+ * 5  see {@link DataInvariants}                                 at every write and promotion
+ * 6  see {@link DataInvariants}                                 at every write and promotion
+ * 7  see {@link Storm}                                          at the end
  * </pre>
  */
 public final class Invariants {
@@ -58,10 +60,10 @@ public final class Invariants {
         checkOneWriter();
     }
 
-    /** Another record was committed. */
+    /** Checks the map after a record was committed. */
     void committed(SlotMap map) {
         long before = current == null ? 0 : current.version();
-        require(map.version() >= before, () -> "the map version goes from " + before + " to " + map.version());
+        require(map.version() >= before, () -> "the map version decreases from " + before + " to " + map.version());
         current = map;
         SlotMap same = published.putIfAbsent(map.version(), map);
         require(same == null || same.equals(map), () -> "there are two maps of version " + map.version());
@@ -75,7 +77,7 @@ public final class Invariants {
             owned = owned.union(shard.slots());
         }
         int count = owned.size();
-        require(map.shards().isEmpty() || count == KeySlot.SLOTS, () -> count + " slots have an owner");
+        require(map.shards().isEmpty() || count == KeySlot.SLOTS, () -> "only " + count + " slots have an owner");
     }
 
     private void checkEpoch(Shard shard) {
@@ -83,10 +85,13 @@ public final class Invariants {
         long least = before == null ? 1 : before;
         require(
                 shard.epoch() >= least,
-                () -> "the epoch of " + shard.id() + " goes from " + least + " to " + shard.epoch());
+                () -> "the epoch of " + shard.id() + " decreases from " + least + " to " + shard.epoch());
     }
 
-    /** What a coordinator shows its clients. One that has just started is behind: clients wait for it (docs/design/consensus.md). */
+    /**
+     * Checks the map that a coordinator publishes. A coordinator that has just started is behind, and its clients wait
+     * for it (docs/design/consensus.md).
+     */
     private void checkShown(FakeCoordinator coordinator, long version) {
         long before = coordinator.shownVersion();
         coordinator.shows(version);
@@ -95,11 +100,14 @@ public final class Invariants {
         }
         require(
                 coordinator.loop().state().map().equals(published.get(version)),
-                () -> coordinator.name() + " shows version " + version + " before it is committed");
+                () -> coordinator.name() + " publishes version " + version + " before it is committed");
         require(version >= before, () -> coordinator.name() + " goes back from version " + before + " to " + version);
     }
 
-    /** No agent can keep a node from taking slots whose owner it has forgotten, see docs/safety.md. */
+    /**
+     * Checks for split-brain. Slots that a node claims on its own because it has forgotten their owner do not count: no
+     * agent can prevent that (docs/safety.md).
+     */
     private void checkOneWriter() {
         writers.clear();
         for (FakeNode node : cluster.redis().nodes()) {
@@ -115,12 +123,15 @@ public final class Invariants {
         }
     }
 
-    /** Nothing is promoted without a committed election of that epoch; nothing is touched in another leader's name. */
+    /**
+     * Checks that a command carries the term of an elected leader, and that a promotion has a committed election for
+     * its epoch.
+     */
     void checkSent(Effect.Send sent) {
         Guard guard = sent.command().guard();
         long term = cluster.consensus().term();
-        require(Rank.count(guard.term()) <= term, () -> "nobody was elected for the term of " + sent);
-        // What a deposed leader sends that does not know is for the agent to refuse.
+        require(Rank.count(guard.term()) <= term, () -> "no leader was elected for the term of " + sent);
+        // A deposed leader may still send commands. The agent must refuse those, so they are not checked here.
         boolean now = Rank.count(guard.term()) == term;
         if (now && sent.command().order() instanceof SlotOrder.PurgeSlots purge) {
             movedKeys.checkPurge(guard.shard(), purge);

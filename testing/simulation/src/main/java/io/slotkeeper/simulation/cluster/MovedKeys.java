@@ -17,8 +17,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Which nodes have received the keys of slots that were copied: the source's are deleted only when their new owner is among them. What a
- * node loses later, by a restart, is a matter of {@link DataInvariants}.
+ * Tracks which nodes have received the keys of migrated slots. The source may delete its keys only if the new owner is
+ * one of these nodes. {@link DataInvariants} checks what a node loses later through a restart.
  */
 final class MovedKeys {
     private final FakeCluster cluster;
@@ -28,12 +28,12 @@ final class MovedKeys {
         this.cluster = cluster;
     }
 
-    /** An agent has carried an order out. */
+    /** Records that an agent has executed a command. */
     void done(Order order) {
         boolean careful = !cluster.has(Flaw.MOVED_KEYS_ASSUMED);
         if (order instanceof SlotOrder.CopySlots copy && copy.step() != CopyStep.STOP) {
             FakeNode target = cluster.redis().node(copy.target().id());
-            require(!target.memoryFull, () -> "a move evicts keys: " + cluster.nameOf(target) + " has no room");
+            require(!target.memoryFull, () -> "a move evicts keys: " + cluster.nameOf(target) + " is out of memory");
         }
         if (order instanceof SlotOrder.CopySlots copy && copy.step() == CopyStep.FINISH) {
             holders.put(copy.slots(), new HashSet<>());
@@ -55,7 +55,7 @@ final class MovedKeys {
         }
     }
 
-    /** The leader has copies deleted at a shard's primary. */
+    /** Checks the leader's command to delete leftover keys on a shard's primary. */
     void checkPurge(String shard, SlotOrder.PurgeSlots purge) {
         boolean given = cluster.consensus()
                 .state()
@@ -66,12 +66,13 @@ final class MovedKeys {
                         && window.move().slots().equals(purge.slots()));
         require(
                 !given || holders.getOrDefault(purge.slots(), Set.of()).contains(purge.owner()),
-                () -> "the last copies of moved keys are deleted: "
-                        + cluster.nameOf(cluster.redis().node(purge.owner())) + " never got those of slots "
-                        + purge.slots());
+                () -> "the last copies of moved keys are deleted: " + cluster.nameOf(cluster.redis().node(purge.owner())) + " never received the keys of slots " + purge.slots());
     }
 
-    /** Redis deletes the keys of a slot that it loses, so the source of a move must not win its slots back from the target. */
+    /**
+     * Checks that the source of a migration does not win its slots back from the target. Redis deletes the keys of a
+     * slot that a node loses.
+     */
     void checkNotWonBack(FakeNode loser, FakeNode winner) {
         cluster.consensus().state().operations().windows().forEach(window -> checkNotWonBack(window, loser, winner));
     }
@@ -88,7 +89,6 @@ final class MovedKeys {
                         .isPresent();
         require(
                 !back || lost.isEmpty(),
-                () -> cluster.nameOf(winner) + " wins slots " + lost + " back from " + cluster.nameOf(loser)
-                        + ", which has their keys by now");
+                () -> cluster.nameOf(winner) + " wins slots " + lost + " back from " + cluster.nameOf(loser) + ", which already holds their keys");
     }
 }

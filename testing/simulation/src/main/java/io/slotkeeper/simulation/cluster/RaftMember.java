@@ -11,9 +11,9 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * One coordinator's part of the log: Raft as in figure 2 of "In Search of an Understandable Consensus Algorithm" (Ongaro and
- * Ousterhout, 2014), with votes in advance, and without snapshots. Nothing is answered before the disk has it; a crash loses
- * what the disk has not.
+ * One coordinator's Raft member, as in figure 2 of "In Search of an Understandable Consensus Algorithm" (Ongaro and
+ * Ousterhout, 2014), with pre-vote and without snapshots. A member replies only after its disk write has completed, and
+ * a crash loses everything that is not on disk.
  */
 final class RaftMember {
     private static final long HEARTBEAT_MICROS = 150_000;
@@ -45,10 +45,10 @@ final class RaftMember {
         LEADER
     }
 
-    /** A record of a term; none in the first one of a leader. */
+    /** A log entry. The first entry of a leader's term has no record. */
     record Entry(long term, Optional<SlotMapRecord> record) {}
 
-    /** What survives a crash, once it is written. */
+    /** The persistent state, which survives a crash once it is written. */
     private record Disk(long term, RaftMember vote, List<Entry> log) {
         Disk with(long newTerm, RaftMember newVote) {
             return new Disk(newTerm, newVote, log);
@@ -87,7 +87,7 @@ final class RaftMember {
         return process.isUp() && role == Role.LEADER;
     }
 
-    /** All members have these records, and they are committed. */
+    /** Starts with these entries, which all members have and which are committed. */
     void begin(List<Entry> committed) {
         disk = new Disk(1, null, List.copyOf(committed));
         memory = disk;
@@ -103,7 +103,7 @@ final class RaftMember {
         ready = false;
     }
 
-    /** Another process reads what the disk has. */
+    /** Starts a new process from the state on disk. */
     void restart(boolean forgets) {
         disk = forgets ? disk.with(0, null).with(raft.firstEntries()) : disk;
         memory = disk;
@@ -119,7 +119,7 @@ final class RaftMember {
         dueNanos = raft.time().nanos() + micros * 1000;
     }
 
-    /** The election timeout. One watch for each life. */
+    /** Runs the election timer. Each incarnation of the process has one timer. */
     private void watch() {
         long left = dueNanos - raft.time().nanos();
         if (left <= 0) {
@@ -146,7 +146,7 @@ final class RaftMember {
         }
     }
 
-    /** The leader has handed over: this one need not wait for a timeout. Nothing happens when it is the leader itself. */
+    /** Starts an election without waiting for the timeout, for a leadership transfer. Does nothing on the leader. */
     void electNow() {
         process.run(() -> {
             if (role != Role.LEADER) {
@@ -159,7 +159,7 @@ final class RaftMember {
         long term = memory.term + 1;
         votes.clear();
         if (inAdvance) {
-            // A late vote for the last candidature must not count in this one.
+            // A late vote from the previous election must not count in this one.
             role = Role.FOLLOWER;
             requestVotes(term, true);
             return;
@@ -228,7 +228,10 @@ final class RaftMember {
         return role == Role.CANDIDATE && term == memory.term;
     }
 
-    /** Elected. Decides nothing before a record of its own term is committed: then it knows all that is. */
+    /**
+     * Becomes the leader. The leader decides nothing until an entry of its own term is committed, because only then
+     * does it know all committed entries.
+     */
     void lead() {
         role = Role.LEADER;
         ready = false;
@@ -303,7 +306,10 @@ final class RaftMember {
         }
     }
 
-    /** An old message never shortens what a newer one has brought. */
+    /**
+     * Appends the entries and returns whether the log changed. An old message never truncates entries that a newer
+     * message has added.
+     */
     private boolean take(Append append) {
         for (int i = 0; i < append.entries.size(); i++) {
             int at = append.length + i;
@@ -350,7 +356,7 @@ final class RaftMember {
         }
     }
 
-    /** So much is committed. */
+    /** Advances the commit index and applies the newly committed entries. */
     private void learn(int length) {
         commitLength = Math.max(commitLength, Math.min(length, memory.log.size()));
         raft.committed(this, memory.log, commitLength);
@@ -384,7 +390,7 @@ final class RaftMember {
 
     private void persist(Runnable then) {
         Disk written = memory;
-        // One write after the other, also when the disk has become faster in between.
+        // Writes complete in order, even if the disk has become faster in between.
         diskFreeNanos = Math.max(diskFreeNanos, raft.time().nanos() + raft.diskMicros(this) * 1000);
         process.at(diskFreeNanos, () -> {
             disk = written;
@@ -393,7 +399,7 @@ final class RaftMember {
         });
     }
 
-    /** How much of the log in memory the disk has. */
+    /** Returns the length of the prefix of the in-memory log that is on disk. */
     private int commonLength(List<Entry> written) {
         int length = Math.min(written.size(), memory.log.size());
         while (length > 0 && !written.get(length - 1).equals(memory.log.get(length - 1))) {

@@ -3,21 +3,21 @@ package io.slotkeeper.simulation.cluster;
 import io.slotkeeper.core.protocol.CommandReply;
 import java.util.Optional;
 
-/** How an agent, or the way to it and back, deals with a command. */
+/** What happens to a command at the agent, or on the network in either direction. */
 public enum Reaction {
     OBEY(true, Optional.empty()),
     FAIL(false, Optional.of(CommandReply.Result.FAILED)),
     REFUSE_LATE(false, Optional.of(CommandReply.Result.REFUSED_LATE)),
     REFUSE_STALE(false, Optional.of(CommandReply.Result.REFUSED_STALE)),
-    /** Carried out, but the agent cannot tell. */
+    /** The command is executed, but the agent reports an unknown outcome. */
     DONE_BUT_UNKNOWN(true, Optional.of(CommandReply.Result.UNKNOWN)),
-    /** Not carried out, and the agent cannot tell. */
+    /** The command is not executed, and the agent reports an unknown outcome. */
     UNDONE_AND_UNKNOWN(false, Optional.of(CommandReply.Result.UNKNOWN)),
-    /** Carried out; the reply gets lost. */
+    /** The command is executed, but the reply is lost. */
     DONE_BUT_REPLY_LOST(true, Optional.empty()),
-    /** The command gets lost on its way, and nobody knows. */
+    /** The command is lost in transit, and the sender is not notified. */
     LOST(false, Optional.empty()),
-    /** The command certainly never reaches the agent. */
+    /** The command is not delivered, and the sender knows that. */
     UNDELIVERED(false, Optional.empty());
 
     private final boolean carriedOut;
@@ -32,7 +32,7 @@ public enum Reaction {
         return carriedOut;
     }
 
-    /** The result that is reported whatever became of the command. */
+    /** Returns the result that is reported regardless of what happened to the command. */
     Optional<CommandReply.Result> forced() {
         return forced;
     }

@@ -1,2 +1,5 @@
-/** A whole cluster in memory and virtual time around the real control loops, lease keepers and promises of {@code core}. */
+/**
+ * A whole cluster in memory and virtual time, built around the real control loop, lease and peer lease logic of
+ * {@code core}.
+ */
 package io.slotkeeper.simulation.cluster;

@@ -9,26 +9,30 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * Does the same to servers and to the nodes of the simulator. After each step, the servers must get to where the simulator says they
- * get, and stay there. Where a race between messages decides, it must be where the simulator gets with one of their orders.
+ * Runs the same steps on real servers and on simulated nodes. After each step, the servers must reach the simulator's
+ * state and stay in it. If the result depends on a race between messages, the servers must match the simulator for one
+ * of the possible message orders.
  */
 public final class Comparison {
     private static final long FORM_NANOS = 15_000_000_000L;
-    /** What takes servers longest: 2 s after a start in which they refuse writes, and replication that is looked after once a second. */
+    /**
+     * How long the servers get to reach a state. The slowest cases are the 2 s after a start in which Redis refuses
+     * writes, and the replication cron, which runs once a second.
+     */
     private static final long LONGEST_NANOS = 8_000_000_000L;
 
     private static final long POLL_NANOS = 20_000_000;
     private static final long STILL_NANOS = 1_200_000_000L;
-    /** A node shows a dead one as connected for the moment of each attempt. */
+    /** Covers the moment during each reconnect attempt in which a node lists a dead node as connected. */
     private static final long FLICKER_NANOS = 100_000_000L;
 
     private final RedisBinary binary;
     private final Release release;
 
     /**
-     * Where the two are not the same.
+     * A difference between the simulator and the servers.
      *
-     * @param step number of the last one taken, from 1; 0 for the beginning
+     * @param step the number of the last step taken, from 1; 0 for the initial state
      */
     public record Difference(Schedule schedule, int step, List<String> simulated, List<String> real) {
         @Override
@@ -36,8 +40,7 @@ public final class Comparison {
             String where = step == 0
                     ? "at the beginning"
                     : "after step " + step + ", " + schedule.steps().get(step - 1);
-            return schedule + "\ndiffer " + where + ":\n"
-                    + IntStream.range(0, simulated.size()).mapToObj(this::line).collect(Collectors.joining("\n"));
+            return schedule + "\nthe states differ " + where + ":\n" + IntStream.range(0, simulated.size()).mapToObj(this::line).collect(Collectors.joining("\n"));
         }
 
         private String line(int index) {
@@ -47,20 +50,20 @@ public final class Comparison {
         }
     }
 
-    /** With servers of this binary. */
+    /** Creates a comparison with servers of this binary. */
     public Comparison(RedisBinary binary) {
         this.binary = binary;
         this.release = binary.isValkey() ? Release.VALKEY : Release.of(binary.version());
     }
 
-    /** Takes the steps of a schedule. Blocks for some seconds. */
+    /** Runs the steps of a schedule. Blocks for a few seconds. */
     public Optional<Difference> run(Schedule schedule) {
         try (Nodes real = RealNodes.start(binary, schedule.layout())) {
             return new Run(schedule, new Replay(schedule.layout(), release), real, release).run();
         }
     }
 
-    /** One schedule with both. */
+    /** One run of a schedule on both the simulator and the servers. */
     private static final class Run {
         private final Schedule schedule;
         private final Nodes real;
@@ -87,8 +90,9 @@ public final class Comparison {
         }
 
         /**
-         * Whether a server that was away during a takeover never answers again, a fault of some versions. No further step can be taken with it;
-         * storms have nodes that hang, whatever the cause.
+         * Returns whether a server that was down or stopped during a takeover has stopped answering for good, which is
+         * a bug in some versions. The schedule cannot continue then. The storms cover hanging nodes, whatever the
+         * cause.
          */
         private boolean hasHung(int index) {
             Step step = schedule.steps().get(index);
@@ -104,7 +108,7 @@ public final class Comparison {
             boolean expected = simulated.take(step);
             long end = System.nanoTime() + LONGEST_NANOS;
             boolean done = real.take(step, number);
-            // A server that has just started refuses for a while what it does later.
+            // A server that has just started refuses some commands for a while.
             while (expected && !done && System.nanoTime() - end < 0) {
                 LockSupport.parkNanos(POLL_NANOS);
                 done = real.take(step, number);
@@ -115,10 +119,10 @@ public final class Comparison {
         }
 
         private static String answer(boolean done) {
-            return done ? "does it" : "refuses";
+            return done ? "accepts the step" : "refuses the step";
         }
 
-        /** The servers get there in time. */
+        /** Waits until the servers reach the simulator's state, and returns the difference if they do not in time. */
         private Optional<Difference> settle(int number, long nanos) {
             long end = System.nanoTime() + nanos;
             while (true) {
@@ -139,9 +143,9 @@ public final class Comparison {
             }
         }
 
-        /** Nothing changes any more. */
+        /** Checks that the state of the servers does not change any more. */
         private Optional<Difference> stay(int number) {
-            // That nothing changes shows only when time passes.
+            // Only waiting can show that nothing changes.
             LockSupport.parkNanos(STILL_NANOS);
             return settle(number, FLICKER_NANOS);
         }

@@ -16,7 +16,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongConsumer;
 import java.util.stream.IntStream;
 
-/** The schedules of many seeds, several at a time: most of the time they wait for servers. */
+/** Runs the schedules of many seeds. Several run in parallel, because they mostly wait for servers. */
 public final class Comparisons {
     private static final int MOST_RUNS = 40;
     private static final int REPEATS = 3;
@@ -26,18 +26,18 @@ public final class Comparisons {
     private final AtomicReference<Comparison.Difference> found = new AtomicReference<>();
     private final List<Comparison.Difference> races = new CopyOnWriteArrayList<>();
 
-    /** With servers of this binary. */
+    /** Creates comparisons with servers of this binary. */
     public Comparisons(RedisBinary binary) {
         this.comparison = new Comparison(binary);
     }
 
     /**
-     * Takes the seeds of a range until one shows a difference, and does so in {@value #REPEATS} more runs.
+     * Runs a range of seeds until one shows a difference that also occurs in {@value #REPEATS} more runs.
      *
-     * @param atOnce how many clusters run side by side
-     * @param done hears how many are done, from any thread
-     * @return the shortest schedule that was found to differ, in at most {@value #MOST_RUNS} further runs
-     * @throws InterruptedException if the thread is interrupted; the clusters end soon
+     * @param atOnce how many clusters run in parallel
+     * @param done receives the number of completed seeds, on any thread
+     * @return the shortest differing schedule that was found in at most {@value #MOST_RUNS} further runs
+     * @throws InterruptedException if the thread is interrupted; the clusters stop soon afterwards
      */
     public Optional<Comparison.Difference> run(long from, long count, int atOnce, LongConsumer done)
             throws InterruptedException {
@@ -69,7 +69,10 @@ public final class Comparisons {
         return Optional.ofNullable(found.get()).map(this::shortest);
     }
 
-    /** Servers that are given one schedule do not always end alike: what they did besides that which the simulator does. */
+    /**
+     * Returns the differences that did not occur in every repeat. Real servers do not always end a schedule in the same
+     * state, and these are the outcomes that the simulator does not model.
+     */
     public List<Comparison.Difference> races() {
         return List.copyOf(races);
     }

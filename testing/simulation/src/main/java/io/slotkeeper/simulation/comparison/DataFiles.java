@@ -9,7 +9,7 @@ import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The dump and the append-only files of a server, and one copy of them that somebody keeps. */
+/** The RDB and AOF files of a server, and one backup of them. */
 final class DataFiles {
     private final Path directory;
     private final Path copy;
@@ -26,11 +26,11 @@ final class DataFiles {
             }
             copyData(directory, copy);
         } catch (IOException e) {
-            throw new UncheckedIOException("The data in " + directory + " cannot be copied", e);
+            throw new UncheckedIOException("Cannot back up the data in " + directory, e);
         }
     }
 
-    /** Puts the copy in the place of the files; without one there are none. */
+    /** Replaces the files with the backup. Without a backup, this only deletes the files. */
     void restore() {
         clear();
         try {
@@ -38,7 +38,7 @@ final class DataFiles {
                 copyData(copy, directory);
             }
         } catch (IOException e) {
-            throw new UncheckedIOException("The data in " + copy + " cannot be put back", e);
+            throw new UncheckedIOException("Cannot restore the data from " + copy, e);
         }
     }
 

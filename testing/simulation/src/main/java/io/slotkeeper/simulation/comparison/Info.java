@@ -4,7 +4,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.regex.Pattern;
 
-/** The fields of {@code INFO}, read as an agent reads them. */
+/** The fields of {@code INFO}, interpreted as an agent interprets them. */
 record Info(Map<String, String> fields) {
     private static final Pattern REPLICA = Pattern.compile("slave\\d+");
     private static final long NEVER_UP_SECONDS = 1_000_000_000;
@@ -58,13 +58,16 @@ record Info(Map<String, String> fields) {
                 offset());
     }
 
-    /** A replica of Redis 6.2 tells 1 once it has given up going on where it stopped, whatever it holds. */
+    /**
+     * Returns the replication offset. A Redis 6.2 replica that has given up on a partial resync reports a
+     * {@code slave_repl_offset} of 1, whatever data it holds.
+     */
     private long offset() {
         boolean own = !isReplica() || (fields.get("redis_version").startsWith("6.") && fields.containsKey("db0"));
         return number(own ? "master_repl_offset" : "slave_repl_offset", 0);
     }
 
-    /** Its append-only file does not hold its data yet, as after a full copy. */
+    /** Returns whether the AOF is being rewritten and does not hold the data yet, as after a full sync. */
     boolean isRewriting() {
         return number("aof_rewrite_in_progress", 0) + number("aof_rewrite_scheduled", 0) > 0;
     }

@@ -3,22 +3,21 @@ package io.slotkeeper.simulation.comparison;
 import io.slotkeeper.testkit.NativeCluster;
 
 /**
- * The cluster that a schedule begins with: the first nodes are primaries with equal shares of the slots, the others their replicas in
- * turn, all in sync and without keys.
+ * The initial cluster of a schedule. The first nodes are primaries with equal shares of the slots, and the others are
+ * assigned to them as replicas, round-robin. All nodes are in sync and empty.
  *
  * @param nodes 2 to 4
  * @param shards 1 or 2
- * @param appendOnly whether the nodes keep an append-only file; otherwise they have what was saved
+ * @param appendOnly whether the nodes keep an AOF; otherwise they restart from their last RDB
  */
 public record Layout(int nodes, int shards, boolean appendOnly) {
-    /** The first slot of a shard, from 0; for the number of shards, the number of slots. */
+    /** Returns the first slot of a shard, counted from 0. Passing the number of shards returns the number of slots. */
     int firstSlot(int shard) {
         return NativeCluster.SLOTS * shard / shards;
     }
 
     @Override
     public String toString() {
-        return nodes + " nodes, " + shards + (shards == 1 ? " shard" : " shards")
-                + (appendOnly ? ", append-only files" : ", dumps only");
+        return nodes + " nodes, " + shards + (shards == 1 ? " shard" : " shards") + (appendOnly ? ", AOF" : ", RDB only");
     }
 }

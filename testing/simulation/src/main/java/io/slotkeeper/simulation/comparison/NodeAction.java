@@ -1,20 +1,20 @@
 package io.slotkeeper.simulation.comparison;
 
-/** What can be done to a node. */
+/** An action that a schedule performs on a node. */
 public enum NodeAction {
     /** A client writes one key. */
     WRITE(30, Condition.RUNNING),
-    /** {@code SAVE}: the node has a dump of what it holds. */
+    /** {@code SAVE}: the node writes an RDB. */
     SAVE(10, Condition.RUNNING),
-    /** Somebody keeps a copy of the node's data files. */
+    /** The node's data files are backed up. */
     BACK_UP(8, Condition.RUNNING),
     /** {@code kill -9}. */
     KILL(18, Condition.RUNNING),
-    /** The node starts with the files it has. */
+    /** The node starts from its current files. */
     START(16, Condition.DOWN),
-    /** The node starts, and somebody has put the copy of its files back before. */
+    /** The node starts from the backup of its files. */
     START_OLD(8, Condition.DOWN),
-    /** The node starts without any data; it still knows the cluster. */
+    /** The node starts without data, but still knows the cluster. */
     START_EMPTY(4, Condition.DOWN),
     /** SIGSTOP. */
     STOP(5, Condition.RUNNING),
@@ -28,21 +28,21 @@ public enum NodeAction {
     FORGET(3, Condition.RUNNING),
     /** {@code CLUSTER MEET} with the other node. */
     MEET(3, Condition.RUNNING),
-    /** The node holds full copies back from its replicas, as after a start. */
+    /** The node blocks full syncs to its replicas, as after a start. */
     HOLD_COPIES(3, Condition.RUNNING),
-    /** Full copies of what the node holds begin and do not end. */
+    /** Full syncs from the node start but never complete. */
     STALL_COPIES(5, Condition.RUNNING),
-    /** The node gives full copies to its replicas. */
+    /** The node allows full syncs to its replicas. */
     ALLOW_COPIES(14, Condition.RUNNING),
-    /** The replica cannot log in to its primary any more. */
+    /** The replica can no longer authenticate to its primary. */
     BREAK_LINK(5, Condition.RUNNING),
-    /** It can again. */
+    /** The replica can authenticate again. */
     MEND_LINK(5, Condition.RUNNING);
 
     private final int weight;
     private final Condition condition;
 
-    /** What a node's process can be. */
+    /** The state of a node's process. */
     public enum Condition {
         RUNNING,
         STOPPED,
@@ -54,17 +54,17 @@ public enum NodeAction {
         this.condition = condition;
     }
 
-    /** How often it is drawn among all that make sense. */
+    /** Returns the relative frequency of this action among the applicable ones. */
     int weight() {
         return weight;
     }
 
-    /** What a node has to be for it; nothing is done to another. */
+    /** Returns the process state that this action requires. In any other state the action does nothing. */
     public Condition condition() {
         return condition;
     }
 
-    /** What the node is afterwards. */
+    /** Returns the process state after this action. */
     Condition after() {
         return switch (this) {
             case KILL -> Condition.DOWN;

@@ -3,17 +3,17 @@ package io.slotkeeper.simulation.comparison;
 import java.util.List;
 import java.util.Optional;
 
-/** Some nodes of one cluster that things are done to: real servers, or those of the simulator. */
+/** The nodes of one cluster that a schedule acts on: either real servers or simulated nodes. */
 interface Nodes extends AutoCloseable {
     /**
-     * Does it, or finds that it cannot be done. A step about a process that is not there, or is there already, does nothing.
+     * Performs a step. Does nothing if the node's process is not in the state that the step requires.
      *
-     * @param number of the step, from 1: what a write writes
-     * @return whether the node did not refuse it
+     * @param number the number of the step, from 1; a write uses it in its key
+     * @return whether the node accepted the step
      */
     boolean take(Step step, int number);
 
-    /** What each node says now; empty for one that does not run or answer. */
+    /** Returns the current state of each node; empty for a node that is down or does not answer. */
     List<Optional<ServerState>> look();
 
     @Override

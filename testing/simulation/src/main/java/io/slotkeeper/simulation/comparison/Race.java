@@ -4,10 +4,10 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * An order in which messages may come. Each number has a bit for each node.
+ * One possible order of messages. Each component is a bit mask with one bit per node.
  *
- * @param primaryFirst the replicas that hear a demoted primary before its successor
- * @param late those that connect after the others, and miss the full copy that these begin
+ * @param primaryFirst the replicas that receive gossip from a demoted primary before gossip from its successor
+ * @param late the replicas that connect after the others, and miss the full sync that the others start
  */
 record Race(int primaryFirst, int late) {
     static final Race NONE = new Race(0, 0);

@@ -45,7 +45,7 @@ final class RealNode {
         probe.command("CLUSTER", "MEET", other.server.address().getHost(), Integer.toString(other.server.port()));
     }
 
-    /** Writes a key into a slot that it owns; into any if it owns none, which it refuses. */
+    /** Writes a key into a slot that the node owns. If it owns none, uses slot 0, and the node refuses the write. */
     void write(int number) {
         int slot = Math.max(0, probe.myself().slots().set().nextSetBit(0));
         probe.command("SET", "{" + HashTags.forSlot(slot) + "}" + number, "");
@@ -67,18 +67,19 @@ final class RealNode {
         }
     }
 
-    /** Copies begin when they are not held back, and take long for each key when they are stalled. */
+    /** Configures full syncs: held syncs do not start, and stalled syncs take very long for each key. */
     void copies(boolean held, boolean stalled) {
         probe.command("CONFIG", "SET", KEY_DELAY, stalled ? LONG_MICROS : "0");
         probe.command("CONFIG", "SET", "repl-diskless-sync-delay", held ? LONG_SECONDS : "0");
         if (!stalled && probe.info("rdb_bgsave_in_progress").equals("1")) {
-            // The process that sends the copy keeps its delay, and before Redis 7.2 the replicas' connections open.
+            // The child process that sends the RDB keeps its delay. Before Redis 7.2 it also keeps the replicas'
+            // connections open.
             children().forEach(ProcessHandle::destroyForcibly);
             probe.command("CLIENT", "KILL", "TYPE", "replica");
         }
     }
 
-    /** At once, also when its copies are stalled. */
+    /** Saves an RDB without delay, even if full syncs are stalled. */
     void save() {
         String delay = probe.config(KEY_DELAY);
         probe.command("CONFIG", "SET", KEY_DELAY, "0");
@@ -89,7 +90,7 @@ final class RealNode {
         }
     }
 
-    /** With its child: one that is stalled would keep its connections open for minutes. */
+    /** Kills the server and its child process. A stalled child would keep the connections open for minutes. */
     void kill() {
         List<ProcessHandle> children = children();
         server.close();
@@ -103,13 +104,13 @@ final class RealNode {
                 .toList();
     }
 
-    /** With a password that the primary does not take, the link breaks and does not come back. */
+    /** Sets {@code masterauth} and reconnects. With a wrong password, the replication link stays down. */
     void loginToPrimary(String password) {
         probe.command("CONFIG", "SET", "masterauth", password);
         try {
             probe.command("CLIENT", "KILL", "TYPE", "master");
         } catch (JedisException e) {
-            // It has no such connection.
+            // The node has no connection to a primary.
         }
     }
 }

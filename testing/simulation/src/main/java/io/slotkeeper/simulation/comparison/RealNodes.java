@@ -18,7 +18,10 @@ import java.util.stream.IntStream;
 import redis.clients.jedis.exceptions.JedisDataException;
 import redis.clients.jedis.exceptions.JedisException;
 
-/** Real servers, with the settings that Slotkeeper gives them. In the order of their ids, which decides ties between them. */
+/**
+ * Real servers with the settings that Slotkeeper applies. They are sorted by node ID, because the ID breaks ties
+ * between nodes.
+ */
 final class RealNodes implements Nodes {
     private static final long POLL_NANOS = 5_000_000;
 
@@ -37,9 +40,9 @@ final class RealNodes implements Nodes {
         nodes.forEach(node -> numbers.put(node.id(), numbers.size()));
     }
 
-    /** Starts the servers; {@link #look} tells when they have found each other. */
+    /** Starts the servers. Use {@link #look} to see when the cluster has formed. */
     static RealNodes start(RedisBinary binary, Layout layout) {
-        // Nothing but what the schedule does is to move the offsets.
+        // Only the schedule may advance the replication offsets, so replication pings are turned off in effect.
         LocalRedisGroup group =
                 LocalRedisGroup.start(binary, layout.nodes(), options -> options.withPersistence(layout.appendOnly())
                         .withLine("repl-ping-replica-period 3600"));
@@ -72,7 +75,7 @@ final class RealNodes implements Nodes {
         }
     }
 
-    /** As soon as it has heard of that primary. */
+    /** Makes a node replicate a primary as soon as it knows that primary and its slots. */
     private static void follow(RealNode replica, RealNode primary) {
         while (replica.probe().clusterNodes().stream()
                 .noneMatch(
@@ -94,7 +97,7 @@ final class RealNodes implements Nodes {
             take(step, node, number);
             return true;
         } catch (JedisDataException e) {
-            // The node refuses it: that is the answer.
+            // A refusal is a valid result of the step.
             return false;
         }
     }
@@ -144,7 +147,7 @@ final class RealNodes implements Nodes {
         try {
             return Optional.of(state(node));
         } catch (JedisException e) {
-            // Not there yet, loading, writing files or shaking hands: whoever looks will look again.
+            // The node is starting, loading, writing files or in a handshake. The caller polls again.
             return Optional.empty();
         }
     }
@@ -154,10 +157,10 @@ final class RealNodes implements Nodes {
         Info info = Info.of((String) probe.command("INFO"));
         List<ListedNode> views = probe.clusterNodes();
         if (views.stream().anyMatch(view -> !numbers.containsKey(view.id()))) {
-            throw new JedisException("shaking hands");
+            throw new JedisException("a cluster handshake is in progress");
         }
         if (info.isRewriting()) {
-            throw new JedisException("writing its files");
+            throw new JedisException("an AOF rewrite is in progress");
         }
         Map<Integer, String> known = new HashMap<>();
         views.forEach(view -> known.put(numbers.get(view.id()), known(view)));
@@ -175,7 +178,7 @@ final class RealNodes implements Nodes {
 
     private String known(ListedNode view) {
         NodeAction.Condition condition = nodes.get(numbers.get(view.id())).condition();
-        // A link to a stopped node is made anew from time to time.
+        // Redis reconnects to a stopped node from time to time, so the state of that link is ignored.
         boolean linked = view.linkUp() || view.myself() || condition == NodeAction.Condition.STOPPED;
         return (linked ? "" : "?") + (condition == NodeAction.Condition.RUNNING && !view.primary() ? "r" : "");
     }

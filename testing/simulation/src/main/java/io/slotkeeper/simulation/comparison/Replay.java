@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** The simulator's way through a schedule. It can be gone once more, with another order of messages in its last step. */
+/** The simulator's run through a schedule. It can be repeated with a different message order in the last step. */
 final class Replay {
     private final Layout layout;
     private final Release release;
@@ -23,7 +23,7 @@ final class Replay {
         look();
     }
 
-    /** Returns whether the node does it. */
+    /** Performs a step, and returns whether the node accepted it. */
     boolean take(Step step) {
         return take(new Taken(step, Race.NONE));
     }
@@ -42,12 +42,15 @@ final class Replay {
         names.remember(states);
     }
 
-    /** A line for each node. */
+    /** Returns the current state, one line per node. */
     List<String> state() {
         return state;
     }
 
-    /** The same steps, if some order of messages in the last one ends in that state. */
+    /**
+     * Returns a replay of the same steps that ends in the wanted state, if some message order in the last step leads
+     * there.
+     */
     Optional<Replay> raced(List<String> wanted) {
         return Race.all(taken.isEmpty() ? 0 : layout.nodes())
                 .map(this::again)

@@ -8,7 +8,7 @@ import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** What is done to a cluster, one thing after the other. A seed gives one schedule. */
+/** A sequence of steps to perform on a cluster. The seed determines the schedule. */
 public record Schedule(long seed, Layout layout, List<Step> steps) {
     private static final int FEWEST_NODES = 2;
     private static final int MOST_NODES = 4;
@@ -20,7 +20,7 @@ public record Schedule(long seed, Layout layout, List<Step> steps) {
         steps = List.copyOf(steps);
     }
 
-    /** The schedule of a seed. */
+    /** Generates the schedule of a seed. */
     public static Schedule of(long seed) {
         Random random = new Random(seed);
         int nodes = FEWEST_NODES + random.nextInt(MOST_NODES - FEWEST_NODES + 1);
@@ -44,14 +44,14 @@ public record Schedule(long seed, Layout layout, List<Step> steps) {
     private static NodeAction draw(Random random, NodeAction.Condition condition, Layout layout) {
         List<NodeAction> tickets = Arrays.stream(NodeAction.values())
                 .filter(action -> action.condition() == condition)
-                // What stalls copies stalls the append-only file too.
+                // The setting that stalls full syncs also stalls AOF rewrites.
                 .filter(action -> action != NodeAction.STALL_COPIES || !layout.appendOnly())
                 .flatMap(action -> Collections.nCopies(action.weight(), action).stream())
                 .toList();
         return tickets.get(random.nextInt(tickets.size()));
     }
 
-    /** The same with other steps. */
+    /** Returns a copy with different steps. */
     Schedule with(List<Step> others) {
         return new Schedule(seed, layout, others);
     }

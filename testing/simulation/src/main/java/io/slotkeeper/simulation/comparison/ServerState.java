@@ -6,16 +6,19 @@ import java.util.OptionalInt;
 import java.util.SortedSet;
 
 /**
- * What a node that runs says of itself.
+ * The state that a running node reports.
  *
- * @param primary the node that it follows; empty when it is a primary
- * @param replicas primary: how many it feeds, and how many have no link yet
- * @param link replica: whether the link to its primary is up, whether it holds a complete data set, and whether a full copy is on its way
- * @param history whose data it holds, and up to where
- * @param writes the steps whose writes it holds
- * @param configEpoch as {@code CLUSTER NODES} has it: a replica shows that of its primary
- * @param known the nodes that it knows, itself included: {@code ?} without a connection, {@code r} when it takes a node that runs for a replica
- * @param owners who it thinks owns the first slot of each shard; -1 for nobody
+ * @param primary the node that it replicates; empty for a primary
+ * @param replicas on a primary: how many replicas are online, and how many are still waiting for a full sync or
+ *     receiving it
+ * @param link on a replica: whether the replication link is up, whether the data set is complete, and whether a full
+ *     sync is in progress
+ * @param history the replication IDs and offset of its data
+ * @param writes the numbers of the steps whose writes it holds
+ * @param configEpoch as in {@code CLUSTER NODES}, where a replica shows the epoch of its primary
+ * @param known the nodes that it knows, itself included: {@code ?} marks a disconnected node, and {@code r} a running
+ *     node that it lists as a replica
+ * @param owners the node that it lists as the owner of each shard's first slot; -1 for none
  */
 record ServerState(
         OptionalInt primary,
@@ -32,9 +35,9 @@ record ServerState(
     record Link(boolean up, boolean synced, boolean copying) {}
 
     /**
-     * Replication ids and the run id, as the node names them.
+     * The run ID and the replication IDs, as the node reports them.
      *
-     * @param former that before the present one; empty for none
+     * @param former the previous replication ID; empty if there is none
      */
     record History(String runId, String id, String former, long offset) {}
 }

@@ -7,18 +7,18 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * Calls ids that a server draws by chance by short names, in the order in which they are first seen, so that two clusters can be
- * compared. Offsets become ranks among the nodes that hold data of the same history.
+ * Replaces the servers' random IDs with short names, in order of first appearance, so that two clusters can be
+ * compared. Offsets are replaced with their rank among the nodes of the same replication history.
  */
 final class ShortNames {
     private final Map<String, String> names = new HashMap<>();
 
-    /** One line for each node. New ids are named for good only by {@link #remember}. */
+    /** Returns one line per node. The names of new IDs become permanent only with {@link #remember}. */
     List<String> describe(List<Optional<ServerState>> nodes) {
         return describe(nodes, new HashMap<>(names));
     }
 
-    /** These nodes are as they should be: their ids keep their names. */
+    /** Makes the names of these nodes' IDs permanent. Call this once the nodes are in the expected state. */
     void remember(List<Optional<ServerState>> nodes) {
         describe(nodes, names);
     }
@@ -32,20 +32,12 @@ final class ShortNames {
     private static String describe(ServerState node, List<Optional<ServerState>> all, Map<String, String> names) {
         ServerState.History history = node.history();
         String role = node.primary().isEmpty()
-                ? "primary feeding " + node.replicas().fed() + ", not yet "
-                        + node.replicas().waiting()
-                : "replica of " + node.primary().getAsInt() + (node.link().up() ? " linked" : " without link")
-                        + (node.link().synced() ? " synced" : "")
-                        + (node.link().copying() ? " copying" : "");
+                ? "primary, replicas online " + node.replicas().fed() + ", waiting " + node.replicas().waiting() : "replica of " + node.primary().getAsInt() + (node.link().up() ? ", link up" : ", link down") + (node.link().synced() ? ", synced" : "") + (node.link().copying() ? ", in full sync" : "");
         String known = node.known().entrySet().stream()
                 .sorted(Map.Entry.comparingByKey())
                 .map(other -> other.getKey() + other.getValue())
                 .collect(Collectors.joining(" "));
-        return role + "; process " + name(history.runId(), 'p', names) + ", history " + name(history.id(), 'h', names)
-                + (history.former().isEmpty() ? "" : " after " + name(history.former(), 'h', names))
-                + ", rank " + rank(history, all)
-                + ", writes " + node.writes() + ", epoch " + node.configEpoch() + ", knows " + known + ", slots of "
-                + node.owners();
+        return role + "; process " + name(history.runId(), 'p', names) + ", history " + name(history.id(), 'h', names) + (history.former().isEmpty() ? "" : " after " + name(history.former(), 'h', names)) + ", offset rank " + rank(history, all) + ", writes " + node.writes() + ", epoch " + node.configEpoch() + ", knows " + known + ", slot owners " + node.owners();
     }
 
     private static String name(String id, char kind, Map<String, String> names) {
@@ -57,7 +49,7 @@ final class ShortNames {
         return known;
     }
 
-    /** How many different offsets of the same history are lower. */
+    /** Returns the number of distinct lower offsets in the same replication history. */
     private static long rank(ServerState.History history, List<Optional<ServerState>> all) {
         return all.stream()
                 .flatMap(Optional::stream)

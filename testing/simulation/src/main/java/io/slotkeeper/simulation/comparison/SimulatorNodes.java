@@ -13,9 +13,12 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.stream.IntStream;
 
-/** The nodes of the simulator. After each step enough time passes for everything that comes of it. */
+/** The simulated nodes of a comparison. After each step, enough virtual time passes for all its effects. */
 final class SimulatorNodes implements Nodes {
-    /** All steps of a schedule take less than the minute for which a node stays forgotten, as with servers. */
+    /**
+     * Short enough that a whole schedule fits into the one-minute ban of {@code CLUSTER FORGET}, as it does on real
+     * servers.
+     */
     private static final long SETTLE_MILLIS = 3000;
 
     private final Layout layout;
@@ -34,7 +37,7 @@ final class SimulatorNodes implements Nodes {
         nodes.run(SETTLE_MILLIS);
     }
 
-    /** From now on messages come in this order. */
+    /** Sets the order in which messages arrive. */
     void order(Race race) {
         IntStream.range(0, layout.nodes())
                 .forEach(node -> nodes.race(node, race.hearsPrimaryFirst(node), race.connectsLate(node)));
@@ -136,6 +139,6 @@ final class SimulatorNodes implements Nodes {
 
     @Override
     public void close() {
-        // Nothing but memory.
+        // Simulated nodes hold no resources.
     }
 }

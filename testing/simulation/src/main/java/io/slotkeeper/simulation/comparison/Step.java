@@ -1,10 +1,10 @@
 package io.slotkeeper.simulation.comparison;
 
 /**
- * One thing that is done.
+ * One step of a schedule.
  *
- * @param node whom it is done to, from 0
- * @param other whom it is about, for actions between two
+ * @param node the index of the node that the action is performed on, from 0
+ * @param other the index of the second node, for actions that involve two
  */
 public record Step(NodeAction action, int node, int other) {
     @Override

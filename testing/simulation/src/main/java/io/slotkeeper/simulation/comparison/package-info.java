@@ -1,5 +1,5 @@
 /**
- * Holds the nodes of the simulator against real servers: the same random schedules for both, and what can be seen of them afterwards
- * must agree. What differs is a mistake of the simulator.
+ * Compares the simulated nodes with real servers. Both run the same random schedules, and their observable state must
+ * match. A difference is a bug in the simulator.
  */
 package io.slotkeeper.simulation.comparison;

@@ -12,20 +12,20 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Losses that are violations even if the product reports them. A write is <em>protected</em> until an election or the operator chooses a data
- * set that lacks it.
+ * Detects losses that are violations even if Slotkeeper reports them. A write is <em>protected</em> until an election
+ * or the operator chooses a data set that lacks it.
  *
- * <pre>
- * a switchover         loses no write that the old primary holds
- * a full sync          does not overwrite the last copy of a protected write
- * a restarted primary  does not serve without a protected write that another node holds
- * </pre>
+ * <ul>
+ *   <li>A switchover must not lose a write that the old primary holds.
+ *   <li>A full sync must not overwrite the last copy of a protected write.
+ *   <li>A restarted primary must not serve without a protected write that another node holds.
+ * </ul>
  */
 final class AvoidableLossCheck {
     private final CheckedCluster cluster;
     private final WriteLedger ledger;
     private final List<Choice> choices = new ArrayList<>();
-    /** Nodes whose data set came from their own disk and lacks writes that they held before. */
+    /** The nodes that loaded their data set from their own disk, and lack writes that they held before. */
     private final Map<FakeNode, Restart> restarts = new HashMap<>();
 
     private record Restart(Lineage lineageOnDisk, boolean duringOtherFault) {}
@@ -37,7 +37,7 @@ final class AvoidableLossCheck {
         this.ledger = ledger;
     }
 
-    /** The shard continues with the data of this node, by an election or at the operator's request. */
+    /** Records that the shard continues with this node's data, by an election or at the operator's request. */
     void chosen(FakeNode node) {
         choices.add(new Choice(cluster.shardOf(node), node.data, cluster.nanos()));
     }
@@ -116,7 +116,7 @@ final class AvoidableLossCheck {
         return exemption.isPresent();
     }
 
-    /** The newest protected write that one data set holds and the other lacks. */
+    /** Returns the newest protected write that {@code data} holds and {@code other} lacks. */
     private Optional<Write> newestProtected(String shard, Write data, Write other) {
         Write common = Write.common(data, other);
         for (Write write = data; write != common; write = write.before()) {
@@ -134,7 +134,7 @@ final class AvoidableLossCheck {
                 .allMatch(choice -> Write.holds(choice.data, write));
     }
 
-    /** In memory or on disk. */
+    /** Returns whether any other node holds the write, in memory or on disk. */
     private boolean isHeldByAnother(Write write, FakeNode except) {
         return cluster.nodes().stream()
                 .filter(node -> node != except)

@@ -3,24 +3,24 @@ package io.slotkeeper.simulation.loss;
 import io.slotkeeper.simulation.redis.FakeNode;
 import java.util.Collection;
 
-/** What the loss checks need to know about the simulated cluster. */
+/** The view of the simulated cluster that the loss checks need. */
 public interface CheckedCluster {
-    /** The virtual time. */
+    /** Returns the virtual time. */
     long nanos();
 
     Collection<FakeNode> nodes();
 
-    /** The id of the node's shard in the committed map; empty for a node outside it. */
+    /** Returns the ID of the node's shard in the committed map; empty for a node that is not in the map. */
     String shardOf(FakeNode node);
 
     String nameOf(FakeNode node);
 
-    /** Whether the servers have functions, in which agents store the lineage of the data. */
+    /** Returns whether the servers support functions, in which agents store the replication history. */
     boolean keepsLineage();
 
-    /** Whether the committed map left the shard without slots at any time since then. */
+    /** Returns whether the shard had no slots in the committed map at any time since {@code nanos}. */
     boolean hadNoSlotsSince(String shard, long nanos);
 
-    /** Counts an exemption that has applied. */
+    /** Records that an exemption has applied. */
     void exempt(Exemption exemption);
 }

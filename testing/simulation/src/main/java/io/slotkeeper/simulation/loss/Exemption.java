@@ -6,8 +6,8 @@ public enum Exemption {
     RESTART_DURING_OTHER_FAULT(
             "a primary restarted during another fault, and served old data before it was compared with the other nodes"),
     SAME_LINEAGE_NOTE(
-            "primary and replica both restarted, from files that were written between the same two lineage notes"),
-    NO_LINEAGE("a primary of Redis 6.2, which stores no lineage, restarted and its data was kept"),
+            "primary and replica both restarted, from files that were written between the same two replication history markers"),
+    NO_LINEAGE("a primary of Redis 6.2, which stores no replication history, restarted and its data was kept"),
     PRIMARY_FOLLOWS_NO_NODE(
             "a demoted primary of Redis 7.2 or 8 could not be promoted again, and the operator ran a failover"),
     AGENT_DOWN_DURING_FAULT(
@@ -19,7 +19,7 @@ public enum Exemption {
         this.description = description;
     }
 
-    /** When it applies, and what is not checked then. */
+    /** Returns when the exemption applies, and what is not checked then. */
     public String description() {
         return description;
     }

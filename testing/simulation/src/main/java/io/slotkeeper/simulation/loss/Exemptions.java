@@ -24,12 +24,12 @@ public record Exemptions(Map<Exemption, Long> counts) {
         return counts.getOrDefault(exemption, 0L);
     }
 
-    /** The same run, in which that exemption has applied too. */
+    /** Returns the exemptions of the same run with this one added. */
     public Exemptions with(Exemption exemption) {
         return count(exemption) > 0 ? this : plus(new Exemptions(Map.of(exemption, 1L)));
     }
 
-    /** The sum of two sets of runs. */
+    /** Returns the sum of two sets of runs. */
     public Exemptions plus(Exemptions other) {
         Map<Exemption, Long> sum = new EnumMap<>(Exemption.class);
         sum.putAll(counts);
@@ -37,7 +37,7 @@ public record Exemptions(Map<Exemption, Long> counts) {
         return new Exemptions(sum);
     }
 
-    /** Every exemption with its count, zeros included. */
+    /** Lists every exemption with its count, including zeros. */
     @Override
     public String toString() {
         return Arrays.stream(Exemption.values())

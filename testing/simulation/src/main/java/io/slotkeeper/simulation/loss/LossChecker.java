@@ -16,8 +16,9 @@ import io.slotkeeper.simulation.redis.Write;
 import java.util.Collection;
 
 /**
- * Checks invariants 5 and 6 of docs/simulator.md. {@link ReportedLossCheck} has the rule that every loss is reported, and
- * {@link AvoidableLossCheck} the losses that must not happen at all. A method that finds a violation throws {@code InvariantViolation}.
+ * Checks invariants 5 and 6 of docs/simulator.md. {@link ReportedLossCheck} checks that every loss is reported, and
+ * {@link AvoidableLossCheck} detects losses that must not happen at all. A method that finds a violation throws
+ * {@code InvariantViolation}.
  */
 public final class LossChecker {
     private final CheckedCluster cluster;
@@ -31,19 +32,19 @@ public final class LossChecker {
         this.avoidable = new AvoidableLossCheck(cluster, ledger);
     }
 
-    /** Counts what the primaries hold now as acknowledged. */
+    /** Counts the data that the primaries hold now as acknowledged. */
     public void begin(Collection<Shard> shards) {
         for (Shard shard : shards) {
             ledger.begin(shard.id(), node(shard.primary().id()), cluster.nanos());
         }
     }
 
-    /** The number of acknowledged writes. */
+    /** Returns the number of acknowledged writes. */
     public long acknowledged() {
         return ledger.size();
     }
 
-    /** The number of acknowledged writes that {@link #checkEnd} found missing. */
+    /** Returns the number of acknowledged writes that {@link #checkEnd} found missing. */
     public long lost() {
         return lost;
     }
@@ -52,17 +53,17 @@ public final class LossChecker {
         ledger.acknowledge(cluster.shardOf(node), node, write, cluster.nanos()).ifPresent(avoidable::checkServing);
     }
 
-    /** A leader proposes an election; the newest state of the old primary that it knows was read at that time. */
+    /** Records a proposed election. The leader's newest state of the old primary was read at {@code heartbeatNanos}. */
     public void onElectionProposed(Election election, long heartbeatNanos) {
         reports.estimated(election, heartbeatNanos);
     }
 
-    /** A record was committed and accepted in that state. */
+    /** Processes a record that was committed and accepted in the state {@code before}. */
     public void onCommitted(SlotMapRecord record, ClusterState before) {
         reports.committed(record, before, cluster.nanos());
         if (record instanceof PrimaryElected elected
                 && node(elected.election().candidate()).isPrimary()) {
-            // The map follows a promotion that has happened already.
+            // The promotion has already happened, and this election only updates the map.
             avoidable.chosen(node(elected.election().candidate()));
         } else if (record instanceof ElectionAborted aborted && aborted.text().contains("are lost")) {
             avoidable.chosen(node(before.elections().get(aborted.shard()).former()));
@@ -78,7 +79,7 @@ public final class LossChecker {
         }
     }
 
-    /** The operator has chosen the data of this node. */
+    /** Records that the operator has chosen this node's data. */
     public void onOperatorChoice(FakeNode node) {
         avoidable.chosen(node);
     }
@@ -87,12 +88,12 @@ public final class LossChecker {
         avoidable.started(node, withLess, duringOtherFault);
     }
 
-    /** A full sync is about to replace writes that the primary lacks. */
+    /** Checks a full sync that is about to overwrite writes that the primary lacks. */
     public void onOverwrite(FakeNode primary, FakeNode replica) {
         avoidable.checkFullSync(primary, replica);
     }
 
-    /** Whether no replica of a shard holds more of the data set that clients saw last than its primary does. */
+    /** Returns whether the primary holds at least as much of the last served data set as each of its replicas. */
     public boolean holdsMost(Shard shard) {
         long held = servedWritesOn(shard, shard.primary().id());
         return shard.replicas().stream().allMatch(replica -> servedWritesOn(shard, replica.id()) <= held);
@@ -103,7 +104,7 @@ public final class LossChecker {
         return common == null ? 0 : common.number();
     }
 
-    /** Checks that the product has reported every acknowledged write that the primaries lack now. */
+    /** Checks that Slotkeeper has reported the loss of every acknowledged write that the primaries lack now. */
     public void checkEnd(Collection<Shard> shards) {
         for (Shard shard : shards) {
             FakeNode primary = node(shard.primary().id());

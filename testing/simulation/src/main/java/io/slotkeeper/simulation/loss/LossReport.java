@@ -8,24 +8,29 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * An entry of the history which tells the operator that a shard has lost writes, or may have.
+ * A history event that reports a certain or possible loss of writes in a shard.
  *
- * @param nanos when it was committed
- * @param nodes the nodes that it names
- * @param estimateBytes how much it says is lost of the writes before {@code estimateNanos}; {@link #UNKNOWN} if it sets no limit
- * @param estimateNanos when the heartbeat was taken that the estimate is based on. The entry says that later writes may be lost too
+ * @param nanos when the event was committed
+ * @param nodes the nodes that the event names
+ * @param estimateBytes the reported loss among the writes before {@code estimateNanos}; {@link #UNKNOWN} if the event
+ *     gives no limit
+ * @param estimateNanos the time of the heartbeat that the estimate is based on. The event warns that later writes may
+ *     be lost too
  */
 record LossReport(String shard, long nanos, Set<NodeId> nodes, long estimateBytes, long estimateNanos) {
     static final long UNKNOWN = -1;
 
-    /** Whether it was written during the outage of the rollback, or later and about the node that served without the writes. */
+    /**
+     * Returns whether the event was committed during the rollback's outage, or later and names the node that served
+     * without the writes.
+     */
     boolean isAbout(Rollback rollback) {
         return shard.equals(rollback.shard())
                 && nanos >= rollback.lastWriteNanos()
                 && (nanos <= rollback.nanos() || nodes.contains(rollback.node().id));
     }
 
-    /** Those of some writes, newest first, that go beyond the reported amount. */
+    /** Returns the writes that exceed the reported amount. Both lists are ordered newest first. */
     List<Write> uncovered(List<Write> writes, WriteLedger ledger) {
         if (estimateBytes == UNKNOWN) {
             return List.of();

@@ -15,19 +15,24 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Reads the committed history as an operator would, and collects the entries that report a loss (docs/safety.md, "How losses are reported"). */
+/**
+ * Reads the committed history as an operator would, and collects the events that report a loss (docs/safety.md, "How
+ * losses are reported").
+ */
 final class LossReports {
     private static final Set<String> LOSS_CODES = Set.of("PRIMARY_RESTARTED", "PRIMARY_KEPT");
 
     private final List<LossReport> reports = new ArrayList<>();
     private final Map<Election, Long> estimateNanos = new HashMap<>();
 
-    /** A leader proposes an election, and estimates the loss from a heartbeat of the old primary that was taken at that time. */
+    /**
+     * Records the time of the old primary's heartbeat from which the leader estimated the loss for a proposed election.
+     */
     void estimated(Election election, long heartbeatNanos) {
         estimateNanos.putIfAbsent(election, heartbeatNanos);
     }
 
-    /** A record was committed and accepted in that state. */
+    /** Processes a record that was committed and accepted in the state {@code before}. */
     void committed(SlotMapRecord record, ClusterState before, long nanos) {
         if (record instanceof PrimaryActivated activated) {
             Election election = before.elections().get(activated.shard());
@@ -40,7 +45,7 @@ final class LossReports {
                         estimateNanos.getOrDefault(election, Long.MIN_VALUE)));
             }
         } else if (record instanceof ElectionAborted aborted && aborted.text().contains("are lost")) {
-            // Only writes of the candidate are meant, and those came after the election.
+            // The event covers only writes on the candidate, which all came after the election.
             Election election = before.elections().get(aborted.shard());
             reports.add(new LossReport(
                     election.shard(),

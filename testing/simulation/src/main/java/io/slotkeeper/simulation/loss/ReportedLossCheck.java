@@ -8,18 +8,18 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The rule for losses: every acknowledged write that is missing at the end is covered by a loss that the product reported for that shard and
- * time. {@link LossReport} defines the time and the amount that a report covers.
+ * Checks that every acknowledged write that is missing at the end is covered by a loss that Slotkeeper reported for
+ * that shard and time. {@link LossReport} defines the time and the amount that a report covers.
  */
 final class ReportedLossCheck {
     private final WriteLedger ledger;
     private final Set<Write> missing = Collections.newSetFromMap(new IdentityHashMap<>());
     private final Set<Write> covered = Collections.newSetFromMap(new IdentityHashMap<>());
 
-    /** Writes of one rollback, newest first, that are missing and that no report covers. */
+    /** The missing writes of one rollback that no report covers, newest first. */
     record SilentLoss(Rollback rollback, List<Write> writes) {}
 
-    /** The ledger must know what each shard serves at the end. */
+    /** Evaluates the ledger, which must already contain the data that each shard serves at the end. */
     ReportedLossCheck(WriteLedger ledger, LossReports reports) {
         this.ledger = ledger;
         for (Rollback rollback : ledger.rollbacks()) {
@@ -42,7 +42,7 @@ final class ReportedLossCheck {
                 .toList();
     }
 
-    /** The number of acknowledged writes that are missing at the end. */
+    /** Returns the number of acknowledged writes that are missing at the end. */
     long missing() {
         return missing.size();
     }

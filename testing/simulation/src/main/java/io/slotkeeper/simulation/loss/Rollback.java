@@ -6,16 +6,17 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A node served a shard without some of the writes that the shard had acknowledged. They may still come back with a later rollback.
+ * Records that a node served a shard without some of the shard's acknowledged writes. A later rollback may bring them
+ * back.
  *
- * @param node the node that served without them
- * @param before the data set that clients saw before; null is the empty one
+ * @param node the node that served without the writes
+ * @param before the data set that clients saw before; null if it was empty
  * @param after the data set of that node
  * @param lastWriteNanos when the shard last acknowledged a write on {@code before}
- * @param nanos when the node acknowledged its first write on {@code after}, or the run ended
+ * @param nanos when the node acknowledged its first write on {@code after}, or when the run ended
  */
 record Rollback(String shard, FakeNode node, Write before, Write after, long lastWriteNanos, long nanos) {
-    /** The writes that it dropped, newest first. */
+    /** Returns the dropped writes, newest first. */
     List<Write> dropped() {
         List<Write> dropped = new ArrayList<>();
         Write kept = Write.common(before, after);

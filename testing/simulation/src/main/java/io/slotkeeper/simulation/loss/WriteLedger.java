@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Every acknowledged write as clients saw it, and every {@link Rollback}. Entries are only added. */
+/** An append-only ledger of every acknowledged write, as clients saw it, and of every {@link Rollback}. */
 final class WriteLedger {
     private final IdentityHashMap<Write, Acknowledgement> acknowledgements = new IdentityHashMap<>();
     private final Map<String, Served> served = new HashMap<>();
@@ -46,7 +46,7 @@ final class WriteLedger {
         return Optional.of(rollback);
     }
 
-    /** The data set that clients of a shard saw last; null is the empty one. */
+    /** Returns the data set that the shard's clients saw last; null if it is empty. */
     Write served(String shard) {
         Served last = served.get(shard);
         return last == null ? null : last.data;

@@ -1,5 +1,5 @@
 /**
- * Checks what happens to acknowledged writes. It knows what the simulated nodes really hold and what the product wrote into its history, and
- * nothing about how the product compares data sets.
+ * Checks what happens to acknowledged writes. The checks use the real contents of the simulated nodes and the history
+ * that Slotkeeper wrote. They are independent of how Slotkeeper compares data sets.
  */
 package io.slotkeeper.simulation.loss;

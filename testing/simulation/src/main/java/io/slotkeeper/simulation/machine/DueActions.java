@@ -3,8 +3,8 @@ package io.slotkeeper.simulation.machine;
 import java.util.Arrays;
 
 /**
- * Actions by the time at which they are due, and among equal times in the order in which they were planned. A binary heap in plain
- * arrays: every step of a simulation goes through it.
+ * A priority queue of actions, ordered by due time and then by insertion. It is a binary heap in plain arrays for
+ * speed, because every simulation step goes through it.
  */
 final class DueActions {
     private static final int FIRST_CAPACITY = 256;
@@ -19,7 +19,7 @@ final class DueActions {
         return size == 0;
     }
 
-    /** When the next one is due. */
+    /** Returns when the next action is due. */
     long nextNanos() {
         return times[0];
     }
@@ -39,7 +39,7 @@ final class DueActions {
         put(at, nanos, order, action);
     }
 
-    /** Takes the next one out. */
+    /** Removes and returns the next action. */
     Runnable remove() {
         Runnable next = actions[0];
         size--;
@@ -58,7 +58,7 @@ final class DueActions {
         return next;
     }
 
-    /** The child that is due first; beyond the end if there is none. */
+    /** Returns the index of the child that is due first, or an index beyond the end if there is no child. */
     private int firstChild(int at) {
         int left = 2 * at + 1;
         int right = left + 1;

@@ -5,8 +5,8 @@ import java.util.Map;
 import java.util.Random;
 
 /**
- * Which host reaches which, how long messages take, and what becomes of them. A host is named after the agent or the coordinator
- * that runs on it; a node is on its agent's host. Messages overtake each other when their delays differ.
+ * The simulated network: partitions, delays, and lost or duplicated messages. A host is named after the agent or
+ * coordinator that runs on it, and a node runs on its agent's host. Messages are reordered when their delays differ.
  */
 public final class FakeNetwork {
     private static final long DELAY_MICROS = 200;
@@ -24,12 +24,12 @@ public final class FakeNetwork {
         this.time = time;
     }
 
-    /** Where chance comes from: the one source of a run. */
+    /** Sets the source of randomness, which the whole run shares. */
     public void chance(Random source) {
         random = source;
     }
 
-    /** From now on so many messages get lost, at random. */
+    /** Sets the fraction of messages that are lost at random. */
     public void lose(double share, Random source) {
         loss = share;
         random = source;
@@ -39,28 +39,31 @@ public final class FakeNetwork {
         loss = share;
     }
 
-    /** From now on so many messages arrive twice. */
+    /** Sets the fraction of messages that arrive twice. */
     public void duplicate(double share) {
         duplicates = share;
     }
 
-    /** From now on every message takes up to so much longer, at random. */
+    /** Sets the maximum random delay that is added to every message. */
     public void jitter(long micros) {
         jitterMicros = micros;
     }
 
-    /** From now on so many messages take up to so much longer: what was sent long ago arrives. */
+    /** Delays a fraction of the messages by up to {@code upToMicros}, so that very old messages can still arrive. */
     public void delay(double share, long upToMicros) {
         late = share;
         lateMicros = upToMicros;
     }
 
-    /** Nothing gets from one host to the other. The other way is another cut; cuts of the same way add up. */
+    /**
+     * Blocks messages from one host to another, in that direction only. Cuts are counted, and each must be undone
+     * separately.
+     */
     public void cut(String from, String to) {
         cuts.computeIfAbsent(from, host -> new HashMap<>()).merge(to, 1, Integer::sum);
     }
 
-    /** Takes one cut back. */
+    /** Undoes one cut. */
     public void mend(String from, String to) {
         Map<String, Integer> ways = cuts.get(from);
         if (ways != null) {
@@ -71,18 +74,18 @@ public final class FakeNetwork {
         }
     }
 
-    /** Nothing gets from one host to the other, nor back. */
+    /** Blocks messages between two hosts in both directions. */
     public void cutBothWays(String one, String other) {
         cut(one, other);
         cut(other, one);
     }
 
-    /** All cuts are mended. Losses go on. */
+    /** Removes all cuts. Random message loss continues. */
     public void heal() {
         cuts.clear();
     }
 
-    /** No message is lost, doubled or late any more; cuts stay. */
+    /** Stops losing, duplicating and delaying messages. Cuts remain. */
     public void calm() {
         loss = 0;
         duplicates = 0;
@@ -94,12 +97,12 @@ public final class FakeNetwork {
         return cuts.isEmpty();
     }
 
-    /** Sends a message: it arrives after a while, once, never or twice. */
+    /** Sends a message. It arrives after a delay, and may be lost or duplicated. */
     public void send(String from, String to, Runnable arrival) {
         send(from, to, 0, arrival);
     }
 
-    /** The same; it is on its way for so much longer. */
+    /** Sends a message with an additional delay. */
     public void send(String from, String to, long extraMicros, Runnable arrival) {
         if (!passes(from, to)) {
             return;
@@ -121,12 +124,12 @@ public final class FakeNetwork {
         return micros;
     }
 
-    /** Whether a message gets through. */
+    /** Decides whether one message is delivered. */
     boolean passes(String from, String to) {
         return connects(from, to) && !(loss > 0 && random.nextDouble() < loss);
     }
 
-    /** Whether one host reaches the other as long as nothing gets lost. */
+    /** Returns whether one host can reach the other, ignoring random loss. */
     boolean connects(String from, String to) {
         if (cuts.isEmpty()) {
             return true;

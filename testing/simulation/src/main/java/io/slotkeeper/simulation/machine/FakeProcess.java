@@ -1,8 +1,8 @@
 package io.slotkeeper.simulation.machine;
 
 /**
- * What every process of the control plane has: a monotonic clock of its own, pauses in which nothing of it runs, and a life.
- * What is left over from an earlier life never runs.
+ * A simulated agent or coordinator process. It has its own monotonic clock, and can be paused, killed and restarted.
+ * Actions that an earlier incarnation scheduled never run.
  */
 public final class FakeProcess {
     private static final double ONE = 1.0;
@@ -17,7 +17,10 @@ public final class FakeProcess {
     private int life = 1;
 
     /**
-     * @param clockOffsetNanos how far its clock is ahead of the simulation's: clocks have nothing to do with each other
+     * Creates a running process.
+     *
+     * @param clockOffsetNanos how far its clock is ahead of the simulation's clock; the clocks of different processes
+     *     are unrelated
      */
     public FakeProcess(VirtualTime time, long clockOffsetNanos) {
         this.time = time;
@@ -29,7 +32,7 @@ public final class FakeProcess {
         return up;
     }
 
-    /** 1 for the first. */
+    /** Returns the number of the current incarnation, from 1. */
     public int life() {
         return life;
     }
@@ -42,19 +45,22 @@ public final class FakeProcess {
         return clockBaseNanos + Math.round((time.nanos() - rateSinceNanos) * clockRate);
     }
 
-    /** From now on the clock runs at another rate; 1 is that of the simulation. */
+    /** Sets the rate of the process's clock; 1 is the rate of the simulation's clock. */
     public void clockRate(double rate) {
         clockBaseNanos = clockNanos();
         rateSinceNanos = time.nanos();
         clockRate = rate;
     }
 
-    /** At least one: what is due now comes after what happens now. */
+    /**
+     * Returns the simulated time until the process's clock shows this value. The result is at least 1, so an action
+     * that is already due runs after the current one.
+     */
     public long microsUntil(long nanosOfClock) {
         return Math.max(1, (long) Math.ceil((nanosOfClock - clockNanos()) / clockRate / 1000));
     }
 
-    /** Nothing of it runs for so long, as in a stop of the garbage collector. */
+    /** Suspends the whole process, like a garbage collection pause. */
     public void pause(long millis) {
         pausedUntilNanos = Math.max(pausedUntilNanos, time.nanos() + millis * 1_000_000);
     }
@@ -69,7 +75,7 @@ public final class FakeProcess {
         pausedUntilNanos = Long.MIN_VALUE;
     }
 
-    /** Runs now, or when the pause is over; never in another life. */
+    /** Runs an action now, or at the end of the current pause. It never runs in a later incarnation. */
     public void run(Runnable action) {
         if (up && isPaused()) {
             at(pausedUntilNanos, action);
@@ -78,12 +84,12 @@ public final class FakeProcess {
         }
     }
 
-    /** Runs after a time on its own clock, unless this life is over by then. */
+    /** Runs an action after a delay on the process's own clock, unless this incarnation has exited by then. */
     public void after(long micros, Runnable action) {
         at(time.nanos() + Math.max(1, Math.round(micros / clockRate)) * 1000, action);
     }
 
-    /** Runs at a moment of the simulation's clock, unless this life is over by then. */
+    /** Runs an action at a time on the simulation's clock, unless this incarnation has exited by then. */
     public void at(long nanos, Runnable action) {
         int now = life;
         time.at(nanos, () -> {
@@ -93,7 +99,7 @@ public final class FakeProcess {
         });
     }
 
-    /** Runs in a rhythm through all lives; leaves out what falls into a pause. */
+    /** Runs an action periodically in all incarnations. Runs that fall into a pause are skipped. */
     public void every(long firstMicros, long periodMicros, Runnable action) {
         time.every(firstMicros, periodMicros, () -> {
             if (up && !isPaused()) {
@@ -102,7 +108,7 @@ public final class FakeProcess {
         });
     }
 
-    /** It learns of a processor limit, in thousandths of a core; 0 for none. It is run as before. */
+    /** Sets the CPU limit that the process sees, in millicores; 0 for none. This does not slow the process down. */
     public void limitCpu(long millis) {
         cpuLimitMillis = millis;
     }

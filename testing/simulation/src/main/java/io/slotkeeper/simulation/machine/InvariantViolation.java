@@ -2,7 +2,7 @@ package io.slotkeeper.simulation.machine;
 
 import java.util.function.Supplier;
 
-/** An invariant of docs/simulator.md does not hold in a simulation. */
+/** Thrown when a simulation violates an invariant of docs/simulator.md. */
 public final class InvariantViolation extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

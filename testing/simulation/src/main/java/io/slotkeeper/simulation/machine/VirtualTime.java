@@ -2,13 +2,19 @@ package io.slotkeeper.simulation.machine;
 
 import java.util.function.BooleanSupplier;
 
-/** A clock that only moves from one planned action to the next. Deterministic: equal times run in planning order. */
+/**
+ * A clock that jumps from one scheduled action to the next. It is deterministic: actions with equal times run in the
+ * order in which they were scheduled.
+ */
 public final class VirtualTime {
     private static final long START_NANOS = 5_000_000_000L;
     private static final long START_EPOCH_MILLIS = 1_760_000_000_000L;
 
     private static final long SECOND_NANOS = 1_000_000_000L;
-    /** Whatever wakes itself up more and more often ends here. A cluster in a storm needs some thousands. */
+    /**
+     * Stops a run in which something wakes itself up ever more often. A cluster in a storm needs a few thousand actions
+     * per second.
+     */
     private static final int MOST_IN_A_SECOND = 1_000_000;
 
     private final DueActions queue = new DueActions();
@@ -18,7 +24,9 @@ public final class VirtualTime {
     private int count;
 
     /**
-     * @param afterEach runs after every action: the place for invariants
+     * Creates a clock with no scheduled actions.
+     *
+     * @param afterEach runs after every action, to check invariants
      */
     public VirtualTime(Runnable afterEach) {
         this.afterEach = afterEach;
@@ -28,7 +36,7 @@ public final class VirtualTime {
         return nanos;
     }
 
-    /** Milliseconds since the start of the simulation. */
+    /** Returns the milliseconds since the start of the simulation. */
     public double millis() {
         return (nanos - START_NANOS) / 1_000_000.0;
     }
@@ -56,7 +64,7 @@ public final class VirtualTime {
         runUntil(() -> false, millis);
     }
 
-    /** Runs until the condition holds, for at most that long. Returns whether it holds. */
+    /** Runs until the condition holds or the time has passed, and returns whether the condition holds. */
     public boolean runUntil(BooleanSupplier condition, long millis) {
         long end = nanos + millis * 1_000_000;
         while (!condition.getAsBoolean()) {
@@ -79,7 +87,7 @@ public final class VirtualTime {
         }
         count++;
         if (count > MOST_IN_A_SECOND) {
-            throw new InvariantViolation("the cluster keeps itself busy: " + count + " actions within a second");
+            throw new InvariantViolation("the cluster is in a busy loop: " + count + " actions within a second");
         }
     }
 }

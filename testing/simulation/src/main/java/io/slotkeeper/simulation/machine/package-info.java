@@ -1,2 +1,5 @@
-/** What machines give to processes: virtual time, clocks that run wrong, and a network that loses and delays. */
+/**
+ * The environment of the simulated processes: virtual time, drifting clocks, and a network that loses and delays
+ * messages.
+ */
 package io.slotkeeper.simulation.machine;

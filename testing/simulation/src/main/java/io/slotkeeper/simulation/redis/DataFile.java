@@ -3,12 +3,12 @@ package io.slotkeeper.simulation.redis;
 import io.slotkeeper.core.protocol.Lineage;
 
 /**
- * A data set in a file.
+ * A data set stored in an RDB or AOF.
  *
- * @param data null when it is empty
- * @param replicationId of the history that it is of, if the file says so: only dumps do
- * @param offset where in that history it ends
- * @param lineage what was noted in it
+ * @param data null if the data set is empty
+ * @param replicationId the replication ID stored in the file; only an RDB has one
+ * @param offset the replication offset at which the data ends
+ * @param lineage the replication history that agents stored in the data
  */
 public record DataFile(Write data, long keys, String replicationId, long offset, Lineage lineage) {
     static final DataFile NOTHING = new DataFile(null, 0, "", 0, Lineage.NONE);

@@ -9,7 +9,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiPredicate;
 
-/** The {@code CLUSTER} commands that change whom the nodes of a {@link FakeRedisCluster} know, follow and take for owners. */
+/**
+ * The {@code CLUSTER} commands that change membership, replication and slot ownership in a {@link FakeRedisCluster}.
+ */
 public final class FakeClusterCommands {
     private final BiPredicate<FakeNode, FakeNode> connected;
     private final Map<NodeId, FakeNode> nodes;
@@ -41,22 +43,22 @@ public final class FakeClusterCommands {
         release = other;
     }
 
-    /** A mistake: a node that takes over goes on listening to a primary that may have the newer claim. */
+    /** Injects a bug: a promoted node keeps accepting gossip from a former primary, which may have the newer claim. */
     public void rememberFormer() {
         forgetsFormer = false;
     }
 
-    /** {@code CLUSTER FORGET}. Returns whether the node does it. */
+    /** Runs {@code CLUSTER FORGET}, and returns whether the node accepts it. */
     public boolean forget(FakeNode node, NodeId other) {
         return tables.forget(node, other);
     }
 
-    /** As if a minute had passed since anybody was forgotten. */
+    /** Expires all {@code CLUSTER FORGET} bans, as if a minute had passed. */
     public void endBans() {
         nodes.values().forEach(node -> node.bannedUntilNanos.clear());
     }
 
-    /** {@code CLUSTER MEET}. */
+    /** Runs {@code CLUSTER MEET}. */
     public void meet(FakeNode node, NodeId id) {
         FakeNode other = nodes.get(id);
         if (other != null && other.up) {
@@ -65,17 +67,20 @@ public final class FakeClusterCommands {
         }
     }
 
-    /** The former addresses of both nodes drop packets: they exchange no gossip until a {@code CLUSTER MEET}. */
+    /**
+     * Makes the former addresses of both nodes drop packets, so that they exchange no gossip until a {@code CLUSTER
+     * MEET}.
+     */
     public void blackHole(FakeNode one, FakeNode other) {
         tables.blackHole(one, other);
     }
 
-    /** Whether two nodes still look for each other at addresses that drop packets. */
+    /** Returns whether two nodes still try to reach each other at addresses that drop packets. */
     public boolean isBlackHoled(FakeNode one, FakeNode other) {
         return tables.isBlackHoled(one, other);
     }
 
-    /** {@code CLUSTER REPLICATE}. Returns whether the node does it. */
+    /** Runs {@code CLUSTER REPLICATE}, and returns whether the node accepts it. */
     boolean follow(FakeNode node, NodeId other) {
         FakeNode primary = nodes.get(other);
         boolean refused = node.listedRole() == NodeRole.PRIMARY && (!node.slots.isEmpty() || node.keys > 0);
@@ -92,7 +97,10 @@ public final class FakeClusterCommands {
         return true;
     }
 
-    /** An agent has a replica that passes for a primary follow another node, with its keys. Returns whether it does. */
+    /**
+     * Makes a replica that is wrongly listed as a primary replicate another node, as an agent does. The replica keeps
+     * its keys. Returns whether this succeeds.
+     */
     boolean followAgain(FakeNode node, NodeId other) {
         boolean may = mayBeFollowed(node, other);
         if (may) {
@@ -116,8 +124,9 @@ public final class FakeClusterCommands {
     }
 
     /**
-     * {@code CLUSTER FAILOVER TAKEOVER}, with {@code CLUSTER FORGET} of former primaries whose claims it has not heard of, and then of the one
-     * before it, if the takeover has kept an epoch that is no higher than its.
+     * Runs {@code CLUSTER FAILOVER TAKEOVER} as an agent does. It also runs {@code CLUSTER FORGET} for each former
+     * primary whose claim the replica has not received. Finally it forgets the previous primary, if the takeover left
+     * the replica's config epoch no higher than that primary's.
      */
     public void takeOver(FakeNode replica, List<FormerPrimary> formers) {
         NodeId before = replica.primary.orElseThrow();
@@ -137,7 +146,10 @@ public final class FakeClusterCommands {
                 || replica.heardEpoch(former.node()) < former.configEpoch();
     }
 
-    /** {@code CLUSTER FAILOVER TAKEOVER}. It counts on from the epochs that it has heard of. */
+    /**
+     * Runs {@code CLUSTER FAILOVER TAKEOVER}. The new config epoch is based only on the epochs that the replica has
+     * seen.
+     */
     public void takeOver(FakeNode replica) {
         FakeNode former = nodes.get(replica.primary.orElseThrow());
         replica.own(gossip.slotsOfPrimary(replica));
@@ -150,14 +162,17 @@ public final class FakeClusterCommands {
         gossip.soon();
     }
 
-    /** {@code CLUSTER SETSLOT … NODE} and {@code CLUSTER BUMPEPOCH}. */
+    /** Runs {@code CLUSTER SETSLOT … NODE} and {@code CLUSTER BUMPEPOCH}. */
     void takeSlots(FakeNode node, SlotSet slots) {
         node.own(node.slots.union(slots));
         bumpEpoch(node);
         gossip.soon();
     }
 
-    /** The target has a config epoch above the source's, as far as it can; else the two introduce themselves. */
+    /**
+     * Bumps the target's config epoch, and returns whether it is now above the source's. If not, schedules gossip so
+     * that the nodes learn each other's epochs.
+     */
     public boolean outranks(FakeNode target, FakeNode source) {
         boolean above = bumpEpoch(target) > source.configEpoch;
         if (!above) {
@@ -166,7 +181,10 @@ public final class FakeClusterCommands {
         return above;
     }
 
-    /** An agent, or the source itself, makes another node the owner of slots. Returns whether that one can be reached. */
+    /**
+     * Makes another node the owner of slots, as an agent or the source server does. Returns whether that node was
+     * reachable.
+     */
     public boolean giveSlots(FakeNode from, FakeNode to, SlotSet slots) {
         boolean reached = to.up && !to.hung && to.role == NodeRole.PRIMARY && connected.test(from, to);
         if (reached) {
@@ -178,8 +196,8 @@ public final class FakeClusterCommands {
     }
 
     /**
-     * Somebody does {@code CLUSTER SETSLOT … NODE} at both, and everybody hears of it: what nobody has heard of is lost with its
-     * new owner.
+     * Runs {@code CLUSTER SETSLOT … NODE} on both nodes, as an external tool does, and spreads the change at once.
+     * Otherwise the change would be lost if the new owner died before other nodes learned of it.
      */
     public void moveSlots(FakeNode from, FakeNode to, SlotSet slots) {
         from.own(from.slots.minus(slots));
@@ -187,12 +205,14 @@ public final class FakeClusterCommands {
         gossip.spread();
     }
 
-    /** {@code CLUSTER BUMPEPOCH}. Returns the node's epoch. */
+    /** Runs {@code CLUSTER BUMPEPOCH}, and returns the node's config epoch. */
     long bumpEpochQuietly(FakeNode node) {
         return gossip.bumpEpochQuietly(node);
     }
 
-    /** The node takes the next epoch and tells everybody, as with slots that it takes. Returns the epoch. */
+    /**
+     * Bumps the node's config epoch and broadcasts it, as Redis does when a node takes over slots. Returns the epoch.
+     */
     public long bumpEpoch(FakeNode node) {
         return gossip.bumpEpoch(node);
     }

@@ -3,16 +3,16 @@ package io.slotkeeper.simulation.redis;
 import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.slot.SlotSet;
 
-/** The files of a node: what its next process begins with. */
+/** The data files of a node, which its next process loads. */
 public final class FakeDisk {
-    /** What one moment's copy of the files holds. */
+    /** A backup of the files. */
     private record Copy(DataFile dump, DataFile log) {}
 
-    /** Whether the node writes down everything at once; otherwise it has what was saved. */
+    /** Whether the node persists every write to an AOF. Otherwise it restarts from its last RDB. */
     private boolean appendOnly = true;
 
     private DataFile dump = DataFile.NOTHING;
-    /** Of which the dump may hold keys. */
+    /** The slots that may have keys in the RDB. */
     private SlotSet dumped = SlotSet.empty();
 
     private Copy copy = new Copy(DataFile.NOTHING, DataFile.NOTHING);
@@ -21,7 +21,7 @@ public final class FakeDisk {
         appendOnly = yes;
     }
 
-    /** A dump of what the node holds; it names the history if others have it too. */
+    /** Saves an RDB. It includes the replication ID and offset only if the node could use them for a partial resync. */
     public void save(FakeNode node) {
         boolean named = node.role == NodeRole.PRIMARY ? node.hasBacklog() : node.link.mayGoOn;
         dump = new DataFile(
@@ -29,7 +29,7 @@ public final class FakeDisk {
         dumped = node.role == NodeRole.PRIMARY || node.primarySlots == null ? node.slots : node.primarySlots;
     }
 
-    /** The slots of which a process finds keys. */
+    /** Returns the slots for which a starting process finds keys. */
     SlotSet slots(FakeNode node) {
         if (read(node).keys() == 0) {
             return SlotSet.empty();
@@ -37,7 +37,7 @@ public final class FakeDisk {
         return appendOnly ? node.slots : dumped;
     }
 
-    /** What a process finds. An append-only file has everything, and names no history. */
+    /** Returns the file that a starting process loads. An AOF has all writes, but no replication ID. */
     public DataFile read(FakeNode node) {
         return appendOnly ? log(node) : dump;
     }
@@ -46,18 +46,18 @@ public final class FakeDisk {
         return new DataFile(node.data, node.keys, "", 0, node.lineage);
     }
 
-    /** Somebody keeps a copy of the files. */
+    /** Backs up the files. */
     public void backUp(FakeNode node) {
         copy = new Copy(dump, log(node));
     }
 
-    /** Somebody puts the copy in the place of the files, while no process runs. */
+    /** Replaces the files with the backup. The node must be down. */
     public void restore(FakeNode node) {
         dump = copy.dump();
         node.load(copy.log());
     }
 
-    /** The files are gone. */
+    /** Deletes the files. */
     void clear(FakeNode node) {
         dump = DataFile.NOTHING;
         node.load(DataFile.NOTHING);

@@ -10,9 +10,9 @@ import java.util.Optional;
 import java.util.function.BiPredicate;
 
 /**
- * What nodes tell each other of config epochs and slots, as measured on real ones: it needs 10 ms after a takeover, 25 ms after a
- * restart, and up to 2 s after {@code CLUSTER BUMPEPOCH}, which only the next heartbeats tell. A node knows of others what it was told over
- * connections that work.
+ * Simulates the gossip about config epochs and slots, with delays measured on real servers: 10 ms after a takeover, 25
+ * ms after a restart, and up to 2 s after {@code CLUSTER BUMPEPOCH}, which only the next cluster heartbeats announce. A
+ * node learns about other nodes only over working connections.
  */
 final class FakeGossip {
     private static final long MICROS = 10_000;
@@ -53,7 +53,10 @@ final class FakeGossip {
         listener = other;
     }
 
-    /** {@code CLUSTER BUMPEPOCH}: as {@link #bumpEpoch}, but nobody is told before the next heartbeat. */
+    /**
+     * Runs {@code CLUSTER BUMPEPOCH}: like {@link #bumpEpoch}, but other nodes learn the epoch only with the next
+     * cluster heartbeat.
+     */
     long bumpEpochQuietly(FakeNode node) {
         Optional<FakeNode.Untold> pending = untold(node);
         FakeNode.Untold before =
@@ -65,7 +68,7 @@ final class FakeGossip {
         return node.configEpoch;
     }
 
-    /** The config epoch that others have heard from it. */
+    /** Returns the config epoch that the node has announced to others. */
     private long told(FakeNode node) {
         return untold(node).map(FakeNode.Untold::configEpoch).orElse(node.configEpoch);
     }
@@ -74,7 +77,10 @@ final class FakeGossip {
         return node.untold.filter(untold -> time.nanos() < untold.untilNanos());
     }
 
-    /** The next epoch, unless the node knows of none that is higher than its own. It tells everybody. Returns its own. */
+    /**
+     * Gives the node the next config epoch, unless its epoch is already the highest that it knows. Broadcasts the epoch
+     * and returns it.
+     */
     long bumpEpoch(FakeNode node) {
         boolean untold = untold(node).isPresent();
         node.untold = Optional.empty();
@@ -95,7 +101,7 @@ final class FakeGossip {
     private void raise(FakeNode node) {
         node.currentEpoch++;
         node.configEpoch = node.currentEpoch;
-        // Whoever takes it for the owner of somebody else's slots has that one give them up.
+        // If any node wrongly lists this node as the owner of some slots, their real owner now loses them.
         all.stream()
                 .filter(viewer -> viewer.up)
                 .flatMap(viewer -> viewer.believedOwner().stream())
@@ -109,7 +115,7 @@ final class FakeGossip {
         time.after(MICROS, this::spread);
     }
 
-    /** For clusters in which more happens than what is followed by gossip of its own. */
+    /** Spreads gossip periodically, for clusters with changes that do not trigger gossip themselves. */
     void every(long micros) {
         time.every(micros, micros, this::spread);
     }
@@ -139,7 +145,7 @@ final class FakeGossip {
                 hearOfPrimary(node);
             }
         }
-        // Last: nodes that have just been introduced hear each other before a third one parts them.
+        // Bans come last, so that nodes that have just met exchange gossip before a third node's ban separates them.
         for (FakeNode sender : all) {
             if (!sender.bannedUntilNanos.isEmpty()) {
                 all.stream()
@@ -150,7 +156,10 @@ final class FakeGossip {
         replication.replicate();
     }
 
-    /** A node that hangs is sent claims all the same, and reads them before anything that is newer. */
+    /**
+     * Buffers the claims that are sent to a hanging node. When the node resumes, it reads them before any newer
+     * message.
+     */
     private void useBuffers(FakeNode node) {
         if (!node.up || node.passesForPrimary) {
             return;
@@ -213,14 +222,15 @@ final class FakeGossip {
         }
     }
 
-    /** Whoever a node does not know it does not listen to. */
+    /** Returns whether a node receives gossip from another. A node ignores nodes that it does not know. */
     private boolean hears(FakeNode node, FakeNode other) {
         return other != node && other.up && !other.hung && node.known.contains(other.id) && connected.test(other, node);
     }
 
     /**
-     * Of two primaries with one config epoch, the one with the lower node id takes a new one (Redis Cluster specification). It takes a
-     * message of the other, which names the epoch that this one has by then.
+     * Resolves a config epoch collision: of two primaries with the same epoch, the one with the lower node ID takes a
+     * new epoch (Redis Cluster specification). This needs a message from the other primary that carries its current
+     * epoch.
      */
     private void settleCollision(FakeNode node, FakeNode other) {
         boolean collide = node.listedRole() == NodeRole.PRIMARY
@@ -248,8 +258,8 @@ final class FakeGossip {
     }
 
     /**
-     * {@code UPDATE}: whoever hears a claim that is older than one it knows tells its sender of that one. It counts where the sender knows the
-     * owner, and has not heard of that config epoch of his.
+     * Simulates {@code UPDATE} messages: a node that receives an outdated claim replies with the newer claim that it
+     * knows. The sender accepts the update if it knows the new owner and has not seen that config epoch yet.
      */
     private Optional<Claim> correction(SlotSet slots, long configEpoch, FakeNode listener) {
         for (FakeNode owner : all) {
@@ -276,7 +286,7 @@ final class FakeGossip {
         boolean tookOver = winner.slots.containsAll(loser.slots) && winner.slots.size() == loser.slots.size();
         loser.own(loser.slots.minus(winner.slots));
         if (loser.slots.isEmpty() && !tookOver) {
-            // It lost them to somebody with slots of its own: it stays a primary, and its keys are deleted.
+            // The node lost its slots to a primary with slots of its own. It stays a primary, and its keys are deleted.
             loser.keys = 0;
             loser.data = null;
         } else if (loser.slots.isEmpty()) {
@@ -286,7 +296,9 @@ final class FakeGossip {
         }
     }
 
-    /** A replica whose primary lost its last slots, dead or alive, follows the node that has them now, if it hears of it. */
+    /**
+     * Makes a replica follow the new owner when it learns that its primary, running or not, has lost its last slots.
+     */
     private void followTheSlots(FakeNode replica) {
         FakeNode old = replica.listedPrimary().map(nodes::get).orElse(null);
         if (replica.role == NodeRole.REPLICA && old != null) {
@@ -297,7 +309,10 @@ final class FakeGossip {
         }
     }
 
-    /** Returns whether the claim took the last slots of the replica's primary. */
+    /**
+     * Applies a stronger claim on a replica, and returns whether the claim took the last slots of the replica's
+     * primary.
+     */
     private boolean yieldTo(FakeNode replica, Claim winner) {
         replica.primarySlots = slotsOfPrimary(replica).minus(winner.slots);
         boolean last = replica.primarySlots.isEmpty();
@@ -308,7 +323,10 @@ final class FakeGossip {
         return last;
     }
 
-    /** A node is told to follow another. Of one that it does not hear it believes what it has heard last. */
+    /**
+     * Makes a node replicate a primary. If the node receives no gossip from that primary, it assumes the slots that it
+     * last saw.
+     */
     void follow(FakeNode node, FakeNode primary) {
         node.follow(primary.id);
         if (node.primarySlots == null && !hears(node, primary)) {
@@ -316,7 +334,7 @@ final class FakeGossip {
         }
     }
 
-    /** The slots that a replica takes its primary for the owner of. */
+    /** Returns the slots that a replica believes its primary owns. */
     SlotSet slotsOfPrimary(FakeNode replica) {
         return replica.primarySlots == null ? nodes.get(replica.primary.orElseThrow()).slots : replica.primarySlots;
     }
@@ -325,13 +343,14 @@ final class FakeGossip {
         FakeNode primary = replica.listedPrimary().map(nodes::get).orElse(null);
         boolean heard = primary != null && primary.up && !primary.hung && connected.test(primary, replica);
         Optional<NodeId> upper = replica.upperPrimary;
-        // Nobody hears of slots that a primary has given up: only that others have them, or that it is a replica now.
+        // Gossip never announces that a primary gave up slots, only that another node owns them or that the primary is
+        // now a replica.
         if (heard && (!primary.slots.isEmpty() || primary.listedRole() == NodeRole.REPLICA)) {
             replica.primarySlots = primary.slots;
             replica.upperPrimary = primary.listedPrimary();
             followTheSlots(replica);
         }
-        // The others do so when they hear a claim that is news to them.
+        // Other releases fix a sub-replica only when it receives a claim that is new to it.
         boolean news = upper.isPresent() && !upper.equals(replica.upperPrimary) && !replica.hearsPrimaryFirst;
         if ((release.mendsSubReplicas() || news) && isSubReplica(replica)) {
             nodes.get(replica.primary.orElseThrow())
@@ -342,7 +361,7 @@ final class FakeGossip {
         }
     }
 
-    /** Whether it hears from its primary that this one is a replica. */
+    /** Returns whether the node learns from its primary's gossip that the primary is itself a replica. */
     private boolean isSubReplica(FakeNode node) {
         FakeNode primary = node.listedPrimary().isPresent() ? nodes.get(node.primary.get()) : null;
         return primary != null && primary.listedRole() == NodeRole.REPLICA && hears(node, primary);

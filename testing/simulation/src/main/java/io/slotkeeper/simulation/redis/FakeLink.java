@@ -1,40 +1,40 @@
 package io.slotkeeper.simulation.redis;
 
-/** A replica's connection to its primary. Behaviour: {@link FakeReplication}. */
+/** A replica's connection to its primary. {@link FakeReplication} implements the behaviour. */
 public final class FakeLink {
-    /** It receives what its primary writes. */
+    /** Whether the replica receives its primary's replication stream. */
     public boolean up;
-    /** The process of the primary that it is linked to. */
+    /** The run ID of the primary that the replica is connected to. */
     public String to = "";
-    /** How often that had dropped its replicas. */
+    /** The primary's {@link FakeNode#drops} when the replica connected. */
     int drops;
-    /** Another one for each connection. */
+    /** Identifies the current connection; each new connection increments it. */
     int number;
 
     long connectedNanos;
-    /** When its primary last heard it. */
+    /** When the primary last received an acknowledgement from the replica. */
     long heardNanos = Long.MIN_VALUE / 2;
-    /** Since when it has been down, as far as somebody has asked since. */
+    /** When the link was first seen down. */
     private long lostNanos = Long.MIN_VALUE;
 
-    /** After a takeover it is slower than the demoted primary, and than the other replicas. */
+    /** Whether the replica reconnects later than the demoted primary and the other replicas after a takeover. */
     public boolean connectsLate;
-    /** Its primary does not let it in. */
+    /** Whether the primary rejects the replica's password. */
     public boolean lockedOut;
-    /** Its primary holds back the copy that it needs. */
+    /** Whether the replica is waiting for a full sync that its primary blocks. */
     boolean waiting;
-    /** It is receiving a full copy, and holds what it held before. */
+    /** Whether the replica is receiving a full sync. It keeps its old data until the sync completes. */
     public boolean copying;
-    /** It has finished its first sync. */
+    /** Whether the replica has completed its first sync. */
     public boolean synced;
-    /** It can ask to go on where it stopped. */
+    /** Whether the replica can request a partial resync. */
     public boolean mayGoOn;
-    /** Something of the replication stream is on its way. */
+    /** Whether a part of the replication stream is in flight. */
     boolean streaming;
-    /** Nothing of the stream is received. */
+    /** Whether the replication stream is stalled. */
     public boolean frozen;
 
-    /** The connection is gone. */
+    /** Closes the connection. */
     public void disconnect() {
         up = false;
         waiting = false;
@@ -48,14 +48,14 @@ public final class FakeLink {
         mayGoOn = true;
     }
 
-    /** The replica has nothing to go on with. */
+    /** Closes the connection and discards the state that a partial resync needs. */
     void lose() {
         disconnect();
         synced = false;
         mayGoOn = false;
     }
 
-    /** For how long it has been down; -1 while it is up, or not wanted. */
+    /** Returns how long the link has been down; -1 if it is up or the node needs no link. */
     long downNanos(boolean wanted, long nanos) {
         if (up || !wanted) {
             lostNanos = Long.MIN_VALUE;

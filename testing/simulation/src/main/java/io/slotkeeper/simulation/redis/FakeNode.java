@@ -20,25 +20,28 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** What a Redis server process is, as far as the control plane can tell. Behaviour: {@link FakeRedisCluster}. */
+/**
+ * The state of a simulated Redis server, as far as the control plane can observe it. {@link FakeRedisCluster}
+ * implements the behaviour.
+ */
 public final class FakeNode {
     private static final long REFUSES_NANOS = 5_000_000_000L;
 
     public final NodeId id;
     public final int port;
     public final Set<NodeId> known = new HashSet<>();
-    /** Nodes that it knows at an address where they are no more. */
+    /** The nodes that this node knows only at an outdated address. */
     public final Set<NodeId> lost = new HashSet<>();
 
-    /** Whom its process has forgotten, and until when gossip does not bring them back. */
+    /** The nodes that this process has forgotten, and until when gossip cannot add them again. */
     final Map<NodeId, Long> bannedUntilNanos = new HashMap<>();
 
     public boolean up = true;
-    /** Another server has got its address: those that know it know none of it. */
+    /** Whether an unrelated server has taken this node's address. Other nodes then have no address for this node. */
     public boolean usurped;
 
     public boolean hung;
-    /** It hangs because it was stopped, so that its agent can tell. */
+    /** Whether the node hangs because its process was stopped, which its agent can see. */
     public boolean stopped;
 
     public final Starvation starvation = new Starvation();
@@ -50,40 +53,46 @@ public final class FakeNode {
     public SlotSet slots = SlotSet.empty();
     private SlotSet presumed = SlotSet.empty();
     private long slotsVersion;
-    /** Replica: what it believes its primary to own; null while it was told nothing. */
+    /** On a replica: the slots that it believes its primary owns; null until it has learned them. */
     public SlotSet primarySlots;
 
-    /** Replica: whom its primary followed when it last heard it. */
+    /** On a replica: the node that its primary replicated, according to the primary's last gossip. */
     Optional<NodeId> upperPrimary = Optional.empty();
 
-    /** Replica: it calls itself a primary without slots, and goes on replicating. See {@link FakeNodeTables}. */
+    /**
+     * On a replica: whether it lists itself as a primary without slots, although it keeps replicating. See
+     * {@link FakeNodeTables}.
+     */
     boolean passesForPrimary;
 
-    /** Replica: that its primary is demoted it hears from that one, before it hears the successor. */
+    /**
+     * On a replica: whether it learns of a demotion from the demoted primary before it receives gossip from the
+     * successor.
+     */
     public boolean hearsPrimaryFirst;
 
-    /** What it has not heard, on Redis 6.2. */
+    /** A change of slot ownership that this node has missed, on Redis 6.2. */
     public Optional<FormerOwner> formerOwner = Optional.empty();
 
     public List<OpenSlotGroup> openSlots = List.of();
-    /** Keys of slots that it imports. */
+    /** The number of keys in slots that are in IMPORTING state. */
     public long strandedKeys;
 
-    /** Slots that it does not take by itself any more, and since when. */
+    /** The slots for which this node refuses a server-side migration, and since when. */
     private SlotSet refused = SlotSet.empty();
 
     private long refusedNanos;
 
     public long configEpoch;
-    /** What others last said their config epochs are. */
+    /** The config epoch that each other node last announced. */
     final Map<NodeId, Long> heardEpochs = new HashMap<>();
-    /** Whom it takes for primaries. */
+    /** The nodes that this node lists as primaries. */
     final Set<NodeId> heardPrimaries = new HashSet<>();
-    /** What it takes others for the owners of. */
+    /** The slots that this node believes each other node owns. */
     final Map<NodeId, SlotSet> heardSlots = new HashMap<>();
-    /** The highest config epoch it has heard of. */
+    /** The highest config epoch that this node has seen. */
     public long currentEpoch;
-    /** What others take its epochs for, while it has newer ones. */
+    /** The epochs that other nodes still see, while this node has newer ones that it has not announced. */
     Optional<Untold> untold = Optional.empty();
 
     record Untold(long configEpoch, long currentEpoch, long untilNanos) {}
@@ -91,24 +100,26 @@ public final class FakeNode {
     public String replicationId;
     public String formerReplicationId = "";
     private int emptied;
-    /** Where the former history ended for it. */
+    /** The offset at which the previous replication ID ended. */
     long formerEnd;
-    /** From there on it can send again what it has sent or received. */
+    /** The first offset in the replication backlog. */
     public long backlogFrom = FakeReplication.NO_BACKLOG;
 
-    /** What it has for itself: users and settings. */
+    /** The node's local users and settings. */
     public Belongings belongings = new Belongings(new TreeMap<>());
 
-    /** The figures that its agent discloses with them; none, as from an agent of 0.2, unless a test sets some. */
+    /**
+     * The stats that the agent reports with the local config. Empty, as from an agent of 0.2, unless a test sets them.
+     */
     public Map<String, Long> disclosedFigures = Map.of();
 
     public long offset;
     public long keys;
-    /** Everything it holds; null when that is nothing. */
+    /** The data set; null if the node is empty. */
     public Write data;
-    /** What agents have noted in its data. */
+    /** The replication history that agents have stored in the data. */
     public Lineage lineage = Lineage.NONE;
-    /** What it held when its process ended. */
+    /** The data set at the time when the last process exited. */
     public Write held;
 
     final SocketBuffers unread = new SocketBuffers();
@@ -117,42 +128,48 @@ public final class FakeNode {
 
     public final FakeLink link = new FakeLink();
 
-    /** How often it has dropped its replicas, because its history changed. */
+    /** How often the node has disconnected its replicas because its replication ID changed. */
     int drops;
 
-    /** Primary: its full copies begin and do not end. */
+    /** On a primary: whether its full syncs start but never complete. */
     boolean copiesStall;
-    /** Since when its child process is stuck in a copy. */
+    /** Since when the node's child process has been stuck in a full sync. */
     OptionalLong stuckSinceNanos = OptionalLong.empty();
-    /** Its process began as a primary and has copied no other data since. */
+    /** Whether the process started as a primary and has not synced from another node since. */
     boolean holdsWhatItRead = true;
 
-    /** It cannot write its files, and so takes no writes. */
+    /** Whether the node cannot write its files, and therefore rejects writes. */
     public boolean diskFull;
-    /** It has reached its maxmemory, and evicts keys for those that come. */
+    /** Whether the node has reached {@code maxmemory}, and evicts keys to store new ones. */
     public boolean memoryFull;
 
     public boolean fenced;
-    /** Replicas that every write needs. */
+    /** The number of replicas that every write needs ({@code min-replicas-to-write}). */
     public int required;
 
     public long pausedUntilNanos = Long.MIN_VALUE;
     public boolean syncHeld = true;
-    /** It was promoted while it held copies back: what it has is what counts. */
+    /** Whether the node was promoted while it blocked full syncs, which makes its data authoritative. */
     public boolean elected;
 
     public boolean configured;
     public String runId;
     public NodeConfig config = NodeConfig.DEFAULTS;
 
-    /** It takes somebody for the owner of slots that another one owns by now, as long as that one has the lower config epoch. */
+    /**
+     * An outdated belief that {@code former} still owns slots that belong to {@code present}. It lasts while
+     * {@code present} has the lower config epoch.
+     */
     public record FormerOwner(SlotSet slots, FakeNode former, FakeNode present) {
         boolean isBelieved() {
             return former.configEpoch > present.configEpoch;
         }
     }
 
-    /** That of whose slots another node owns by its claim; the views of both are as they are. */
+    /**
+     * Returns the outdated belief about a slot owner, if this node still holds it. The views of the two owners are not
+     * affected.
+     */
     public Optional<FormerOwner> believedOwner() {
         return formerOwner.filter(FormerOwner::isBelieved);
     }
@@ -165,7 +182,7 @@ public final class FakeNode {
         known.add(id);
     }
 
-    /** Ids are in the order of their numbers. */
+    /** Returns the node ID for a number. IDs sort in the order of their numbers. */
     public static NodeId id(int number) {
         return new NodeId(String.format(Locale.ROOT, "%040x", number));
     }
@@ -175,12 +192,15 @@ public final class FakeNode {
         refusedNanos = nanos;
     }
 
-    /** For as long as an order may be late; the leader begins no other such move before. */
+    /**
+     * Returns whether the node refuses a server-side migration of these slots. It does so for as long as a command can
+     * be delayed; the leader starts no other such migration during that time.
+     */
     boolean refuses(SlotSet offered, long nanos) {
         return refused.intersects(offered) && nanos - refusedNanos < REFUSES_NANOS;
     }
 
-    /** {@code CLUSTER RESET SOFT}. */
+    /** Runs {@code CLUSTER RESET SOFT}. */
     void leave() {
         role = NodeRole.PRIMARY;
         primary = Optional.empty();
@@ -199,13 +219,13 @@ public final class FakeNode {
         return heardEpochs.getOrDefault(other, 0L);
     }
 
-    /** It gets no processor from now on, until then. */
+    /** Denies the process any CPU time from {@code nanos} until {@code untilNanos}. */
     public void starve(long nanos, long untilNanos) {
         hung = true;
         starvation.begin(nanos, untilNanos);
     }
 
-    /** Whether it answers a question within a time. */
+    /** Returns whether the node answers a request within the timeout. */
     public boolean answersWithin(long nanos, long patienceNanos) {
         return up && (!hung || starvation.endsWithin(nanos, patienceNanos));
     }
@@ -222,12 +242,12 @@ public final class FakeNode {
         return role;
     }
 
-    /** Its role as {@code CLUSTER NODES} and gossip have it. */
+    /** Returns the role that {@code CLUSTER NODES} and gossip show. */
     public NodeRole listedRole() {
         return passesForPrimary ? NodeRole.PRIMARY : role;
     }
 
-    /** Its primary as they have it. */
+    /** Returns the primary that {@code CLUSTER NODES} and gossip show. */
     public Optional<NodeId> listedPrimary() {
         return passesForPrimary ? Optional.empty() : primary;
     }
@@ -248,12 +268,12 @@ public final class FakeNode {
         return fenced;
     }
 
-    /** Replicas in time that every write needs. */
+    /** Returns the number of up-to-date replicas that every write needs. */
     public int requiredReplicas() {
         return required;
     }
 
-    /** Somebody sets how many replicas in time every write needs. */
+    /** Sets the number of up-to-date replicas that every write needs. */
     public void requireReplicas(int replicas) {
         required = replicas;
     }
@@ -270,17 +290,17 @@ public final class FakeNode {
         return replicationId;
     }
 
-    /** Empty for none. */
+    /** Returns the previous replication ID; empty if there is none. */
     public String formerReplicationId() {
         return formerReplicationId;
     }
 
-    /** Replica: it has finished its first sync, and none is running. */
+    /** Returns whether this is a replica that has completed its first sync and is not in a full sync now. */
     public boolean isSynced() {
         return role == NodeRole.REPLICA && link.synced && !link.copying;
     }
 
-    /** From now on its full copies do not end, or do again. */
+    /** Stalls the node's full syncs, or lets them complete again. */
     public void stallCopies(boolean stall) {
         copiesStall = stall;
         if (!stall) {
@@ -288,12 +308,12 @@ public final class FakeNode {
         }
     }
 
-    /** It does not answer. */
+    /** Returns whether the node has stopped answering. */
     public boolean isHung() {
         return hung;
     }
 
-    /** The nodes that it knows, itself included. */
+    /** Returns the nodes that this node knows, itself included. */
     public Set<NodeId> known() {
         return Collections.unmodifiableSet(known);
     }
@@ -310,14 +330,14 @@ public final class FakeNode {
         return primary;
     }
 
-    /** From now on it takes itself for the owner of these slots. */
+    /** Sets the slots that this node believes it owns. */
     public void own(SlotSet owned) {
         slots = owned;
         presumed = presumed.isEmpty() ? presumed : presumed.intersect(owned);
         slotsVersion++;
     }
 
-    /** It takes slots by itself, because it knows no other owner. */
+    /** Claims slots on the node's own initiative, because it knows no other owner. */
     void presume(SlotSet nobodys) {
         if (role == NodeRole.PRIMARY && !slots.containsAll(nobodys)) {
             presumed = presumed.union(nobodys.minus(slots));
@@ -325,17 +345,17 @@ public final class FakeNode {
         }
     }
 
-    /** Its slots without those that it has taken so. */
+    /** Returns the node's slots, except those that it claimed on its own initiative. */
     public SlotSet givenSlots() {
         return presumed.isEmpty() ? slots : slots.minus(presumed);
     }
 
-    /** Another number after every change of {@link #slots}. */
+    /** Returns a number that changes whenever {@link #slots} changes. */
     long slotsVersion() {
         return slotsVersion;
     }
 
-    /** It holds nothing any more, and nobody can go on with what it had. */
+    /** Deletes all data and starts a new replication history, so that no partial resync is possible. */
     public void empty() {
         keys = 0;
         data = null;
@@ -347,19 +367,22 @@ public final class FakeNode {
         link.lose();
     }
 
-    /** Its process has read a file. */
+    /** Loads the data set from a file. */
     void load(DataFile file) {
         data = file.data();
         keys = file.keys();
         lineage = file.lineage();
     }
 
-    /** Its agent sees to it that a fenced one does. */
+    /** Returns whether the node blocks full syncs. The agent ensures that a fenced node does. */
     boolean holdsCopiesBack() {
         return syncHeld || fenced;
     }
 
-    /** As an agent leaves it that has started beside a young primary, and cannot tell whether that was promoted. */
+    /**
+     * Sets the state that a new agent leaves on a recently started primary, when the agent cannot tell whether that
+     * primary was promoted.
+     */
     public void seemJustStarted() {
         syncHeld = true;
         elected = false;
@@ -370,24 +393,24 @@ public final class FakeNode {
         return backlogFrom != FakeReplication.NO_BACKLOG;
     }
 
-    /** Where its former history ended; 0 without one. */
+    /** Returns the offset at which the previous replication ID ended; 0 if there is none. */
     public long forkOffset() {
         return formerReplicationId.isEmpty() ? 0 : formerEnd;
     }
 
-    /** Where the data ended that its process read, if the file said so. */
+    /** Returns the replication position of the data that the process loaded, if the file contained one. */
     Resumed resumed() {
         return holdsWhatItRead && !formerReplicationId.isEmpty()
                 ? new Resumed(formerReplicationId, formerEnd + 1)
                 : Resumed.UNKNOWN;
     }
 
-    /** For how long the link to its primary has been down; -1 while it is up. */
+    /** Returns how long the link to the primary has been down; -1 if it is up. */
     public long linkDownNanos(long nanos) {
         return link.downNanos(role == NodeRole.REPLICA, nanos);
     }
 
-    /** It has what its primary had when they connected, and receives what follows. */
+    /** Marks the replica as in sync with its primary and receiving the replication stream. */
     void linked() {
         link.established();
         holdsWhatItRead = false;
@@ -404,7 +427,7 @@ public final class FakeNode {
             upperPrimary = Optional.empty();
         }
         if (role == NodeRole.PRIMARY) {
-            // It asks for what comes after its own history.
+            // A demoted primary requests a partial resync from the end of its own history.
             link.mayGoOn = true;
             link.synced = false;
         }
@@ -414,7 +437,7 @@ public final class FakeNode {
         own(SlotSet.empty());
     }
 
-    /** Its settings as it tells them. */
+    /** Returns the settings as the node reports them. */
     NodeConfig toldConfig() {
         return syncHeld && elected ? config.withSyncGuard(SyncGuard.ELECTED) : config;
     }

@@ -11,19 +11,20 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Whom each node knows, and what it has heard them claim.
+ * Simulates each node's cluster table: the nodes that it knows, and the slot claims that it has received. A node reacts
+ * to gossip as follows.
  *
- * <pre>
- * a node hears                         it
- * of one that it does not know         knows it, unless it has forgotten that one within the last minute
- * that the sender has forgotten one    from 7.2 on does the same, for the rest of that minute: also after CLUSTER MEET;
- *                                      only Valkey tells that to a node that it does not know
- * a claim of slots                     takes them from all claims with a lower config epoch
- * that the sender owns nothing         before 7.2 keeps its claim
- * that the sender is a replica         drops its claim; from 7.2 on gives it to the sender's primary, on Redis also to itself
- * that a primary has become its own    on Redis from 7.2 on calls itself a primary, also if it is a replica by now: it has no
- * replica                              slots then, and goes on replicating
- * </pre>
+ * <ul>
+ *   <li>An unknown node is mentioned: the node adds it, unless it has forgotten that node within the last minute.
+ *   <li>The sender has forgotten a node: from 7.2 on, the receiver forgets it too for the rest of that minute, even
+ *       after {@code CLUSTER MEET}. Only Valkey sends this to a node that it does not know.
+ *   <li>The sender claims slots: the node removes them from all claims with a lower config epoch.
+ *   <li>The sender owns no slots: before 7.2, the node keeps the sender's old claim.
+ *   <li>The sender is a replica: the node drops the sender's claim. From 7.2 on, it assigns those slots to the sender's
+ *       primary; on Redis, that can be the node itself.
+ *   <li>A primary has become this node's replica: on Redis 7.2 and later, the node lists itself as a primary, even if
+ *       it has become a replica meanwhile. It then has no slots, and keeps replicating.
+ * </ul>
  */
 final class FakeNodeTables {
     private static final long BAN_NANOS = 60_000_000_000L;
@@ -47,7 +48,10 @@ final class FakeNodeTables {
         release = other;
     }
 
-    /** {@code CLUSTER FORGET}. Returns whether the node does it; from 7.2 on also whether it has lately. */
+    /**
+     * Runs {@code CLUSTER FORGET}, and returns whether the node accepts it. From 7.2 on, it also succeeds for a node
+     * that is still banned.
+     */
     boolean forget(FakeNode node, NodeId other) {
         return node.known.contains(other)
                 ? forget(node, other, time.nanos() + BAN_NANOS)
@@ -69,7 +73,7 @@ final class FakeNodeTables {
         return node.bannedUntilNanos.getOrDefault(other, Long.MIN_VALUE) > time.nanos();
     }
 
-    /** {@code CLUSTER MEET} of a node that is up. */
+    /** Runs {@code CLUSTER MEET} with a node that is up. */
     void meet(FakeNode node, FakeNode other) {
         node.known.add(other.id);
         other.known.add(node.id);
@@ -78,7 +82,10 @@ final class FakeNodeTables {
         blackHoles.removeIf(pair -> pair.contains(node.id) && pair.contains(other.id) && !node.equals(other));
     }
 
-    /** Two nodes lose each other without a refused connection, so they report it only after the node timeout. */
+    /**
+     * Drops the packets between two nodes. No connection is refused, so they report the failure only after the node
+     * timeout.
+     */
     void blackHole(FakeNode one, FakeNode other) {
         blackHoles.add(Set.of(one.id, other.id));
         time.after(NODE_TIMEOUT_MICROS, () -> {
@@ -93,7 +100,7 @@ final class FakeNodeTables {
         return !blackHoles.isEmpty() && !one.equals(other) && blackHoles.contains(Set.of(one.id, other.id));
     }
 
-    /** A node gets a message of another, whose config epoch it has noted. */
+    /** Processes a gossip message. The receiver has already recorded the sender's config epoch. */
     void hear(FakeNode node, FakeNode sender) {
         if (sender.listedRole() == NodeRole.REPLICA) {
             node.heardPrimaries.remove(sender.id);
@@ -111,7 +118,7 @@ final class FakeNodeTables {
         }
     }
 
-    /** The rest of that message: whom its sender has forgotten. */
+    /** Processes the rest of a gossip message: the nodes that the sender has forgotten. */
     void hearBans(FakeNode node, FakeNode sender) {
         boolean tells = release == Release.VALKEY || sender.known.contains(node.id);
         if (tells && release.isAtLeast(Release.REDIS_7_2)) {
@@ -120,7 +127,10 @@ final class FakeNodeTables {
         }
     }
 
-    /** A node gets the first message of one that follows it, sent before that one has heard anything. */
+    /**
+     * Processes the first message from a new replica of this node, which the replica sent before it received any
+     * gossip.
+     */
     void hearFollower(FakeNode node, FakeNode sender) {
         boolean misled =
                 node.role == NodeRole.REPLICA && node.heardPrimaries.contains(sender.id) && !node.follows(sender);
@@ -146,7 +156,7 @@ final class FakeNodeTables {
         }
     }
 
-    /** The claim has the config epoch that the node has last heard of its owner. */
+    /** Records a claim, with the owner's config epoch as this node last saw it. */
     void noteClaim(FakeNode node, NodeId owner, SlotSet slots) {
         if (slots.equals(node.heardSlots.get(owner))) {
             return;
@@ -167,12 +177,12 @@ final class FakeNodeTables {
         node.heardSlots.put(owner, won);
     }
 
-    /** A primary that starts with keys of slots takes those of which it knows no owner. */
+    /** Makes a starting primary claim the slots for which it has keys but knows no owner. */
     static void claimWhatIsNobodys(FakeNode node, SlotSet withKeys) {
         node.presume(node.heardSlots.values().stream().reduce(withKeys.minus(node.slots), SlotSet::minus));
     }
 
-    /** Who a node thinks owns a slot. */
+    /** Returns the owner of a slot according to one node. */
     static Optional<NodeId> ownerOf(int slot, FakeNode viewer) {
         return viewer.slots.contains(slot)
                 ? Optional.of(viewer.id)

@@ -13,7 +13,7 @@ import io.slotkeeper.simulation.machine.VirtualTime;
 import java.util.List;
 import java.util.Optional;
 
-/** What each order does to a node that answers. */
+/** Applies agent commands to a simulated node that is responding. */
 public final class FakeOrders {
     private FakeOrders() {}
 
@@ -69,11 +69,11 @@ public final class FakeOrders {
                         ? done(() -> node.own(SlotSet.empty()))
                         : Result.FAILED;
             case REPORT, LOOK, KILL_NODE, DISMISS, DRILL, COPY_SLOTS, SWITCH_SLOTS, STOP_SCRIPT ->
-                throw new IllegalArgumentException("agents carry " + order + " out by themselves");
+                throw new IllegalArgumentException(order + " is executed by the agent, not on the node");
         };
     }
 
-    /** The target marks one of the slots as imported, and the server then takes none of them by itself. */
+    /** The target sets one of the slots to IMPORTING, after which it refuses a server-side migration of any of them. */
     private static void settle(SlotOrder.SettleSlots order, FakeNode node, VirtualTime time) {
         if (node.id.equals(order.target()) && !node.slots.containsAll(order.slots())) {
             node.refuse(order.slots(), time.nanos());
@@ -155,7 +155,10 @@ public final class FakeOrders {
         }
     }
 
-    /** A replica has heard whom slots were handed over to: not that its primary has them, or that it has. */
+    /**
+     * Returns whether a replica has learned the new owner of the slots, that is, whether or not they belong to its
+     * primary.
+     */
     private static boolean believes(FakeNode replica, SlotMark mark, FakeRedisCluster redis) {
         if (mark.kind() != SlotMark.Kind.NODE || mark.node().equals(replica.id)) {
             return true;
@@ -176,7 +179,10 @@ public final class FakeOrders {
         return Result.DONE;
     }
 
-    /** {@code FLUSHALL} is one more write of its history: a replica that goes on from its offset repeats it. */
+    /**
+     * Deletes all keys. {@code FLUSHALL} is a write in the replication stream, so a replica repeats it after a partial
+     * resync.
+     */
     private static void deleteKeys(FakeNode node, FakeRedisCluster redis) {
         if (node.keys > 0) {
             node.keys = 0;
@@ -224,7 +230,7 @@ public final class FakeOrders {
         if (node.role != NodeRole.PRIMARY) {
             return Result.FAILED;
         }
-        // A server never shortens a pause.
+        // Redis never shortens a pause.
         node.pausedUntilNanos = Math.max(
                 node.pausedUntilNanos, time.nanos() + (order.millis() + Order.PauseWrites.OUTLASTS_MILLIS) * 1_000_000);
         return Result.DONE;
@@ -247,7 +253,10 @@ public final class FakeOrders {
         return Result.DONE;
     }
 
-    /** Whether an agent would wait before it carries the order out: for its node's demotion, or for the stream. */
+    /**
+     * Returns whether an agent would wait before it executes the command, either for its node's demotion or for the
+     * replication stream.
+     */
     public static boolean mustWait(Order order, FakeNode node) {
         if (order instanceof Order.ResumeWrites resume) {
             return resume.onceReplica() && node.up && node.role == NodeRole.PRIMARY;
@@ -258,7 +267,10 @@ public final class FakeOrders {
                 && !hasReceived(node, promote);
     }
 
-    /** An offset counts only while the link is up: one of an earlier link may belong to another history. */
+    /**
+     * Returns whether the replica has reached the required offset. An offset counts only while the link is up, because
+     * an offset from an earlier link may belong to a different replication history.
+     */
     private static boolean hasReceived(FakeNode node, Order.Promote order) {
         return order.minOffset() <= 0
                 || (node.link.up && node.replicationId.equals(order.history()) && node.offset >= order.minOffset());

@@ -19,15 +19,15 @@ import java.util.function.BiPredicate;
 import java.util.stream.Stream;
 
 /**
- * What Redis nodes do among themselves, as measured on real ones: gossip needs 10 ms after a takeover and 25 ms
- * after a restart, a restarted primary accepts no writes for 2 s. Replication is at once, or lags. A node knows of others
- * what it was told over connections that work.
+ * Simulates how Redis nodes behave among themselves, with timings measured on real servers. Gossip takes 10 ms after a
+ * takeover and 25 ms after a restart, and a restarted primary rejects writes for 2 s. Replication is immediate or has a
+ * fixed lag. A node learns about other nodes only over working connections.
  */
 public final class FakeRedisCluster {
-    /** What a written key adds to the replication offset. */
+    /** The number of bytes that one written key adds to the replication offset. */
     public static final long BYTES_PER_KEY = 10;
 
-    /** A replica that says nothing is missed after so long, as with {@code min-replicas-max-lag} 1. */
+    /** A silent replica stops counting after this time, as with {@code min-replicas-max-lag 1}. */
     private static final long IN_TIME_NANOS = 1_600_000_000L;
 
     private static final long NO_WRITES_AFTER_START_NANOS = 2_000_000_000L;
@@ -35,7 +35,7 @@ public final class FakeRedisCluster {
     private final VirtualTime time;
     private final BiPredicate<FakeNode, FakeNode> connected;
     private final Map<NodeId, FakeNode> nodes = new HashMap<>();
-    /** In the order of their ids. */
+    /** All nodes, sorted by ID. */
     private final List<FakeNode> all = new ArrayList<>();
 
     private final List<FakeNode> readable = Collections.unmodifiableList(all);
@@ -48,14 +48,14 @@ public final class FakeRedisCluster {
     private Listener listener = new Listener() {};
     private boolean holdsSync = true;
     private boolean bootGuard;
-    /** Run ids of the processes that a script blocks. */
+    /** The run IDs of the processes that are blocked by a script. */
     private final Set<String> scripts = new HashSet<>();
 
     private boolean fencesLeak;
     private boolean startsDuringOtherFault;
     private Release release = Release.REDIS_7_0;
 
-    /** Hears of what the history of a shard is made of. */
+    /** Receives the events that affect a shard's data. */
     public interface Listener {
         /** A write was acknowledged. */
         default void acknowledged(FakeNode node, Write write) {}
@@ -63,10 +63,10 @@ public final class FakeRedisCluster {
         /** A replica has become primary. */
         default void tookOver(FakeNode node, FakeNode former) {}
 
-        /** Gossip has taken slots from a node. */
+        /** A node has lost slots through gossip. */
         default void lostSlots(FakeNode node, FakeNode winner) {}
 
-        /** A node has a new config epoch, and so a stronger claim. */
+        /** A node has a new config epoch, and therefore a stronger claim. */
         default void raised(FakeNode node) {}
 
         /**
@@ -77,7 +77,7 @@ public final class FakeRedisCluster {
          */
         default void started(FakeNode node, boolean withLess, boolean duringOtherFault) {}
 
-        /** A full copy is about to replace what a replica holds. */
+        /** A full sync is about to overwrite a replica's data. */
         default void overwrites(FakeNode primary, FakeNode replica) {}
     }
 
@@ -104,27 +104,27 @@ public final class FakeRedisCluster {
         replication.listen(other);
     }
 
-    /** Whether something else is wrong with the cluster when the next nodes start. */
+    /** Sets whether another fault is active when the next nodes start. */
     public void startsDuringOtherFault(boolean during) {
         startsDuringOtherFault = during;
     }
 
-    /** A mistake: nodes that start feed their replicas at once. */
+    /** Injects a bug: a starting node allows full syncs at once. */
     public void feedAtOnce() {
         holdsSync = false;
     }
 
-    /** A mistake: fenced nodes take writes. */
+    /** Injects a bug: fenced nodes accept writes. */
     public void leakFences() {
         fencesLeak = true;
     }
 
-    /** A mistake: a replica that cannot log in is said to be linked. */
+    /** Injects a bug: a replica that cannot authenticate reports its link as up. */
     public void hideBrokenLinks() {
         views.hideBrokenLinks();
     }
 
-    /** What kind of servers they are. */
+    /** Sets the server release to simulate. */
     public void release(Release other) {
         release = other;
         replication.release(other);
@@ -134,12 +134,12 @@ public final class FakeRedisCluster {
         views.release(other);
     }
 
-    /** From now on replicas receive what is written so much later. */
+    /** Sets the replication lag. */
     public void lag(long micros) {
         replication.lag(micros);
     }
 
-    /** What agents and people tell the nodes. */
+    /** Returns the {@code CLUSTER} commands that agents and operators can run. */
     public FakeClusterCommands commands() {
         return commands;
     }
@@ -168,7 +168,10 @@ public final class FakeRedisCluster {
         return time.nanos() - node.startedNanos < NO_WRITES_AFTER_START_NANOS;
     }
 
-    /** Replicas that the primary has heard lately, as it counts them; one whose process is gone is missed at once. */
+    /**
+     * Returns the number of replicas that the primary counts as up to date. A replica whose process is down stops
+     * counting at once.
+     */
     private int inTime(FakeNode primary) {
         int count = 0;
         for (FakeNode n : all) {
@@ -179,7 +182,7 @@ public final class FakeRedisCluster {
         return count;
     }
 
-    /** Writes some keys of ten bytes each. Returns whether they are acknowledged. */
+    /** Writes keys of ten bytes each, and returns whether the write is acknowledged. */
     public boolean write(FakeNode node, long keys) {
         if (!acceptsWrites(node)) {
             return false;
@@ -192,7 +195,7 @@ public final class FakeRedisCluster {
         return true;
     }
 
-    /** A client deletes all keys of a primary, and writes another one. Returns whether it was let. */
+    /** Deletes all keys of a primary and writes a new key, as a client. Returns whether the primary accepted this. */
     public boolean flush(FakeNode node) {
         if (!acceptsWrites(node)) {
             return false;
@@ -201,18 +204,18 @@ public final class FakeRedisCluster {
         return write(node, 1);
     }
 
-    /** Servers from 7.0 on have functions, in which agents note how new the data is. */
+    /** Returns whether the servers support functions (7.0 and later), in which agents store the replication history. */
     public boolean keepsNotes() {
         return release.isAtLeast(Release.REDIS_7_0);
     }
 
-    /** An agent has changed what is noted in the node's data. */
+    /** Replicates an agent's own write, such as an update of the stored replication history. */
     public void note(FakeNode node, long bytes) {
         replication.wrote(node, bytes);
         replication.replicate();
     }
 
-    /** A client sends a write to a node. A hung process finds it when it goes on. */
+    /** Sends a client write to a node. A hanging process executes the write when it resumes. */
     public void clientWrites(FakeNode node) {
         if (node.up && node.hung) {
             node.unread.writes++;
@@ -221,7 +224,7 @@ public final class FakeRedisCluster {
         }
     }
 
-    /** A hung process goes on: first of all it reads what clients have sent. */
+    /** Resumes a hanging process, which first executes the writes that clients have sent meanwhile. */
     public void resume(FakeNode node) {
         if (!node.up) {
             return;
@@ -236,13 +239,13 @@ public final class FakeRedisCluster {
         replication.replicate();
     }
 
-    /** An endless read-only script begins. */
+    /** Starts an endless read-only script. */
     public void runEndlessScript(FakeNode node) {
         node.hung = true;
         scripts.add(node.runId);
     }
 
-    /** {@code SCRIPT KILL} on a replica. Returns whether a script was stopped. */
+    /** Runs {@code SCRIPT KILL} on a replica, and returns whether a script was stopped. */
     public boolean stopScript(FakeNode node) {
         boolean stopped = node.role == NodeRole.REPLICA && scripts.remove(node.runId);
         if (stopped) {
@@ -251,7 +254,7 @@ public final class FakeRedisCluster {
         return stopped;
     }
 
-    /** From now on nodes start fenced. */
+    /** Makes nodes start fenced. */
     public void useBootGuard() {
         bootGuard = true;
     }
@@ -289,7 +292,7 @@ public final class FakeRedisCluster {
             node.primary = Optional.empty();
         }
         if (node.role == NodeRole.REPLICA) {
-            // Its file names its primary's, which later servers pass over.
+            // The replica's cluster config file contains its primary's epoch, which releases after 6.2 ignore.
             node.configEpoch = release == Release.REDIS_6_2 ? NodeViews.claimedEpoch(node) : 0;
         }
         FakeNodeTables.claimWhatIsNobodys(node, node.disk.slots(node));
@@ -302,12 +305,12 @@ public final class FakeRedisCluster {
         return replication.isStuck(primary);
     }
 
-    /** Whether replicas receive what is written to the node. */
+    /** Returns whether any replica receives the node's replication stream. */
     boolean isFollowed(FakeNode node) {
         return all.stream().anyMatch(n -> n.up && FakeReplication.isLinked(n, node));
     }
 
-    /** The replicas that a write to the node would reach now. */
+    /** Returns the replicas that a write to the node would reach now. */
     public Stream<FakeNode> fedBy(FakeNode node) {
         return all.stream()
                 .filter(n -> n.up && node.up && FakeReplication.isLinked(n, node) && connected.test(n, node));
@@ -326,12 +329,12 @@ public final class FakeRedisCluster {
         gossip.soon();
     }
 
-    /** For clusters in which more happens than what is followed by gossip of its own. */
+    /** Spreads gossip periodically, for clusters with changes that do not trigger gossip themselves. */
     public void gossipEvery(long micros) {
         gossip.every(micros);
     }
 
-    /** The slots that a replica takes its primary for the owner of. */
+    /** Returns the slots that a replica believes its primary owns. */
     public SlotSet slotsOfPrimary(FakeNode replica) {
         return gossip.slotsOfPrimary(replica);
     }

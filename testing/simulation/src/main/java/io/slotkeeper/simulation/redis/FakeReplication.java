@@ -11,23 +11,23 @@ import java.util.OptionalLong;
 import java.util.function.BiPredicate;
 
 /**
- * How replicas get the data of their primaries. One that connects goes on where it stopped, if the primary's backlog begins there and both
- * are of one history; otherwise it gets a full copy, which overwrites all that it has, unless the primary holds copies back.
+ * Simulates replication. A connecting replica gets a partial resync if it shares the primary's replication history and
+ * the backlog contains its offset. Otherwise it gets a full sync, which overwrites all its data, unless the primary
+ * blocks full syncs.
  *
- * <pre>
- * start without data, or from a log   a new history from offset 0; no backlog
- * start from a dump                   replica: goes on with the dump's history; primary: a new one after the dump's
- * first replica of a node without
- * backlog                             a new history: nobody can go on with what was before
- * promotion                           a new history after the old one
- * Redis 6.2: a full copy begins, or
- * the primary of one that waits ends  it has nothing to go on with, no backlog, and drops its own replicas
- * a primary becomes a replica         it asks to go on with its own history
- * a replica of a replica              is let in while that one is linked, and dropped when its history changes
- * </pre>
+ * <ul>
+ *   <li>A node that starts empty or from an AOF has a new replication ID, offset 0 and no backlog.
+ *   <li>A replica that starts from an RDB keeps the RDB's replication ID. A primary gets a new ID that continues it.
+ *   <li>A node without a backlog gets a new ID when its first replica connects, so no partial resync is possible.
+ *   <li>A promoted replica gets a new ID that continues the old one.
+ *   <li>A demoted primary requests a partial resync of its own history.
+ *   <li>A replica accepts sub-replicas while its own link is up, and drops them when its ID changes.
+ *   <li>On Redis 6.2, a replica loses its backlog and its partial resync state, and drops its own replicas, when a full
+ *       sync starts or when its primary exits while it waits for one.
+ * </ul>
  */
 final class FakeReplication {
-    /** A node that never had a replica keeps nothing to send again. */
+    /** A node that has never had a replica keeps no replication backlog. */
     static final long NO_BACKLOG = Long.MAX_VALUE;
 
     private final VirtualTime time;
@@ -58,7 +58,7 @@ final class FakeReplication {
         listener = other;
     }
 
-    /** From now on replicas receive what is written so much later. */
+    /** Sets the replication lag. */
     void lag(long micros) {
         lagMicros = micros;
     }
@@ -67,7 +67,7 @@ final class FakeReplication {
         return lagMicros;
     }
 
-    /** A process reads its files. */
+    /** Loads the data files of a starting process. */
     void load(FakeNode node) {
         DataFile file = node.disk.read(node);
         node.load(file);
@@ -99,28 +99,31 @@ final class FakeReplication {
         node.replicationId = history(node.port, Long.toString(histories));
     }
 
-    /** The name of a history that a node begins: digits, as a server draws them, and words for those who read a trace. */
+    /** Returns a new replication ID: hex digits, like a real ID, followed by a readable suffix for traces. */
     static String history(int port, String suffix) {
         String words = "history-" + port + "-" + suffix;
         String digits = Integer.toHexString(words.hashCode());
         return "0".repeat(12 - digits.length()) + digits + "-" + words;
     }
 
-    /** A replica is a primary from now on. */
+    /** Turns a replica into a primary. */
     void promote(FakeNode node) {
         beginHistory(node, node.replicationId);
         node.link.lose();
         node.drops++;
     }
 
-    /** A primary is about to become a replica. On Redis 6.2 it drops its own, which those notice that have not left yet. */
+    /**
+     * Prepares a primary for becoming a replica. On Redis 6.2 it drops its own replicas, which affects those that are
+     * still connected.
+     */
     void demote(FakeNode primary) {
         all.stream()
                 .filter(replica -> replica.link.connectsLate && replica.link.waiting && isConnected(replica, primary))
                 .forEach(this::giveUpBacklog);
     }
 
-    /** A replica is about to follow the primary of another shard. */
+    /** Prepares a replica for replicating the primary of another shard. */
     void changeShard(FakeNode replica) {
         if (release == Release.REDIS_8) {
             replica.load(DataFile.NOTHING);
@@ -141,7 +144,7 @@ final class FakeReplication {
             if (replica.up && replica.role == NodeRole.REPLICA) {
                 FakeNode primary = replica.primary.isPresent() ? nodes.get(replica.primary.get()) : null;
                 boolean gone = primary == null || !primary.up;
-                // A link that is cut, or whose other end hangs, looks as if it was up for long.
+                // A link that is cut, or whose other end hangs, still appears to be up for a long time.
                 boolean sends = !gone && !primary.hung && connected.test(replica, primary);
                 if (!replica.hung && (gone || sends)) {
                     replicate(replica, primary);
@@ -152,7 +155,7 @@ final class FakeReplication {
         }
     }
 
-    /** A replica that hung goes on. */
+    /** Applies the replication stream that was buffered while the replica hung. */
     void readBuffered(FakeNode replica) {
         replica.unread
                 .stream
@@ -209,7 +212,10 @@ final class FakeReplication {
         }
     }
 
-    /** Whether the replica receives what the primary writes: over a link between these very processes. */
+    /**
+     * Returns whether the replica receives the primary's replication stream, over a link between their current
+     * processes.
+     */
     static boolean isLinked(FakeNode replica, FakeNode primary) {
         return replica.link.up && isConnected(replica, primary);
     }
@@ -239,12 +245,15 @@ final class FakeReplication {
         }
     }
 
-    /** A replica that waits for a full copy gets it now, or begins to, unless copies are held back. */
+    /**
+     * Starts or completes the full sync that a replica is waiting for, unless full syncs are blocked. Returns whether
+     * the sync has completed.
+     */
     private boolean hasCopied(FakeNode replica, FakeNode primary) {
         if (primary.copiesStall && primary.data != null) {
             boolean late = replica.link.connectsLate && replica.link.connectedNanos == time.nanos();
             if (replica.link.waiting && !late && !primary.holdsCopiesBack() && !isStuck(primary)) {
-                // What it had to go on with is given up; what it holds stays until the copy is there.
+                // The replica loses its partial resync state, but keeps its data until the full sync completes.
                 replica.link.waiting = false;
                 replica.link.copying = true;
                 replica.holdsWhatItRead = false;
@@ -263,7 +272,10 @@ final class FakeReplication {
         return true;
     }
 
-    /** Whether its child process is in a copy that has begun before: the next one waits. Only Valkey ends it with its last replica. */
+    /**
+     * Returns whether the primary's child process is stuck in an earlier full sync, so that the next sync has to wait.
+     * Only Valkey ends the child when its last replica disconnects.
+     */
     boolean isStuck(FakeNode primary) {
         return primary.stuckSinceNanos.orElse(Long.MAX_VALUE) < time.nanos()
                 && (release != Release.VALKEY
@@ -306,14 +318,14 @@ final class FakeReplication {
         replica.backlogFrom = primary.offset;
     }
 
-    /** What a primary had sent at some moment, over one of the replica's links. */
+    /** The state that a primary had sent at one moment, over one connection of the replica. */
     record Stream(String runId, int link, Write data, long keys, Lineage lineage, long offset) {
         Stream(FakeNode primary, int link) {
             this(primary.runId, link, primary.data, primary.keys, primary.lineage, primary.offset);
         }
     }
 
-    /** What a primary has not sent when it dies, or is cut off, is gone. */
+    /** Delivers lagging replication data. Data that is in flight is lost if the primary dies or is cut off. */
     private void arrive(FakeNode replica, FakeNode primary, Stream stream) {
         if (replica.link.number != stream.link()) {
             return;

@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiPredicate;
 
-/** What nodes tell their agents. */
+/** Builds the node state that a simulated node reports to its agent. */
 final class NodeViews {
     private static final String VERSION_OF_REDIS = "7.0.15";
 
@@ -33,14 +33,16 @@ final class NodeViews {
         };
     }
 
-    /** A mistake: a replica that cannot log in is said to be linked. */
+    /** Injects a bug: a replica that cannot authenticate reports its link as up. */
     void hideBrokenLinks() {
         linksLookUp = true;
     }
 
     /**
-     * @param inTime replicas that it has heard lately
-     * @param young it has just started, so that a primary refuses writes
+     * Returns the state that the node reports.
+     *
+     * @param inTime the number of replicas that the node counts as up to date
+     * @param young whether the node has just started, in which case a primary rejects writes
      */
     NodeView of(FakeNode node, int inTime, boolean young) {
         return new NodeView(
@@ -68,12 +70,15 @@ final class NodeViews {
                 node.resumed());
     }
 
-    /** A replica names the epoch of its primary, as it has heard it, and nobody sees its own. */
+    /**
+     * Returns the config epoch that a node announces. A replica announces the last epoch that it saw from its primary,
+     * never its own.
+     */
     static long claimedEpoch(FakeNode node) {
         return node.listedPrimary().isPresent() ? node.heardEpoch(node.primary.get()) : node.configEpoch;
     }
 
-    /** Those without an address do not count. */
+    /** Returns the number of known nodes, not counting nodes without an address. */
     private int known(FakeNode node) {
         int usurped = 0;
         for (FakeNode other : all) {

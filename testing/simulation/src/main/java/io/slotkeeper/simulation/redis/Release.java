@@ -1,21 +1,23 @@
 package io.slotkeeper.simulation.redis;
 
-/** In what servers differ, as far as the simulator knows; each from that version on. */
+/**
+ * The server releases whose differences the simulator models. Each described behaviour applies from that version on.
+ */
 public enum Release {
     REDIS_6_2,
-    /** A primary that starts from a dump names the history of the dump as its former one. */
+    /** A primary that starts from an RDB uses the RDB's replication ID as its previous ID. */
     REDIS_7_0,
-    /** A node that forgets another tells the others, and they forget it too. */
+    /** {@code CLUSTER FORGET} spreads to the other nodes by gossip. */
     REDIS_7_2,
-    /** A replica that is to follow the primary of another shard deletes its keys at once. */
+    /** A replica that switches to the primary of another shard deletes its keys at once. */
     REDIS_8,
-    /** A branch of 7.2. A replica that is told to follow its primary keeps its link. */
+    /** A fork of Redis 7.2. A replica keeps its link on {@code CLUSTER REPLICATE} of its current primary. */
     VALKEY;
 
     private static final int REDIS_7 = 7;
 
     /**
-     * The release that a version of Redis belongs to.
+     * Returns the release that a Redis version belongs to.
      *
      * @param version for example {@code 7.0.15}
      */
@@ -27,17 +29,20 @@ public enum Release {
         return version.startsWith("7.0.") ? REDIS_7_0 : REDIS_7_2;
     }
 
-    /** Whether a replica whose primary has become a replica follows that one's primary as soon as it hears it. */
+    /**
+     * Returns whether a replica whose primary has become a replica switches to the top-level primary as soon as it
+     * receives gossip from it.
+     */
     boolean mendsSubReplicas() {
         return this == REDIS_7_0 || this == VALKEY;
     }
 
-    /** Whether a node takes itself for a primary when it hears that a former one follows it. */
+    /** Returns whether a node lists itself as a primary when it learns that a former primary replicates it. */
     boolean promotesByHearsay() {
         return this == REDIS_7_2 || this == REDIS_8;
     }
 
-    /** Whether a replica that comes back after a takeover may never answer again. */
+    /** Returns whether a replica that comes back after a takeover may hang for good. */
     public boolean mayHangAfterTakeover() {
         return this == REDIS_7_2 || this == REDIS_8;
     }

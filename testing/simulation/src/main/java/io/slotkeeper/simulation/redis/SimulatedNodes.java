@@ -11,7 +11,7 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 
-/** The nodes of the simulator alone, without agents and coordinators, so that they can be held against real ones. */
+/** Simulated nodes without agents or coordinators, for comparison with real servers. */
 public final class SimulatedNodes {
     private static final int FIRST_PORT = 7001;
     private static final long GOSSIP_MICROS = 100_000;
@@ -23,9 +23,10 @@ public final class SimulatedNodes {
     private final Release release;
 
     /**
-     * Nodes that know each other and feed their replicas. The first ones are primaries, the others their replicas in turn.
+     * Creates nodes that know each other and allow full syncs. The first nodes are primaries, and the others are
+     * assigned to them as replicas, round-robin.
      *
-     * @param slots of each primary
+     * @param slots the slots of each primary
      */
     public SimulatedNodes(int count, List<SlotSet> slots, boolean appendOnly, Release release) {
         this.release = release;
@@ -52,7 +53,7 @@ public final class SimulatedNodes {
         redis.gossipEvery(GOSSIP_MICROS);
     }
 
-    /** Lets time pass. */
+    /** Advances the virtual time. */
     public void run(long millis) {
         time.runFor(millis);
     }
@@ -61,12 +62,12 @@ public final class SimulatedNodes {
         return nodes.get(number);
     }
 
-    /** The number of a node. */
+    /** Returns the index of a node. */
     public int numberOf(NodeId id) {
         return nodes.indexOf(redis.node(id));
     }
 
-    /** A client writes a key. Returns whether it is acknowledged. */
+    /** Writes a key, and returns whether the write is acknowledged. */
     public boolean write(int node, int key) {
         boolean written = redis.write(nodes.get(node), 1);
         if (written) {
@@ -75,7 +76,10 @@ public final class SimulatedNodes {
         return written;
     }
 
-    /** The keys that a node lists: Redis 8 leaves out those of slots that are neither its own nor its primary's. */
+    /**
+     * Returns the keys that a node lists. Redis 8 omits keys in slots that belong neither to the node nor to its
+     * primary.
+     */
     public SortedSet<Integer> keys(int node) {
         SortedSet<Integer> keys = new TreeSet<>();
         boolean ownsNone = nodes.get(node).listedRole() == NodeRole.PRIMARY
@@ -89,7 +93,7 @@ public final class SimulatedNodes {
         return keys;
     }
 
-    /** {@code SAVE}. Returns whether the node does it: not while it sends full copies. */
+    /** Runs {@code SAVE}, and returns whether the node accepts it. A node refuses while it is sending a full sync. */
     public boolean save(int node) {
         boolean free = !redis.isStuckInCopy(nodes.get(node));
         if (free) {
@@ -98,12 +102,12 @@ public final class SimulatedNodes {
         return free;
     }
 
-    /** Somebody keeps a copy of the files of a node. */
+    /** Backs up the data files of a node. */
     public void backUp(int node) {
         nodes.get(node).disk.backUp(nodes.get(node));
     }
 
-    /** Somebody puts that copy back; the node must be down. */
+    /** Restores the backup. The node must be down. */
     public void restore(int node) {
         nodes.get(node).disk.restore(nodes.get(node));
     }
@@ -118,12 +122,12 @@ public final class SimulatedNodes {
         redis.start(nodes.get(node), empty);
     }
 
-    /** {@code CLUSTER REPLICATE}. Returns whether the node does it. */
+    /** Runs {@code CLUSTER REPLICATE}, and returns whether the node accepts it. */
     public boolean replicate(int node, int primary) {
         return redis.commands().follow(nodes.get(node), nodes.get(primary).id);
     }
 
-    /** {@code CLUSTER FAILOVER TAKEOVER}. Returns whether the node does it. */
+    /** Runs {@code CLUSTER FAILOVER TAKEOVER}, and returns whether the node accepts it. */
     public boolean takeOver(int node) {
         boolean replica = nodes.get(node).listedRole() == NodeRole.REPLICA;
         if (replica) {
@@ -132,17 +136,17 @@ public final class SimulatedNodes {
         return replica;
     }
 
-    /** {@code CLUSTER FORGET}. Returns whether the node does it. */
+    /** Runs {@code CLUSTER FORGET}, and returns whether the node accepts it. */
     public boolean forget(int node, int other) {
         return redis.commands().forget(nodes.get(node), nodes.get(other).id);
     }
 
-    /** {@code CLUSTER MEET}. */
+    /** Runs {@code CLUSTER MEET}. */
     public void meet(int node, int other) {
         redis.commands().meet(nodes.get(node), nodes.get(other).id);
     }
 
-    /** SIGSTOP or SIGCONT. */
+    /** Sends SIGSTOP or SIGCONT. */
     public void stop(int node, boolean stop) {
         if (stop) {
             nodes.get(node).hung = true;
@@ -152,14 +156,14 @@ public final class SimulatedNodes {
     }
 
     /**
-     * What becomes of the full copies that replicas of a node need.
+     * Configures the full syncs from a node to its replicas.
      *
-     * @param held they do not begin
-     * @param stalled they do not end
+     * @param held whether full syncs never start
+     * @param stalled whether full syncs never complete
      */
     public void copies(int node, boolean held, boolean stalled) {
         if (!stalled) {
-            // Those that have begun are given up.
+            // Abort the full syncs that have already started.
             nodes.stream()
                     .filter(other -> other.link.copying && other.follows(nodes.get(node)))
                     .forEach(each -> each.link.disconnect());
@@ -168,7 +172,7 @@ public final class SimulatedNodes {
         nodes.get(node).stallCopies(stalled);
     }
 
-    /** Whether the primary refuses the replica's password. */
+    /** Sets whether the primary rejects the replica's password. */
     public void lockOut(int node, boolean out) {
         if (nodes.get(node).link.up) {
             nodes.get(node).link.disconnect();
@@ -176,18 +180,21 @@ public final class SimulatedNodes {
         nodes.get(node).link.lockedOut = out;
     }
 
-    /** Whether a replica hears its primary before that one's successor, and whether it connects after the other replicas. */
+    /**
+     * Sets whether a replica receives gossip from its primary before gossip from the successor, and whether it connects
+     * after the other replicas.
+     */
     public void race(int node, boolean hearsPrimaryFirst, boolean connectsLate) {
         nodes.get(node).hearsPrimaryFirst = hearsPrimaryFirst;
         nodes.get(node).link.connectsLate = connectsLate;
     }
 
-    /** How many replicas a primary has a link to. */
+    /** Returns the number of a primary's online replicas. */
     public long linkedTo(int primary) {
         return count(node -> FakeReplication.isLinked(node, nodes.get(primary)));
     }
 
-    /** How many replicas wait for a full copy from a primary, or receive it. */
+    /** Returns the number of replicas that wait for or receive a full sync from a primary. */
     public long waitingFor(int primary) {
         return count(node -> !node.link.up && FakeReplication.isConnected(node, nodes.get(primary)));
     }
@@ -196,14 +203,14 @@ public final class SimulatedNodes {
         return nodes.stream().filter(node -> node.up && replicas.test(node)).count();
     }
 
-    /** Who a node thinks owns a slot; -1 for nobody. */
+    /** Returns the owner of a slot according to one node; -1 if that node knows no owner. */
     public int ownerOf(int slot, int viewer) {
         return FakeNodeTables.ownerOf(slot, nodes.get(viewer))
                 .map(this::numberOf)
                 .orElse(-1);
     }
 
-    /** The config epoch that a node shows for itself. */
+    /** Returns the config epoch that a node shows for itself. */
     public long epochOf(int node) {
         return redis.view(nodes.get(node)).configEpoch();
     }

@@ -2,13 +2,16 @@ package io.slotkeeper.simulation.redis;
 
 import java.util.Optional;
 
-/** What the kernel has taken in for a process that hangs. It reads that first when it goes on, also when the senders have died since. */
+/**
+ * The data that the kernel has buffered for a hanging process. The process reads this data first when it resumes, even
+ * if the senders have died since.
+ */
 final class SocketBuffers {
-    /** Of clients. */
+    /** The number of client writes. */
     int writes;
-    /** Of its primary. */
+    /** The replication stream from the primary. */
     Optional<FakeReplication.Stream> stream = Optional.empty();
-    /** The first claim to its slots, or to its primary's. */
+    /** The first claim on the slots of the node or of its primary. */
     Optional<FakeGossip.Claim> claim = Optional.empty();
 
     void clear() {

@@ -1,6 +1,6 @@
 package io.slotkeeper.simulation.redis;
 
-/** The times in which a server's process gets no processor. */
+/** Tracks the periods in which a server process gets no CPU time. */
 public final class Starvation {
     private boolean starved;
     private long sinceNanos;
@@ -13,18 +13,18 @@ public final class Starvation {
         untilNanos = until;
     }
 
-    /** It gets one again. */
+    /** Ends the current period because the process runs again. */
     public void end(long nanos) {
         waitedNanos = waitedNanos(nanos);
         starved = false;
     }
 
-    /** The process has ended. */
+    /** Discards the current period because the process has exited. */
     void forget() {
         starved = false;
     }
 
-    /** Whether it gets none at the moment. */
+    /** Returns whether the process is waiting for a CPU now. */
     public boolean lasts() {
         return starved;
     }
@@ -33,7 +33,7 @@ public final class Starvation {
         return starved && untilNanos - nanos <= patienceNanos;
     }
 
-    /** For how long it has waited for a processor. */
+    /** Returns the total time that the process has waited for a CPU. */
     public long waitedNanos(long nanos) {
         return waitedNanos + (starved ? nanos - sinceNanos : 0);
     }

@@ -9,7 +9,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** What each node believes of who owns which slots. Computed anew only after a change: every report asks for it. */
+/**
+ * Computes the digest of each node's view of slot ownership. Every heartbeat needs the digest, so it is cached until
+ * something changes.
+ */
 final class ViewDigests {
     private final Map<NodeId, Belief> beliefs = new HashMap<>();
 
@@ -19,7 +22,7 @@ final class ViewDigests {
         return belief(viewer, nodes).digest;
     }
 
-    /** Whether it knows an owner of any slot. */
+    /** Returns whether the node knows the owner of at least one slot. */
     boolean isOk(FakeNode viewer, Collection<FakeNode> nodes) {
         return belief(viewer, nodes).ok;
     }

@@ -1,30 +1,30 @@
 package io.slotkeeper.simulation.redis;
 
 /**
- * An acknowledged write, and by its predecessors everything that the node held then: a data set is its last write. Two are the
- * same only if they are one object.
+ * An acknowledged write, linked to the writes that the node held before it. A data set is therefore represented by its
+ * last write. Writes are compared by identity.
  */
 public final class Write {
     private final long number;
     private final Write before;
 
-    /** The next write after everything that a data set holds; null holds nothing. */
+    /** Creates the write that follows a data set; null stands for the empty data set. */
     public Write(Write before) {
         this.number = before == null ? 1 : before.number + 1;
         this.before = before;
     }
 
-    /** Position in its history, from 1. */
+    /** Returns the position in the chain of writes, from 1. */
     public long number() {
         return number;
     }
 
-    /** Null for the first. */
+    /** Returns the previous write; null for the first. */
     public Write before() {
         return before;
     }
 
-    /** Whether a data set holds everything that another one holds. */
+    /** Returns whether a data set contains all writes of another. */
     public static boolean holds(Write dataSet, Write other) {
         Write last = dataSet;
         while (last != null && other != null && last.number > other.number) {
@@ -33,7 +33,7 @@ public final class Write {
         return other == null || last == other;
     }
 
-    /** The last write that both data sets hold; null if there is none. */
+    /** Returns the last write that both data sets contain; null if there is none. */
     public static Write common(Write one, Write other) {
         Write a = one;
         Write b = other;

@@ -1,2 +1,5 @@
-/** Redis nodes as the control plane sees them: replication, gossip, disks, and what orders do to a node. */
+/**
+ * Simulated Redis nodes, as the control plane sees them: replication, gossip, data files, and the effects of agent
+ * commands.
+ */
 package io.slotkeeper.simulation.redis;

@@ -29,29 +29,41 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 
-/** What has to come after a {@link Storm}: processes run again, people do what the status says, and the cluster does the rest. */
+/**
+ * The recovery phase after a {@link Storm}. Processes are restarted, a simulated operator follows the advice in the
+ * status, and the cluster must do the rest.
+ */
 final class Aftermath {
-    /** Election, grace, lease, min-interval, and the 2 s of a restarted primary, one after the other. */
+    /**
+     * The time limit for accepting writes again. It covers a leader election, the grace period, a lease,
+     * {@code min-interval}, and the 2 s in which a restarted primary rejects writes.
+     */
     static final long WRITABLE_MILLIS = 10_000;
 
-    /** So much longer where a host is lost: a new leader waits for an agent that it has never heard. */
+    /**
+     * The additional time if a host is lost: a new leader waits for an agent from which it has never received a
+     * heartbeat.
+     */
     private static final long UNHEARD_MILLIS = DetectionSettings.defaults().graceMillis();
 
-    /** A move may wait for the end of a ban. */
+    /** The time limit for becoming ready. A migration may have to wait for a {@code CLUSTER FORGET} ban to expire. */
     static final long READY_MILLIS = ForgetBlacklist.MILLIS + 15_000;
 
     private static final long DECISION_MILLIS = 1_000;
     private static final long LOOK_MILLIS = 20;
 
-    /** To describe the cluster takes longer than to run it for as long. */
+    /** The status is polled less often, because building it costs more than simulating this interval. */
     private static final long STATUS_MILLIS = 200;
 
-    /** Once all shards serve, a forgotten node stays so for this long: the rest of its minute would only be waited out. */
+    /**
+     * Once all shards serve, {@code CLUSTER FORGET} bans expire after this time. Simulating the full minute would only
+     * be waiting.
+     */
     private static final long BAN_MICROS = 5_000_000;
 
     private static final long SETTLED_NANOS = 300_000_000;
 
-    /** A shard may serve with these, although it is still open whose data counts. */
+    /** The findings with which a shard may serve although it is still undecided which data set is authoritative. */
     private static final Set<String> UNSETTLED =
             Set.of(AnalysisCode.PRIMARY_RESTARTED_EMPTY.name(), AnalysisCode.SPLIT_CLAIM.name());
 
@@ -74,7 +86,7 @@ final class Aftermath {
         cluster.dataInvariants().checkEnd();
     }
 
-    /** Whoever has died, or was dismissed in favour of the process before it. */
+    /** Restarts the agents that have died, or that were dismissed in favour of their previous process. */
     private void restartAgents() {
         cluster.agents().stream()
                 .filter(a -> !a.isRunning() && !a.node().usurped)
@@ -82,8 +94,9 @@ final class Aftermath {
     }
 
     /**
-     * Where no node of a shard could be promoted, somebody has to start them: once the control plane knows what they held. Former
-     * primaries of several shards that come back together while nobody leads are a limit of docs/design/failover.md.
+     * Starts the nodes of shards in which no node can be promoted, as an operator would, once the control plane knows
+     * what they held. Former primaries of several shards that return together while there is no leader are a known
+     * limit (docs/design/failover.md).
      */
     private void startLostShards() {
         ledSinceNanos = raft.isLed() ? Math.min(ledSinceNanos, cluster.nanos()) : Long.MAX_VALUE;
@@ -92,8 +105,8 @@ final class Aftermath {
         }
         for (Shard shard : cluster.map().shards()) {
             if (isUndecided(shard)) {
-                // No replica may take over for seconds, and an agent that starts with its node fences nothing:
-                // docs/design/slots.md.
+                // No replica may take over for several seconds, and an agent that starts together with its node does
+                // not fence it (docs/design/slots.md).
                 cluster.redis().startsDuringOtherFault(true);
                 start(shard);
             } else if (shard.nodes().noneMatch(node -> isOfUse(shard, node))
@@ -109,7 +122,10 @@ final class Aftermath {
         shard.nodes().forEach(node -> startIfDown(cluster.redis().node(node.id())));
     }
 
-    /** Its primary died before its replicas heard who has slots that it gave away: none of them may claim those. */
+    /**
+     * Returns whether the primary died before its replicas learned the new owner of slots that it gave away. No replica
+     * may be promoted then, because it would claim those slots.
+     */
     private boolean isUntold(Shard shard) {
         SlotSet others = cluster.map().shards().stream()
                 .filter(other -> !other.id().equals(shard.id()))
@@ -123,13 +139,19 @@ final class Aftermath {
                                 cluster.redis().slotsOfPrimary(replica).intersects(others));
     }
 
-    /** The servers were moving slots by themselves, and neither primary is there to say who owns them: the status asks to start one. */
+    /**
+     * Returns whether both primaries of a server-side migration are down, so that the owner of the slots is unknown.
+     * The status then asks the operator to start one of them.
+     */
     private boolean isUndecided(Shard shard) {
         Set<String> undecided = cluster.consensus().state().operations().undecided();
         return undecided.contains(shard.id()) && undecided.stream().noneMatch(id -> node(cluster.shard(id)).up);
     }
 
-    /** Its primary has restarted, and the host of the replica that was to take over is lost: the leader waits a minute for that one's data. */
+    /**
+     * Returns whether the primary has restarted while the host of the replica that should take over is lost. The leader
+     * waits a minute for that replica's data.
+     */
     private boolean awaitsData(Shard shard) {
         FakeNode primary = node(shard);
         return shard.state() != ShardState.ACTIVE
@@ -139,7 +161,10 @@ final class Aftermath {
                 && shard.replicas().stream().noneMatch(replica -> isOfUse(shard, replica));
     }
 
-    /** Its primary has restarted, and the history says that a replica which may hold more is waited for: that would take a minute. */
+    /**
+     * Returns whether the primary has restarted and the history shows that the leader waits for a replica that may hold
+     * more data. That wait would take a minute.
+     */
     private boolean awaitsReplica(Shard shard) {
         FakeNode primary = node(shard);
         return primary.up
@@ -161,7 +186,7 @@ final class Aftermath {
         }
     }
 
-    /** The operator runs the command that the status names for a shard whose demoted primary cannot take over again. */
+    /** Runs the command that the status suggests for a shard whose demoted primary cannot take over again. */
     private void failOverShardsWithoutPrimary() {
         for (Shard shard : cluster.map().shards()) {
             boolean stray = node(shard).role == NodeRole.REPLICA
@@ -174,7 +199,10 @@ final class Aftermath {
         }
     }
 
-    /** A fenced primary stays so until its data is verified. The operator does what the status asks for: start a replica, or choose the data. */
+    /**
+     * Follows the status's advice for a primary that stays fenced until its data is verified: starts a replica, or
+     * chooses a data set.
+     */
     private void resolveUnverifiedPrimaries() {
         for (Shard shard : cluster.map().shards()) {
             FakeNode primary = node(shard);
@@ -199,7 +227,7 @@ final class Aftermath {
         return cluster.leader().loop().overview(cluster.leader().now());
     }
 
-    /** Problems pause them, and people. */
+    /** Resumes an operation that a problem or the operator has paused. */
     private void resumeOperations() {
         cluster.consensus()
                 .state()
@@ -209,7 +237,10 @@ final class Aftermath {
                 .ifPresent(operation -> cluster.request(new OperationRequest.Steer(operation.id(), Action.RESUME, 0)));
     }
 
-    /** Where nobody can tell whose data counts, the status names two commands: people give the one that keeps more. */
+    /**
+     * Chooses a data set where Slotkeeper cannot. The status then suggests two commands, and the operator runs the one
+     * that keeps more data. Returns true if there was nothing to choose.
+     */
     private boolean hasChosenData(String status) {
         boolean chosen = true;
         for (Shard shard : cluster.map().shards()) {
@@ -230,7 +261,10 @@ final class Aftermath {
         return chosen;
     }
 
-    /** People correct the password of a replica when the status names it, and not before. */
+    /**
+     * Corrects a replica's password, but only once the status names that replica. Returns true if no replica had a
+     * wrong password.
+     */
     private boolean hasMendedLinks(String status) {
         List<FakeAgent> lockedOut = cluster.agents().stream()
                 .filter(agent -> agent.node().link.lockedOut && agent.node().role == NodeRole.REPLICA)
@@ -241,7 +275,10 @@ final class Aftermath {
         return lockedOut.isEmpty();
     }
 
-    /** A node that the shard can go on with: its primary, or a replica that has finished its first sync from it. */
+    /**
+     * Returns whether the shard can continue with this node: it is the running primary, or a running replica that has
+     * completed its first sync from the primary.
+     */
     private boolean isOfUse(Shard shard, Node member) {
         FakeNode node = cluster.redis().node(member.id());
         NodeId primary = shard.primary().id();
@@ -275,8 +312,7 @@ final class Aftermath {
                 millis);
         require(
                 writable,
-                () -> "a shard takes no writes " + millis + " ms after all faults: "
-                        + cluster.map().shards().stream()
+                () -> "a shard accepts no writes " + millis + " ms after the last fault: " + cluster.map().shards().stream()
                                 .filter(s -> !isWritable(s))
                                 .map(this::describe)
                                 .toList());
@@ -305,7 +341,7 @@ final class Aftermath {
         return cluster.redis().node(shard.primary().id());
     }
 
-    /** A shard without slots has nothing to write, but a primary all the same. */
+    /** Returns whether the shard accepts writes. A shard without slots only needs a running primary. */
     private boolean isWritable(Shard shard) {
         return shard.slots().isEmpty()
                 ? node(shard).up && node(shard).role == NodeRole.PRIMARY
@@ -316,7 +352,7 @@ final class Aftermath {
         cluster.time().every(BAN_MICROS, BAN_MICROS, cluster.redis().commands()::endBans);
         boolean ready = await(
                 () -> {
-                    // An order that was late may have ended one of them only now.
+                    // A delayed command may have killed a node only now.
                     cluster.redis().nodes().forEach(this::startIfDown);
                     resumeOperations();
                     takeDrainsBack();
@@ -327,9 +363,7 @@ final class Aftermath {
                 READY_MILLIS);
         require(
                 ready,
-                () -> "the cluster is not in order " + READY_MILLIS + " ms after all faults: "
-                        + status()
-                        + cluster.consensus().state().operations());
+                () -> "the cluster is not healthy " + READY_MILLIS + " ms after the last fault: " + status() + cluster.consensus().state().operations());
     }
 
     private boolean isInOrder(ClusterOverview status) {

@@ -4,14 +4,14 @@ import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.simulation.cluster.Ambush;
 import io.slotkeeper.simulation.cluster.Ambush.Cue;
 
-/** Faults that follow something at once, see {@link Ambush}. */
+/** Faults that follow right after an event; see {@link Ambush}. */
 final class AmbushFaults {
     private static final int SOON_MILLIS = 300;
-    /** Gossip is heard 10 ms after a promotion. */
+    /** The maximum delay after a promotion. Gossip about a promotion arrives after 10 ms. */
     private static final int AT_ONCE_MICROS = 20_000;
 
     private static final long SHORTEST_RESTART_MILLIS = 10;
-    /** Longer than a lease. */
+    /** How long the primary is isolated; longer than a lease. */
     private static final long CUT_OFF_MILLIS = 1500;
 
     private static final long SHORTEST_FREEZE_MILLIS = 100;
@@ -19,7 +19,10 @@ final class AmbushFaults {
 
     private AmbushFaults() {}
 
-    /** Its memory of the promise dies with it, and whom it was given to cannot ask again. */
+    /**
+     * Restarts the next agent that grants a peer lease, so that it forgets the lease. Also isolates the primary, so
+     * that it cannot ask again.
+     */
     static String restartWhoPromises(Storm storm, Fault fault) {
         storm.lay(Cue.PROMISE, fault.second() % SOON_MILLIS * 1000L, agent -> {
             if (!agent.isRunning() || agent.node().role == NodeRole.PRIMARY) {
@@ -28,17 +31,18 @@ final class AmbushFaults {
             agent.stop();
             agent.restartAfter(SHORTEST_RESTART_MILLIS + fault.lastsMillis() % SOON_MILLIS);
             Fault longer = fault.lasting(CUT_OFF_MILLIS);
-            return "the agent " + agent.name() + " restarts after its promise"
-                    + agent.node()
+            return "the agent " + agent.name() + " restarts after granting a peer lease" + agent.node()
                             .primary
                             .flatMap(storm.cluster()::agentBeside)
                             .map(primary -> "; " + NetworkFaults.isolate(storm, primary.name(), longer))
                             .orElse("");
         });
-        return "the next agent that makes a promise will restart";
+        return "the next agent that grants a peer lease will restart";
     }
 
-    /** What the candidate of a switchover waits for comes late, or not at all. */
+    /**
+     * Stalls replication after the next write pause, so that the candidate of a switchover catches up late or never.
+     */
     static String freezeWhoFollows(Storm storm, Fault fault) {
         long millis = SHORTEST_FREEZE_MILLIS + fault.second() % LONGEST_FREEZE_MILLIS;
         storm.lay(Cue.PAUSE, 0, agent -> {
@@ -47,10 +51,10 @@ final class AmbushFaults {
                     .forEach(other -> NodeFaults.freeze(storm, other, fault.lasting(millis)));
             return "the replicas of " + agent.name() + " receive no replication stream";
         });
-        return "the replicas of the next node whose writes are paused will receive nothing";
+        return "replication from the next node whose writes are paused will stall";
     }
 
-    /** Few, or none, have heard of its claim. */
+    /** Isolates the next promoted node before all other nodes have received its claim. */
     static String isolateWhoIsPromoted(Storm storm, Fault fault) {
         storm.lay(
                 Cue.PROMOTION,

@@ -5,14 +5,17 @@ import io.slotkeeper.simulation.cluster.FakeAgent;
 import io.slotkeeper.simulation.redis.FakeNode;
 import io.slotkeeper.simulation.redis.Release;
 
-/** Faults that leave a node with old data, or with none of what its primary writes. */
+/** Faults that leave a node with outdated data, or stop it from receiving its primary's writes. */
 final class DataFaults {
-    /** Long enough to meet a move. */
+    /** The minimum duration, long enough to overlap with a slot migration. */
     private static final long MEMORY_FULL_MILLIS = 1000;
 
     private DataFaults() {}
 
-    /** From now on every restart goes back to the last dump. Replicas hold back copies as they have since their start. */
+    /**
+     * Turns off the AOF, so that every restart loads the last RDB. Replicas block full syncs, as they have since their
+     * start.
+     */
     static String keepDumpsOnly(Storm storm, Fault fault) {
         for (FakeNode node : storm.cluster().redis().nodes()) {
             node.disk.appendOnly(false);
@@ -23,7 +26,7 @@ final class DataFaults {
         if (old) {
             storm.cluster().redis().release(Release.REDIS_6_2);
         }
-        return "the nodes keep dumps only" + (old ? ", and are of Redis 6.2" : "");
+        return "the nodes persist by RDB only" + (old ? ", and run Redis 6.2" : "");
     }
 
     static String save(Storm storm, Fault fault) {
@@ -33,18 +36,18 @@ final class DataFaults {
             return "";
         }
         node.disk.save(node);
-        return "the node of " + agent.name() + " saves a dump";
+        return "the node of " + agent.name() + " saves an RDB";
     }
 
-    /** What was dumped before has more keys than there are from now on. */
+    /** Deletes all keys of a primary, so that an older RDB has more keys than the current data set. */
     static String flush(Storm storm, Fault fault) {
         FakeAgent agent = storm.primary(fault.first());
-        return storm.cluster().redis().flush(agent.node()) ? "somebody deletes all keys of " + agent.name() : "";
+        return storm.cluster().redis().flush(agent.node()) ? "a client deletes all keys of " + agent.name() : "";
     }
 
     static String backUp(Storm storm, Fault fault) {
         storm.cluster().redis().nodes().forEach(node -> node.disk.backUp(node));
-        return "somebody copies the data files of all nodes";
+        return "the data files of all nodes are backed up";
     }
 
     static String restorePrimary(Storm storm, Fault fault) {
@@ -64,7 +67,7 @@ final class DataFaults {
         return "the node of " + agent.name() + " cannot log in to its primary";
     }
 
-    /** Until people read of it in the status, see {@link Aftermath}. */
+    /** Gives a replica a wrong password until the operator reads about it in the status; see {@link Aftermath}. */
     static String lockOut(Storm storm, Fault fault) {
         FakeAgent agent = storm.agent(fault.first());
         return locksOut(agent.node())
@@ -86,24 +89,24 @@ final class DataFaults {
         node.memoryFull = true;
         storm.later(
                 MEMORY_FULL_MILLIS + fault.lastsMillis(),
-                "the node of " + agent.name() + " has room",
+                "the node of " + agent.name() + " has free memory again",
                 () -> node.memoryFull = false);
-        return "the node of " + agent.name() + " has no room for more keys";
+        return "the node of " + agent.name() + " is out of memory";
     }
 
     static String stallCopies(Storm storm, Fault fault) {
         FakeAgent agent = storm.primary(fault.first());
         FakeNode node = agent.node();
         node.stallCopies(true);
-        storm.later(fault.lastsMillis(), "full copies of " + agent.name() + " go on", () -> node.stallCopies(false));
-        return "full copies of " + agent.name() + " do not end";
+        storm.later(fault.lastsMillis(), "full syncs from " + agent.name() + " resume", () -> node.stallCopies(false));
+        return "full syncs from " + agent.name() + " stall";
     }
 
     static String fillDisk(Storm storm, Fault fault) {
         FakeAgent agent = storm.primary(fault.first());
         FakeNode node = agent.node();
         node.diskFull = true;
-        storm.later(fault.lastsMillis(), "the disk of " + agent.name() + " has room", () -> node.diskFull = false);
+        storm.later(fault.lastsMillis(), "the disk of " + agent.name() + " has free space again", () -> node.diskFull = false);
         return "the disk of " + agent.name() + " is full";
     }
 }

@@ -4,15 +4,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 
-/** Makes a list that fails shorter as long as it fails (Zeller and Hildebrandt, 2002). */
+/** Shrinks a failing list for as long as it keeps failing (Zeller and Hildebrandt, 2002). */
 public final class DeltaDebugging {
     private DeltaDebugging() {}
 
     /**
-     * The shortest list that was found to fail.
+     * Returns the shortest failing list that was found.
      *
-     * @param failing is taken to fail
-     * @param fails gives up by answering no
+     * @param failing a list that is assumed to fail
+     * @param fails tests a list; it can end the search by always returning false
      */
     public static <T> List<T> shortest(List<T> failing, Predicate<List<T>> fails) {
         List<T> shortest = failing;
@@ -31,7 +31,10 @@ public final class DeltaDebugging {
         return shortest;
     }
 
-    /** Without one of so many parts; the same if every part is needed. */
+    /**
+     * Splits the list into parts and drops one that is not needed for the failure. Returns the same list if every part
+     * is needed.
+     */
     private static <T> List<T> shorter(List<T> all, int parts, Predicate<List<T>> fails) {
         for (int part = 0; part < parts; part++) {
             int from = all.size() * part / parts;

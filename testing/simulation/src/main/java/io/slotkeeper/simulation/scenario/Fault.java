@@ -1,11 +1,11 @@
 package io.slotkeeper.simulation.scenario;
 
 /**
- * One thing that goes wrong, or that somebody wants. Whom it hits is only known when it happens: the numbers are counted round
- * among those that it can hit.
+ * One fault or operator request in a scenario. Its targets are chosen only when it occurs: {@code first} and
+ * {@code second} are taken modulo the number of possible targets.
  *
- * @param atMillis after the cluster was ready
- * @param lastsMillis how long it goes on, where that makes sense
+ * @param atMillis the start, measured from when the cluster was ready
+ * @param lastsMillis the duration, for faults that have one
  */
 record Fault(long atMillis, FaultKind kind, int first, int second, long lastsMillis) {
     Fault lasting(long millis) {

@@ -6,7 +6,10 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.BiFunction;
 
-/** Everything that can happen in a {@link Scenario}. Each says what it did, or nothing when it could not happen. */
+/**
+ * All faults and requests that can occur in a {@link Scenario}. Each returns a description of what it did, or an empty
+ * string if it did not apply.
+ */
 enum FaultKind {
     HOST_ISOLATED(NetworkFaults::isolate),
     PRIMARY_ISOLATED(NetworkFaults::isolatePrimary),
@@ -76,14 +79,14 @@ enum FaultKind {
         this.effect = effect;
     }
 
-    /** What nobody wants. */
+    /** Returns the general faults: all kinds except maintenance, resharding and data faults. */
     static List<FaultKind> accidents() {
         return Arrays.stream(values())
                 .filter(kind -> !maintenance().contains(kind) && !resharding().contains(kind) && !data().contains(kind))
                 .toList();
     }
 
-    /** What people do to a cluster that they work on. */
+    /** Returns the maintenance requests that an operator makes. */
     static List<FaultKind> maintenance() {
         return List.of(MAINTENANCE, DRAIN);
     }
@@ -92,17 +95,20 @@ enum FaultKind {
         return List.of(MOVE, REBALANCE, STEER, MOVE_BY_HAND);
     }
 
-    /** What makes data old, or takes it away. */
+    /** Returns the faults that make data outdated or destroy it. */
     static List<FaultKind> data() {
         return List.copyOf(EnumSet.range(DUMPS_ONLY, ADDRESS_TAKEN));
     }
 
-    /** Whether it holds, or waits for something else to happen, from the beginning. */
+    /**
+     * Returns whether this fault is set up at the start of the run, because it applies throughout or waits for an
+     * event.
+     */
     boolean waits() {
         return AMBUSHES.contains(this);
     }
 
-    /** Lets it happen. Returns what happened, in words; empty when nothing did. */
+    /** Injects the fault. Returns a description of what happened; empty if nothing did. */
     String strike(Storm storm, Fault fault) {
         return effect.apply(storm, fault);
     }

@@ -5,8 +5,9 @@ import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
 /**
- * Makes a failing scenario smaller as long as it fails: delta debugging (Zeller and Hildebrandt, 2002) over the faults, then fair
- * weather where that still fails. Gives up after {@link #MOST_RUNS} runs, or half a minute.
+ * Shrinks a failing scenario for as long as it keeps failing. It first removes faults by delta debugging (Zeller and
+ * Hildebrandt, 2002), and then removes the background impairments. It gives up after {@link #MOST_RUNS} runs or 30
+ * seconds.
  */
 final class Minimiser {
     static final int MOST_RUNS = 400;
@@ -29,7 +30,7 @@ final class Minimiser {
         return predicate.test(scenario);
     }
 
-    /** The smallest scenario that was found to fail; the given one must fail. */
+    /** Returns the smallest failing scenario that was found. The given scenario must fail. */
     Scenario minimise(Scenario failing) {
         Scenario smallest = withFewerFaults(failing);
         for (UnaryOperator<Weather> calmer : CALMER) {

@@ -6,7 +6,9 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
-/** Faults between hosts. Each cut mends itself after a while; none begins while a primary's agent cannot fence. */
+/**
+ * Network faults between hosts. Each cut heals after a while. No cut starts while a primary's agent is unable to fence.
+ */
 final class NetworkFaults {
     private static final double LATE_SHARE = 0.3;
     private static final int LATEST_MILLIS = 2000;
@@ -48,7 +50,7 @@ final class NetworkFaults {
         return cut(storm, List.of(storm.host(fault.first())), List.of(storm.host(fault.second())), true, fault);
     }
 
-    /** From one host to one other, or to all; or from all to one. */
+    /** Cuts one direction: from one host to another, from one host to all, or from all to one. */
     static String cutOneWay(Storm storm, Fault fault) {
         String host = storm.host(fault.first());
         List<String> others = fault.second() % 3 == 0
@@ -66,7 +68,7 @@ final class NetworkFaults {
         return inside.isEmpty() || outside.isEmpty() ? "" : cut(storm, inside, outside, true, fault);
     }
 
-    /** The leader and a primary see each other, and nobody else, for longer than it takes to replace both. */
+    /** Partitions the leader and one primary from all other hosts, for longer than it takes to replace both. */
     static String cutLeaderAndPrimary(Storm storm, Fault fault) {
         List<String> inside = List.of(
                 storm.cluster().leader().name(), storm.primary(fault.first()).name());
@@ -92,23 +94,23 @@ final class NetworkFaults {
             }
         }
         ways.forEach(way -> network.cut(way[0], way[1]));
-        storm.later(fault.lastsMillis(), "mended: " + from + " to " + to, () -> {
+        storm.later(fault.lastsMillis(), "network restored from " + from + " to " + to, () -> {
             ways.forEach(way -> network.mend(way[0], way[1]));
             storm.cluster().redis().gossipSoon();
         });
-        return "nothing gets from " + from + " to " + to + (bothWays ? ", nor back" : "");
+        return "network cut from " + from + " to " + to + (bothWays ? ", in both directions" : "");
     }
 
     static String delay(Storm storm, Fault fault) {
         FakeNetwork network = storm.cluster().network();
         long micros = 1000L + fault.first() % 2_000_000;
         network.delay(LATE_SHARE, micros);
-        storm.later(fault.lastsMillis(), "messages are in time", storm::usualDelays);
+        storm.later(fault.lastsMillis(), "message delays are back to normal", storm::usualDelays);
         return "a third of all messages is up to " + micros / 1000 + " ms late";
     }
 
     static String delayOrder(Storm storm, Fault fault) {
-        // Nobody declares anything in a storm.
+        // A storm has no managed users, settings or functions.
         List<OrderType> types = Arrays.stream(OrderType.values())
                 .filter(type -> type != OrderType.DECLARE && type != OrderType.DISCLOSE)
                 .toList();
@@ -122,6 +124,6 @@ final class NetworkFaults {
     private static String delay(Storm storm, OrderType type, Fault fault) {
         long millis = fault.second() % LATEST_MILLIS;
         storm.cluster().bus().delayNext(type, millis);
-        return "the next order to " + type + " is " + millis + " ms late";
+        return "the next " + type + " command is " + millis + " ms late";
     }
 }

@@ -25,7 +25,10 @@ final class NodeFaults {
         return "the node of " + agent.name() + " dies";
     }
 
-    /** Nobody says that the node is dead, and somebody answers at its address: until its shard takes writes, see {@link Aftermath}. */
+    /**
+     * Loses a host. No agent reports the node as down, and an unrelated server answers at its address. This lasts until
+     * the shard accepts writes again; see {@link Aftermath}.
+     */
     static String loseHost(Storm storm, Fault fault) {
         FakeAgent agent = fault.second() % 2 == 0 ? storm.primary(fault.first()) : storm.agent(fault.first());
         if (!agent.isRunning() || !storm.admitsDisturbance()) {
@@ -65,7 +68,10 @@ final class NodeFaults {
         return restart(storm, agent, true, fault);
     }
 
-    /** Nothing else goes wrong for a while, and a replica has what is lost: then the leader must save it. */
+    /**
+     * Returns whether no other fault occurs for a while and a replica holds the node's data. In that case the leader
+     * must preserve the data.
+     */
     private static boolean isSafeToEmpty(Storm storm, FakeAgent agent, Fault fault) {
         Shard shard = storm.cluster().map().shardOf(agent.node().id()).orElse(null);
         return shard != null
@@ -76,14 +82,14 @@ final class NodeFaults {
                         .anyMatch(n -> n.link.up && n.link.synced && n.keys > 0);
     }
 
-    /** Its data files are replaced by the copy that somebody has kept. */
+    /** Restarts a node from the backup of its data files. */
     static String restore(Storm storm, FakeAgent agent, Fault fault) {
         if (agent.node().usurped) {
             return "";
         }
         storm.cluster().redis().startsDuringOtherFault(!isSafeToEmpty(storm, agent, fault));
         storm.cluster().restoreUnseen(agent);
-        return "the node of " + agent.name() + " restarts with an older copy of its data";
+        return "the node of " + agent.name() + " restarts from an older backup";
     }
 
     private static String restart(Storm storm, FakeAgent agent, boolean empty, Fault fault) {
@@ -114,7 +120,7 @@ final class NodeFaults {
             storm.cluster().hang(agent, true);
         }
         String run = node.runId;
-        storm.later(fault.lastsMillis(), "the node of " + agent.name() + " goes on", () -> {
+        storm.later(fault.lastsMillis(), "the node of " + agent.name() + " resumes", () -> {
             if (node.up && node.runId.equals(run)) {
                 storm.cluster().hang(agent, false);
             }
@@ -128,7 +134,7 @@ final class NodeFaults {
 
     static String freeze(Storm storm, FakeAgent agent, Fault fault) {
         agent.node().link.frozen = true;
-        storm.later(fault.lastsMillis(), agent.name() + " receives again", () -> agent.node().link.frozen = false);
+        storm.later(fault.lastsMillis(), "replication to " + agent.name() + " resumes", () -> agent.node().link.frozen = false);
         return "the node of " + agent.name() + " receives no replication stream";
     }
 }

@@ -11,9 +11,9 @@ import io.slotkeeper.simulation.cluster.FakeRaft;
 import java.util.Locale;
 import java.util.Optional;
 
-/** Faults of agents and coordinators, and what people ask for. */
+/** Faults of agents and coordinators, and operator requests. */
 final class ProcessFaults {
-    /** What a primary's agent may take without breaking assumption A4: less than fence-within. */
+    /** How long a primary's agent may pause without breaking assumption A4: less than {@code fence-within}. */
     private static final long SHORT_PAUSE_MILLIS = 200;
 
     private static final long LONGEST_AGENT_WAIT_MILLIS = 150;
@@ -31,30 +31,35 @@ final class ProcessFaults {
             millis = millis % SHORT_PAUSE_MILLIS;
         }
         agent.process().pause(millis);
-        return agent.name() + " is not run for " + millis + " ms";
+        return agent.name() + " is paused for " + millis + " ms";
     }
 
-    /** Together with what its node waits for, a primary's agent stays within assumption A4. */
+    /**
+     * Starves an agent of CPU. Even together with its node's CPU waits, a primary's agent stays within assumption A4.
+     */
     static String starveAgent(Storm storm, Fault fault) {
         FakeAgent agent = storm.agent(fault.first());
         storm.starve(LONGEST_AGENT_WAIT_MILLIS, fault).hit(agent.process());
-        return agent.name() + " gets little time for " + fault.lastsMillis() + " ms";
+        return agent.name() + " is starved of CPU for " + fault.lastsMillis() + " ms";
     }
 
     static String starveCoordinator(Storm storm, Fault fault) {
         FakeCoordinator coordinator =
                 fault.second() % 2 == 0 ? storm.cluster().leader() : storm.coordinator(fault.first());
         storm.starve(fault.lastsMillis(), fault).hit(coordinator.process());
-        return coordinator.name() + " gets little time for " + fault.lastsMillis() + " ms";
+        return coordinator.name() + " is starved of CPU for " + fault.lastsMillis() + " ms";
     }
 
     static String starveNode(Storm storm, Fault fault) {
         FakeAgent agent = storm.agent(fault.first());
         storm.starve(LONGEST_NODE_WAIT_MILLIS, fault).hit(agent.node());
-        return "the node of " + agent.name() + " gets little time for " + fault.lastsMillis() + " ms";
+        return "the node of " + agent.name() + " is starved of CPU for " + fault.lastsMillis() + " ms";
     }
 
-    /** A primary whose agent dies is guarded by nobody: nothing else may happen to it then (the gap in docs/safety.md). */
+    /**
+     * Kills an agent. A primary without an agent cannot be fenced, so no other fault may hit it meanwhile (the gap
+     * described in docs/safety.md).
+     */
     static String killAgent(Storm storm, Fault fault) {
         FakeAgent agent = storm.agent(fault.first());
         boolean primary = agent.node().role == NodeRole.PRIMARY;
@@ -80,7 +85,7 @@ final class ProcessFaults {
 
     private static String pause(FakeCoordinator coordinator, Fault fault) {
         coordinator.process().pause(fault.lastsMillis());
-        return coordinator.name() + " is not run for " + fault.lastsMillis() + " ms";
+        return coordinator.name() + " is paused for " + fault.lastsMillis() + " ms";
     }
 
     static String killCoordinator(Storm storm, Fault fault) {
@@ -119,14 +124,14 @@ final class ProcessFaults {
     static String transfer(Storm storm, Fault fault) {
         FakeCoordinator to = storm.coordinator(fault.first());
         storm.raft().transfer(to);
-        return "the leader hands over to " + to.name();
+        return "the leader transfers the leadership to " + to.name();
     }
 
     static String slowDisk(Storm storm, Fault fault) {
         FakeCoordinator coordinator = storm.coordinator(fault.first());
         long micros = 1000 + fault.second() % SLOWEST_DISK_MICROS;
         storm.raft().disk(coordinator, micros);
-        storm.later(fault.lastsMillis(), "the disk of " + coordinator.name() + " is fast", () -> storm.raft()
+        storm.later(fault.lastsMillis(), "the disk of " + coordinator.name() + " is fast again", () -> storm.raft()
                 .disk(coordinator, FakeRaft.DISK_MICROS));
         return "the disk of " + coordinator.name() + " takes " + micros / 1000 + " ms for a write";
     }
@@ -143,19 +148,19 @@ final class ProcessFaults {
         String shard = fault.second() % 2 == 0 ? Maintenance.CLUSTER : storm.shard(fault.first());
         long millis = SHORTEST_MAINTENANCE_MILLIS + fault.lastsMillis() / 2;
         storm.cluster().request(new MaintenanceRequest.Pause(shard, millis, ""));
-        return "somebody pauses failovers of " + (shard.isEmpty() ? "all shards" : shard) + " for " + millis + " ms";
+        return "the operator pauses failovers of " + (shard.isEmpty() ? "all shards" : shard) + " for " + millis + " ms";
     }
 
-    /** Taken back at the end, see {@link Storm}. */
+    /** Drains a node. {@link Aftermath} undoes the drain at the end. */
     static String drain(Storm storm, Fault fault) {
         String agent = storm.agent(fault.first()).name();
         storm.cluster().request(new MaintenanceRequest.Drain(agent, 100 + fault.second() % 2000, false));
-        return "somebody drains the node of " + agent;
+        return "the operator drains the node of " + agent;
     }
 
     private static String request(Storm storm, ElectionKind kind, Fault fault) {
         String shard = storm.shard(fault.first());
         storm.cluster().request(new PromotionRequest(kind, shard, Optional.empty(), 100 + fault.second() % 2000));
-        return "somebody asks for a " + kind.name().toLowerCase(Locale.ROOT) + " of " + shard;
+        return "the operator requests a " + kind.name().toLowerCase(Locale.ROOT) + " of " + shard;
     }
 }

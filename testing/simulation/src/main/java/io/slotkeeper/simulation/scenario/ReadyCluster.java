@@ -33,7 +33,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 
-/** Makes a cluster that was formed long ago: forming one takes longer than most runs. */
+/** Builds a cluster that is already formed, because simulating the formation would take longer than most runs. */
 final class ReadyCluster {
     private static final long AT_MILLIS = 1_750_000_000_000L;
     private static final int WARM_UP_ROUNDS = 3;
@@ -42,7 +42,10 @@ final class ReadyCluster {
     private static final int KEYS = 100;
     private static final int BUS_PORT = 16379;
 
-    /** Several sources send to one target at a time: more can go wrong than by default. */
+    /**
+     * Returns options that let several sources send to one target at a time, which exposes more races than the
+     * defaults.
+     */
     private static MigrationOptions crowded(boolean atomic) {
         return new MigrationOptions(1024, 3, 4, 16, 20, atomic);
     }

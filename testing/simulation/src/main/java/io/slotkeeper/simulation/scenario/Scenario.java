@@ -9,10 +9,11 @@ import java.util.SplittableRandom;
 import java.util.stream.Collectors;
 
 /**
- * What happens in one simulated run. A seed gives one scenario; a scenario and its seed give one run.
+ * The setup and faults of one simulated run. A seed determines the scenario, and the scenario with its seed determines
+ * the run.
  *
- * @param seed of everything that is left to chance
- * @param faults in the order of their times
+ * @param seed the seed of all random choices during the run
+ * @param faults sorted by time
  */
 record Scenario(long seed, Setup setup, List<Fault> faults) {
     private static final int SPREAD = 1 << 20;
@@ -29,20 +30,20 @@ record Scenario(long seed, Setup setup, List<Fault> faults) {
     }
 
     /**
-     * The scenario of a seed. Each has a random half of the kinds of faults: what needs some faults, and the absence of
-     * others, is found so ("Swarm Testing", Groce and others, 2012).
+     * Generates the scenario of a seed. Each scenario uses a random half of the fault kinds. This finds bugs that need
+     * some faults and the absence of others ("Swarm Testing", Groce and others, 2012).
      */
     static Scenario of(long seed) {
         return of(seed, false);
     }
 
     /**
-     * The same.
+     * Generates the scenario of a seed.
      *
-     * @param data whether data sets get old, too
+     * @param data whether to add data faults
      */
     static Scenario of(long seed, boolean data) {
-        // The first draw of Random is the same for thousands of consecutive seeds.
+        // The first value from Random is the same for thousands of consecutive seeds.
         Random random = new Random(new SplittableRandom(seed).nextLong());
         Setup setup = Setup.draw(random);
         List<FaultKind> all = FaultKind.accidents();
@@ -59,7 +60,7 @@ record Scenario(long seed, Setup setup, List<Fault> faults) {
             faults.add(new Fault(
                     kind.waits() ? 0 : at, kind, random.nextInt(SPREAD), random.nextInt(SPREAD), duration(random)));
         }
-        // Drawn last: it leaves the meaning of all seeds as it is.
+        // These values are drawn last, so that they do not change the earlier draws of any seed.
         boolean strict = random.nextInt(STRICT_ONE_IN) == 0;
         faults.addAll(maintenance(random, at));
         boolean atomic = random.nextBoolean();
@@ -74,7 +75,7 @@ record Scenario(long seed, Setup setup, List<Fault> faults) {
         return new Scenario(seed, setup.withStrict(strict).withAtomic(atomic).with(release), faults);
     }
 
-    /** In one of some clusters. */
+    /** Generates maintenance requests. Each kind occurs in one of {@value #MAINTENANCE_ONE_IN} scenarios. */
     private static List<Fault> maintenance(Random random, long endMillis) {
         List<Fault> faults = new ArrayList<>();
         for (FaultKind kind : FaultKind.maintenance()) {

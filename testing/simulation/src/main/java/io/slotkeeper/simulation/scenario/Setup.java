@@ -5,15 +5,15 @@ import java.util.Locale;
 import java.util.Random;
 
 /**
- * The cluster and the weather of one simulated run.
+ * The cluster and the background impairments of one simulated run.
  *
- * @param replicas of each shard
+ * @param replicas the number of replicas per shard
  * @param coordinators 1, 3 or 5
- * @param promotePartitioned whether a primary is replaced that some replica still reaches
- * @param stepDownMicros how long a leader that hears no majority goes on
- * @param strict whether writes need a replica while there is one ({@code write-safety strict})
- * @param atomic whether servers move slots by themselves ({@code migrate-atomic})
- * @param release of the servers, unless a fault makes them older
+ * @param promotePartitioned whether to fail over a primary that some replica can still reach
+ * @param stepDownMicros how long a leader without a quorum continues before it steps down
+ * @param strict whether writes need a replica while one exists ({@code write-safety strict})
+ * @param atomic whether the servers migrate slots themselves ({@code migrate-atomic})
+ * @param release the server release, unless a fault switches to an older one
  */
 record Setup(
         int shards,
@@ -27,7 +27,7 @@ record Setup(
         boolean atomic,
         Release release) {
 
-    /** With Redis 7.0, write safety by leases only, and slots that are copied. */
+    /** Returns a random setup with Redis 7.0, lease-based write safety, and migration by copy. */
     static Setup draw(Random random) {
         return new Setup(
                 1 + random.nextInt(2),
@@ -102,8 +102,7 @@ record Setup(
     public String toString() {
         return String.format(
                 Locale.ROOT,
-                "%s, %d shards with %d replicas, %d coordinators, %d zones, partitioned primaries are %s, write safety %s, slots are %s; %s,"
-                        + " a leader without majority steps down after %d ms",
+                "%s, %d shards with %d replicas, %d coordinators, %d zones, partitioned primaries are %s, write safety %s, slots are %s; %s," + " a leader without a quorum steps down after %d ms",
                 release,
                 shards,
                 replicas,

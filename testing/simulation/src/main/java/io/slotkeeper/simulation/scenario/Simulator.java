@@ -9,7 +9,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Runs whole clusters in virtual time, one seed each: same seed, same run. Stateless; seeds may be run by many threads.
+ * Runs whole clusters in virtual time, one per seed. The same seed always gives the same run. The simulator is
+ * stateless, so many threads can use it at once.
  *
  * <pre>{@code
  * Simulator simulator = new Simulator();
@@ -22,13 +23,13 @@ public final class Simulator {
     private final boolean data;
 
     /**
-     * What became of one run.
+     * The result of one run.
      *
-     * @param violation what did not hold; empty when everything did
-     * @param acknowledged writes that clients were promised
-     * @param lost acknowledged writes that are missing at the end
-     * @param promotions epochs that all shards have gone through
-     * @param millis of virtual time
+     * @param violation the violated invariant; empty if there is none
+     * @param acknowledged the number of acknowledged writes
+     * @param lost the number of acknowledged writes that are missing at the end
+     * @param promotions the number of epoch changes, summed over all shards
+     * @param millis the virtual time that the run took
      * @param exemptions the documented limits that applied
      */
     public record Outcome(
@@ -40,20 +41,21 @@ public final class Simulator {
             long millis,
             Exemptions exemptions) {}
 
-    /** The product as it is. */
+    /** Creates a simulator without injected bugs. */
     public Simulator() {
         this(EnumSet.noneOf(Flaw.class));
     }
 
-    /** The product with deliberate mistakes around it. */
+    /** Creates a simulator with injected bugs. */
     public Simulator(Set<Flaw> flaws) {
         this(flaws, false);
     }
 
     /**
-     * The same.
+     * Creates a simulator with injected bugs, and optionally with data faults.
      *
-     * @param data whether nodes come back with old data, links break, copies stop half-way and disks are full, too
+     * @param data whether to add data faults: restarts with outdated data, broken replication links, stalled full syncs
+     *     and full disks
      */
     public Simulator(Set<Flaw> flaws, boolean data) {
         this.flaws = Set.copyOf(flaws);
@@ -81,12 +83,12 @@ public final class Simulator {
                 cluster.exemptions());
     }
 
-    /** What happened in the run of a seed, line by line, and how it ended. */
+    /** Returns the trace of a seed's run, and its result. */
     public String trace(long seed) {
         return trace(Scenario.of(seed, data));
     }
 
-    /** Why a seed fails: the smallest scenario that was found to fail in the same way, and its trace. */
+    /** Explains a failing seed with the smallest scenario that was found to fail in the same way, and its trace. */
     public String explain(long seed) {
         Scenario whole = Scenario.of(seed, data);
         Optional<String> violation = run(whole).violation();
@@ -120,7 +122,7 @@ public final class Simulator {
             storm.run();
             return Optional.empty();
         } catch (RuntimeException e) {
-            // An invariant; or what the product throws out of a decision, which is its mistake as well.
+            // Either an invariant is violated, or the control loop has thrown an exception, which is also a bug.
             return Optional.of(e);
         }
     }
@@ -129,7 +131,9 @@ public final class Simulator {
         return e instanceof InvariantViolation ? e.getMessage() : e + " at " + e.getStackTrace()[0];
     }
 
-    /** Two violations are of one kind when they differ in names and numbers only. */
+    /**
+     * Returns the kind of a violation. Two violations are of the same kind if they differ only in names and numbers.
+     */
     static String kind(String violation) {
         int end = violation.indexOf(':');
         return violation.substring(0, end < 0 ? violation.length() : end).replaceAll("[acs]?\\d+", "#");

@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
-/** Slots that people move, with Slotkeeper and without. */
+/** Slot migrations that the operator starts, through Slotkeeper or with an external tool. */
 final class SlotFaults {
     private static final int MOST_SLOTS = 4000;
 
@@ -36,7 +36,7 @@ final class SlotFaults {
                         List.of(),
                         MoveSettings.DEFAULTS,
                         false));
-        return "somebody moves slots " + slots + " to " + to;
+        return "the operator moves slots " + slots + " to " + to;
     }
 
     static String rebalance(Storm storm, Fault fault) {
@@ -51,10 +51,10 @@ final class SlotFaults {
                         List.of(),
                         MoveSettings.DEFAULTS,
                         false));
-        return "somebody rebalances, with less or nothing for " + light;
+        return "the operator rebalances with a lower or zero weight for " + light;
     }
 
-    /** Pauses, goes on with, or ends what moves slots. */
+    /** Pauses, resumes or aborts the current operation. */
     static String steer(Storm storm, Fault fault) {
         return storm.cluster().consensus().state().operations().current().stream()
                 .map(operation -> {
@@ -62,14 +62,16 @@ final class SlotFaults {
                             ? Action.RESUME
                             : fault.first() % 2 == 0 ? Action.PAUSE : Action.ABORT;
                     storm.cluster().request(new OperationRequest.Steer(operation.id(), action, 0));
-                    return "somebody asks to " + action.name().toLowerCase(Locale.ROOT) + " operation "
-                            + operation.id();
+                    return "the operator asks to " + action.name().toLowerCase(Locale.ROOT) + " operation " + operation.id();
                 })
                 .findFirst()
                 .orElse("");
     }
 
-    /** As {@code redis-cli --cluster reshard} does, at once. Not what Slotkeeper is moving, nor during a failover. */
+    /**
+     * Moves slots instantly, as {@code redis-cli --cluster reshard} would. Skipped during a Slotkeeper migration or a
+     * failover.
+     */
     static String moveByHand(Storm storm, Fault fault) {
         FakeCluster cluster = storm.cluster();
         FakeNode from = storm.primary(fault.first()).node();
@@ -81,7 +83,7 @@ final class SlotFaults {
             return "";
         }
         cluster.redis().commands().moveSlots(from, to, slots);
-        return "somebody moves slots " + slots + " by hand from " + cluster.nameOf(from) + " to " + cluster.nameOf(to);
+        return "an external tool moves slots " + slots + " from " + cluster.nameOf(from) + " to " + cluster.nameOf(to);
     }
 
     private static SlotSet slots(Fault fault) {
@@ -90,7 +92,7 @@ final class SlotFaults {
         return SlotSet.of(new SlotRange(first, last));
     }
 
-    /** Whether every operation has ended, and every primary owns what the map says. */
+    /** Returns whether all operations have finished and every primary owns the slots that the map assigns to it. */
     static boolean isSettled(FakeCluster cluster) {
         SlotMap map = cluster.map();
         return cluster.consensus().state().operations().all().stream().noneMatch(Operation::isLive)

@@ -6,12 +6,13 @@ import io.slotkeeper.simulation.redis.FakeNode;
 import java.util.Random;
 
 /**
- * A machine that has no time to spare, or a processor limit: whoever it hits runs in short turns only. Most turns come soon, some after a while,
- * and a few after the longest wait. Deterministic, given the source of chance.
+ * Simulates an overloaded machine or a CPU limit: the affected process runs only in short time slices. Most waits
+ * between slices are short, some are longer, and a few reach the maximum. It is deterministic for a given random
+ * source.
  */
 final class Starvation {
     private static final long LONGEST_TURN_MICROS = 15_000;
-    /** Of so many waits, one may be long, and of that many times as many, one may be of the longest. */
+    /** One in this many waits can be long, and one in this many of those can reach the maximum. */
     private static final int LONG_ONE_IN = 10;
 
     private final FakeCluster cluster;
@@ -20,10 +21,10 @@ final class Starvation {
     private final long untilNanos;
 
     /**
-     * Hits nobody yet.
+     * Creates a starvation that affects no process yet.
      *
-     * @param longestMillis the longest wait for a turn
-     * @param lastsMillis how long it lasts from now on
+     * @param longestMillis the maximum wait for a time slice
+     * @param lastsMillis how long the starvation lasts, from now
      */
     Starvation(FakeCluster cluster, Random random, long longestMillis, long lastsMillis) {
         this.cluster = cluster;
@@ -32,7 +33,7 @@ final class Starvation {
         this.untilNanos = cluster.nanos() + lastsMillis * 1_000_000;
     }
 
-    /** An agent, or a coordinator. */
+    /** Starves an agent or a coordinator. */
     void hit(FakeProcess process) {
         if (cluster.nanos() < untilNanos) {
             long millis = draw();
@@ -41,7 +42,7 @@ final class Starvation {
         }
     }
 
-    /** A server, unless it hangs for another reason. */
+    /** Starves a server, except while it hangs for another reason. */
     void hit(FakeNode node) {
         if (cluster.nanos() >= untilNanos || !node.up) {
             return;

@@ -19,23 +19,25 @@ import java.util.Set;
 import java.util.function.Function;
 
 /**
- * Runs a {@link Scenario}.
+ * Runs a {@link Scenario} in these phases:
  *
- * <pre>
- * ready       the cluster has its leases, and now and then a rest; clients write beside every node, from now on to the end
- * storm       the faults of the scenario, each at its time
- * calm        the network is whole, every process but dead nodes runs; where no node of a shard could be promoted, its nodes run too
- * invariant 7 every shard takes writes within {@link Aftermath#WRITABLE_MILLIS}
- * healed      dead nodes start, and the leader finds everything in order within {@link Aftermath#READY_MILLIS}
- * end         the primaries hold what the clients were promised
- * </pre>
+ * <ol>
+ *   <li>Warm-up: the primaries get their leases, and in some seeds the cluster becomes idle. From then on, clients
+ *       write to every node until the end.
+ *   <li>Storm: each fault of the scenario is injected at its time.
+ *   <li>Calm: the network heals, and all agents and coordinators run. Dead nodes stay down, unless no node of their
+ *       shard can be promoted.
+ *   <li>Invariant 7: every shard must accept writes within {@link Aftermath#WRITABLE_MILLIS}.
+ *   <li>Healing: dead nodes start, and the leader must report a healthy cluster within {@link Aftermath#READY_MILLIS}.
+ *   <li>End: the primaries must hold every acknowledged write whose loss was not reported.
+ * </ol>
  */
 public final class Storm {
     private static final long WARM_UP_MILLIS = 350;
-    /** Of so many seeds one begins with a rest. */
+    /** One in this many seeds starts with an idle period. */
     private static final int RESTING_SEEDS = 32;
 
-    /** Of so many seeds one has nodes that start fenced. */
+    /** One in this many seeds has nodes that start fenced. */
     private static final int GUARDED_SEEDS = 3;
 
     private static final long REST_MILLIS = 31_000;
@@ -74,9 +76,9 @@ public final class Storm {
     }
 
     /**
-     * Runs it to the end.
+     * Runs the scenario to the end.
      *
-     * @throws InvariantViolation if something does not hold
+     * @throws InvariantViolation if an invariant is violated
      */
     void run() {
         drawClocks();
@@ -100,7 +102,10 @@ public final class Storm {
         new Aftermath(cluster).run();
     }
 
-    /** Leader and agents do less after a rest, and a fault may come at any moment of their longer rhythms. */
+    /**
+     * Returns the length of the idle period. The leader and the agents use longer intervals when idle, and a fault may
+     * come at any point in them.
+     */
     private long restMillis() {
         return Math.floorMod(scenario.seed(), RESTING_SEEDS) == RESTING_SEEDS - 1
                 ? REST_MILLIS + random.nextInt(RESTING_RHYTHM_MILLIS)
@@ -113,7 +118,7 @@ public final class Storm {
         cluster.coordinators().forEach(c -> c.process().clockRate(rate(drift)));
     }
 
-    /** Often one of the extremes. */
+    /** Returns a random clock rate, which is one of the two extremes half of the time. */
     private double rate(double drift) {
         return switch (random.nextInt(4)) {
             case 0 -> 1 - drift;
@@ -152,7 +157,7 @@ public final class Storm {
         }
     }
 
-    /** The end of a fault. */
+    /** Schedules the end of a fault. */
     void later(long millis, String text, Runnable end) {
         Runnable once = new Runnable() {
             @Override
@@ -167,22 +172,25 @@ public final class Storm {
         cluster.time().after(millis * 1000, once);
     }
 
-    /** Whoever it hits gets little time for as long as a fault lasts. */
+    /** Returns a CPU starvation that lasts as long as the fault. */
     Starvation starve(long longestMillis, Fault fault) {
         return new Starvation(cluster, random, Math.max(1, longestMillis), fault.lastsMillis());
     }
 
-    /** The next one that something happens to is struck so much later, if the storm goes on. */
-    void lay(Ambush.Cue cue, long micros, Function<FakeAgent, String> strike) {
+    /** Registers a fault that hits an agent some time after the next such event, unless the storm is over by then. */
+    void lay(Ambush.Cue cue, long micros, Function<FakeAgent, String> action) {
         cluster.ambush().lay(cue, agent -> cluster.time().after(micros, () -> {
-            String text = calm ? "" : strike.apply(agent);
+            String text = calm ? "" : action.apply(agent);
             if (!text.isEmpty()) {
                 cluster.trace(() -> "FAULT after a " + cue + ": " + text);
             }
         }));
     }
 
-    /** Whether a fault may strike that a primary's agent would have to answer. If not, the caller skips it, and that is counted. */
+    /**
+     * Returns whether a fault is allowed that a primary's agent would have to handle. If not, counts an exemption, and
+     * the caller skips the fault.
+     */
     boolean admitsDisturbance() {
         if (isHeldStill()) {
             cluster.exempt(Exemption.AGENT_DOWN_DURING_FAULT);
@@ -190,7 +198,10 @@ public final class Storm {
         return !isHeldStill();
     }
 
-    /** Whether a primary's agent may be absent for so long. If not, the caller skips or shortens its fault, and that is counted. */
+    /**
+     * Returns whether a primary's agent may be absent for this long. If not, counts an exemption, and the caller skips
+     * or shortens the fault.
+     */
     boolean admitsAbsentAgent(long millis) {
         boolean admitted = holdStillFor(millis);
         if (!admitted) {
@@ -203,7 +214,7 @@ public final class Storm {
         return cluster.nanos() < stillUntilNanos;
     }
 
-    /** Keeps everything else in order for so long, if it is in order now. Returns whether it is. */
+    /** If the cluster is undisturbed now, blocks disruptive faults for this long and returns true. */
     boolean holdStillFor(long millis) {
         boolean inOrder = !isHeldStill()
                 && cluster.network().isWhole()
@@ -215,7 +226,7 @@ public final class Storm {
         return inOrder;
     }
 
-    /** It has not heard yet that another one was promoted. */
+    /** Returns whether the node still acts as a primary although another node has been promoted. */
     private boolean isDeposed(FakeNode node) {
         return node.role == NodeRole.PRIMARY
                 && cluster.map()
@@ -224,7 +235,9 @@ public final class Storm {
                         .isEmpty();
     }
 
-    /** Whether all is well, and no other fault follows for long enough to repair what this one breaks. */
+    /**
+     * Returns whether the cluster is healthy, and no other fault follows before the damage of this one can be repaired.
+     */
     boolean isQuietFor(Fault fault) {
         boolean alone = scenario.faults().stream()
                 .filter(f -> !f.equals(fault))
@@ -280,7 +293,10 @@ public final class Storm {
         return cluster.coordinators().stream().map(FakeCoordinator::name).toList();
     }
 
-    /** Agents by the zone they were placed in; coordinators are spread over the zones. */
+    /**
+     * Returns the hosts of a zone. Agents are in the zone where they were placed, and coordinators are spread
+     * round-robin.
+     */
     List<String> zone(int number) {
         int zones = scenario.setup().zones();
         int zone = number % zones;

@@ -4,14 +4,14 @@ import java.util.Locale;
 import java.util.Random;
 
 /**
- * How badly clocks, network and replication of a simulated run work.
+ * The background impairments of clocks, network and replication during a simulated run.
  *
- * @param clockDrift how far the rate of any clock is off, at most; 0.01 is what the product assumes
- * @param loss share of messages that get lost
- * @param duplicates share of messages that arrive twice
- * @param late share of messages that take up to {@code lateMicros} longer
- * @param jitterMicros every message takes up to so much longer
- * @param lagMicros replicas receive what is written so much later
+ * @param clockDrift the maximum error of a clock's rate; Slotkeeper assumes 0.01
+ * @param loss the fraction of messages that are lost
+ * @param duplicates the fraction of messages that arrive twice
+ * @param late the fraction of messages that are delayed by up to {@code lateMicros}
+ * @param jitterMicros the maximum random delay of every message
+ * @param lagMicros the replication lag
  */
 record Weather(
         double clockDrift,
@@ -36,17 +36,17 @@ record Weather(
                 random.nextInt(3) * 15_000L);
     }
 
-    /** No message gets lost. */
+    /** Returns a copy without message loss. */
     Weather withoutLoss() {
         return new Weather(clockDrift, 0, duplicates, late, lateMicros, jitterMicros, lagMicros);
     }
 
-    /** No message arrives twice. */
+    /** Returns a copy without duplicated messages. */
     Weather withoutDuplicates() {
         return new Weather(clockDrift, loss, 0, late, lateMicros, jitterMicros, lagMicros);
     }
 
-    /** All messages and replicas are as fast as can be. */
+    /** Returns a copy without message delays and replication lag. */
     Weather withoutDelays() {
         return new Weather(clockDrift, loss, duplicates, 0, 0, 0, 0);
     }
@@ -55,8 +55,7 @@ record Weather(
     public String toString() {
         return String.format(
                 Locale.ROOT,
-                "clocks off by up to %.2f %%, %.0f %% of messages lost, %.0f %% doubled, %.0f %% up to %d ms late, jitter %d us,"
-                        + " replication %d ms behind",
+                "clock drift up to %.2f %%, %.0f %% of messages lost, %.0f %% duplicated, %.0f %% up to %d ms late, jitter %d us," + " replication lag %d ms",
                 clockDrift * 100,
                 loss * 100,
                 duplicates * 100,

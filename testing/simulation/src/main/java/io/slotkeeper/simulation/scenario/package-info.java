@@ -1,2 +1,5 @@
-/** One seed, one run: a cluster, its weather and its faults, what follows them, and how a failing run is made smaller. */
+/**
+ * Generates and runs the scenario of a seed: the cluster, its impairments and faults, and the recovery. Also shrinks
+ * failing runs.
+ */
 package io.slotkeeper.simulation.scenario;
