@@ -4,37 +4,37 @@ import io.slotkeeper.local.HashTags;
 import redis.clients.jedis.HostAndPort;
 
 /**
- * One acknowledged write. Key and value follow from writer, number and slot, so that a million of them fit
- * in memory. Times are {@link System#nanoTime()}.
+ * One acknowledged write. The key and value are derived from writer, number and slot, so that a million of these
+ * records fit in memory. Times are from {@link System#nanoTime()}.
  *
- * @param prefix of the key
- * @param writer index of the writer thread, different in all loads of a JVM
- * @param number grows by one with every write of that writer, from 0
+ * @param prefix the key prefix
+ * @param writer the index of the writer thread, unique across all loads in a JVM
+ * @param number the writer's sequence number, from 0
  * @param slot the key's slot
- * @param node the node that acknowledged it
- * @param times of the attempts
+ * @param node the node that acknowledged the write
+ * @param times the times of the attempts
  */
 public record Ack(String prefix, int writer, long number, int slot, HostAndPort node, Times times) {
     /**
-     * When it happened.
+     * The times of a write.
      *
      * @param firstSent when the first attempt was sent
      * @param sent when the successful attempt was sent
-     * @param acked when its OK arrived
+     * @param acked when the OK arrived
      */
     public record Times(long firstSent, long sent, long acked) {
-        /** How long the writer could not get on, in nanoseconds: from the first attempt to the OK. */
+        /** Returns how long the writer was blocked, from the first attempt to the OK, in nanoseconds. */
         public long blockedNanos() {
             return acked - firstSent;
         }
     }
 
-    /** The key, hash-tagged to the slot. */
+    /** Returns the key, whose hash tag maps to the slot. */
     public String key() {
         return keyOf(prefix, writer, number, slot);
     }
 
-    /** The only value ever written to the key. */
+    /** Returns the only value that is ever written to the key. */
     public String value() {
         return valueOf(writer, number);
     }

@@ -10,19 +10,19 @@ import java.util.List;
 import redis.clients.jedis.HostAndPort;
 
 /**
- * Makes a server's process large without giving it data that replicas would have to copy: it holds commands that are never sent to
- * their end. For servers without password and TLS; used by one thread.
+ * Inflates a server's memory without adding data that replicas would have to sync. It does so by sending large commands
+ * and never completing them. Works only without password and TLS. Not thread-safe.
  */
 public final class Ballast implements AutoCloseable {
     private static final int MIB = 1 << 20;
-    /** Half of the largest argument that a server takes. */
+    /** Half of the largest argument that a server accepts. */
     private static final int MIB_PER_COMMAND = 256;
 
     private final List<Socket> connections = new ArrayList<>();
 
     private Ballast() {}
 
-    /** Blocks until so many MiB are sent. */
+    /** Inflates a server by this many MiB. Blocks until all bytes are sent. */
     public static Ballast on(HostAndPort server, int mebibytes) {
         Ballast ballast = new Ballast();
         try {
@@ -32,7 +32,7 @@ public final class Ballast implements AutoCloseable {
             return ballast;
         } catch (IOException e) {
             ballast.close();
-            throw new UncheckedIOException(server + " does not take " + mebibytes + " MiB", e);
+            throw new UncheckedIOException("Cannot send " + mebibytes + " MiB to " + server, e);
         }
     }
 
@@ -47,7 +47,7 @@ public final class Ballast implements AutoCloseable {
         }
     }
 
-    /** A server that lives frees the memory. */
+    /** Closes the connections, so that a running server frees the memory. */
     @Override
     public void close() {
         try {

@@ -21,8 +21,8 @@ import org.openqa.selenium.chrome.ChromeDriverService;
 import org.openqa.selenium.chrome.ChromeOptions;
 
 /**
- * A tab of a real browser without a window, for pages on this machine. Needs {@code chromium} and {@code chromedriver} on the PATH. All tests
- * of a JVM share the browser, which ends with the JVM; tabs share nothing.
+ * A tab in a headless Chromium, for testing pages served from this machine. It needs {@code chromium} and
+ * {@code chromedriver} on the PATH. All tests in a JVM share one browser, which exits with the JVM; tabs share nothing.
  */
 public final class Browser implements AutoCloseable {
     public static final CharSequence TAB = Keys.TAB;
@@ -80,7 +80,7 @@ public final class Browser implements AutoCloseable {
                 .build();
         ChromeDriver started = new ChromeDriver(service, options);
         started.manage().timeouts().pageLoadTimeout(Duration.ofSeconds(60));
-        Runtime.getRuntime().addShutdownHook(new Thread(() -> end(started, profile), "end of the browser"));
+        Runtime.getRuntime().addShutdownHook(new Thread(() -> end(started, profile), "browser-shutdown"));
         return started;
     }
 
@@ -95,7 +95,7 @@ public final class Browser implements AutoCloseable {
         }
     }
 
-    /** Why there can be no browser on this machine; empty when there can. */
+    /** Returns why no browser can run on this machine; empty if one can. */
     public static Optional<String> missing() {
         return Stream.of("chromium", "chromedriver")
                 .filter(name -> onPath(name).isEmpty())
@@ -110,19 +110,19 @@ public final class Browser implements AutoCloseable {
                 .findFirst();
     }
 
-    /** Opens a page in a tab of its own. */
+    /** Opens a page in a new tab. */
     public static Browser open(String url) {
         Browser browser = new Browser(driver());
         browser.driver.get(url);
         return browser;
     }
 
-    /** All that match a CSS selector. */
+    /** Returns all elements that match a CSS selector. */
     public List<WebElement> all(String css) {
         return driver.findElements(By.cssSelector(css));
     }
 
-    /** Those of them that can be seen, by one question to the browser. */
+    /** Returns the visible elements that match a CSS selector, in one round trip to the browser. */
     public List<WebElement> visible(String css) {
         List<?> found = (List<?>) driver.executeScript(
                 "return [...document.querySelectorAll(arguments[0])].filter((element) => element.checkVisibility())",
@@ -130,17 +130,19 @@ public final class Browser implements AutoCloseable {
         return found.stream().map(WebElement.class::cast).toList();
     }
 
-    /** The first that matches a CSS selector; throws when there is none. */
+    /** Returns the first element that matches a CSS selector, or throws if there is none. */
     public WebElement one(String css) {
         return driver.findElement(By.cssSelector(css));
     }
 
-    /** What a person reads. */
+    /** Returns the visible text of the page. */
     public String text() {
         return one("body").getText();
     }
 
-    /** Clicks the first button of an element, or of the page, whose label begins so. */
+    /**
+     * Clicks the first button whose label starts with the given text, inside the element that {@code within} selects.
+     */
     public void press(String within, String label) {
         one(within).findElements(By.tagName("button")).stream()
                 .filter(button -> button.getText().startsWith(label))
@@ -154,12 +156,12 @@ public final class Browser implements AutoCloseable {
         return driver.executeScript(script);
     }
 
-    /** Types to whatever has the focus. */
+    /** Types into the focused element. */
     public void type(CharSequence... keys) {
         driver.switchTo().activeElement().sendKeys(keys);
     }
 
-    /** Shows the page as people see it who prefer this colour scheme: {@code light} or {@code dark}. */
+    /** Emulates a preferred colour scheme: {@code light} or {@code dark}. */
     public void prefer(String scheme) {
         driver.executeCdpCommand(
                 "Emulation.setEmulatedMedia",

@@ -17,13 +17,13 @@ import redis.clients.jedis.SslOptions;
 import redis.clients.jedis.SslVerifyMode;
 
 /**
- * An authority of its own and a certificate by it for 127.0.0.1, valid for some days, as nodes, agents and clients need them for TLS.
- * Made by the JDK's {@code keytool}.
+ * A private CA and a certificate for 127.0.0.1 that it has signed, for TLS between nodes, agents and clients. They are
+ * created with the JDK's {@code keytool} and are valid for seven days.
  *
- * @param authority PEM file with the authority's certificate
- * @param certificate PEM file with the certificate
- * @param key PEM file with its private key
- * @param client for a client that trusts the authority, whatever the name, and shows the certificate
+ * @param authority the PEM file with the CA certificate
+ * @param certificate the PEM file with the certificate
+ * @param key the PEM file with the private key
+ * @param client options for a client that trusts the CA, does not verify host names, and presents the certificate
  */
 public record Certificates(Path authority, Path certificate, Path key, SslOptions client)
         implements RedisServerOptions.Tls {
@@ -31,7 +31,7 @@ public record Certificates(Path authority, Path certificate, Path key, SslOption
     private static final String CERTIFICATE = "CERTIFICATE";
     private static final String PASSWORD = "changeit";
 
-    /** A third of the processor time. The store's password is no secret. */
+    /** JVM options that cut keytool's CPU time to a third. The key store's password is not a secret. */
     private static final List<String> QUICKLY = List.of(
             "-J-XX:TieredStopAtLevel=1",
             "-J-XX:+UseSerialGC",
@@ -41,12 +41,12 @@ public record Certificates(Path authority, Path certificate, Path key, SslOption
 
     private static final Base64.Encoder PEM = Base64.getMimeEncoder(64, new byte[] {'\n'});
 
-    /** Writes them into a directory that exists, over those of an earlier call. */
+    /** Creates the files in an existing directory, and overwrites those of an earlier call. */
     public static Certificates in(Path directory) {
         return in(directory, "-0d");
     }
 
-    /** As above, with certificates that ended some days ago. */
+    /** Like {@link #in(Path)}, but the certificates expired some days ago. */
     public static Certificates expiredIn(Path directory) {
         return in(directory, "-20d");
     }
@@ -57,21 +57,21 @@ public record Certificates(Path authority, Path certificate, Path key, SslOption
             keytool(directory, "authority", "CN=authority", "-startdate", start, "-ext", "bc:critical=ca:true");
             return signed(directory, "node", "CN=node", start);
         } catch (IOException e) {
-            throw new UncheckedIOException("no certificates in " + directory, e);
+            throw new UncheckedIOException("cannot create certificates in " + directory, e);
         }
     }
 
     /**
-     * One more, by the authority of an earlier call for the same directory.
+     * Creates another certificate, signed by the CA of an earlier call for the same directory.
      *
-     * @param name of its files
-     * @param unit organizational unit, which says what agents and coordinators take its owner for
+     * @param name the base name of its files
+     * @param unit the organizational unit, from which agents and coordinators derive the owner's role
      */
     public static Certificates member(Path directory, String name, String unit) {
         try {
             return signed(directory, name, "CN=" + name + ",OU=" + unit, "-0d");
         } catch (IOException e) {
-            throw new UncheckedIOException("no certificate for " + name, e);
+            throw new UncheckedIOException("cannot create a certificate for " + name, e);
         }
     }
 

@@ -8,20 +8,20 @@ import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.exceptions.JedisException;
 
 /**
- * Which nodes are primaries by their own word, which is what decides where a write is accepted.
+ * The nodes that consider themselves primaries. A node's own view decides whether it accepts a write.
  *
- * @param primaries nodes that call themselves primary and own slots
+ * @param primaries the nodes that list themselves as primaries with slots
  */
 public record ClusterView(List<Primary> primaries) {
-    /** A node's view of itself, and where it was asked. */
+    /** A node's address and its own line in {@code CLUSTER NODES}. */
     public record Primary(HostAndPort address, ListedNode node) {}
 
-    /** Asks every address that answers; nodes that are down are left out. No password. */
+    /** Queries all addresses without a password, and skips nodes that are down. */
     public static ClusterView read(List<HostAndPort> addresses) {
         return read(addresses, Login.NONE);
     }
 
-    /** As above, logged in so. */
+    /** Queries all addresses with this login, and skips nodes that are down. */
     public static ClusterView read(List<HostAndPort> addresses, Login login) {
         return new ClusterView(addresses.stream()
                 .flatMap(address -> ask(address, login).stream())
@@ -34,12 +34,12 @@ public record ClusterView(List<Primary> primaries) {
                     .filter(self -> self.primary() && self.slots().count() > 0)
                     .map(self -> new Primary(address, self));
         } catch (JedisException e) {
-            // Down or loading: it serves nothing now, and what it holds shows up as missing.
+            // The node is down or loading. It serves nothing now, so its keys show up as missing.
             return Optional.empty();
         }
     }
 
-    /** The primary of a slot; among several that claim it, the one with the highest config epoch. */
+    /** Returns the primary of a slot. If several nodes claim the slot, the highest config epoch wins. */
     public Optional<HostAndPort> primaryOf(int slot) {
         return primaries.stream()
                 .filter(primary -> primary.node().slots().contains(slot))
@@ -47,7 +47,7 @@ public record ClusterView(List<Primary> primaries) {
                 .map(Primary::address);
     }
 
-    /** Slots that two nodes claim at once: a split that should never last. */
+    /** Returns the slots that more than one node claims. Such a split-brain should never last. */
     public List<Integer> disputedSlots() {
         return IntStream.range(0, NativeCluster.SLOTS)
                 .filter(slot -> primaries.stream()

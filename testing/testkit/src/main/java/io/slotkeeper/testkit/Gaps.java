@@ -8,8 +8,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * An application in the eyes of its users: threads that repeat an operation, and for how long one of them once had no answer. Waiting for
- * an answer counts as much as errors do. Thread-safe.
+ * Measures outages as an application's users see them. Several threads repeat an operation, and this class records the
+ * longest time for which a thread had no successful answer. Waiting counts the same as errors. Thread-safe.
  */
 public final class Gaps implements AutoCloseable {
     private static final Duration END = Duration.ofSeconds(30);
@@ -19,13 +19,13 @@ public final class Gaps implements AutoCloseable {
     private final Duration pause;
     private volatile boolean stopped;
 
-    /** What the application does again and again. */
+    /** The operation that the threads repeat. */
     public interface Operation {
         /**
-         * Runs once and waits for the answer.
+         * Runs the operation once and waits for the answer.
          *
-         * @param thread 0 and on
-         * @param number counts the operations of that thread from 0
+         * @param thread the index of the thread, from 0
+         * @param number the thread's operation count, from 0
          */
         void run(int thread, long number) throws Exception;
     }
@@ -37,7 +37,7 @@ public final class Gaps implements AutoCloseable {
     /**
      * Starts the threads.
      *
-     * @param pause after each operation
+     * @param pause the pause after each successful operation
      */
     public static Gaps start(int threads, Duration pause, Operation operation) {
         Gaps gaps = new Gaps(pause);
@@ -48,18 +48,21 @@ public final class Gaps implements AutoCloseable {
         return gaps;
     }
 
-    /** Answers of all threads so far. */
+    /** Returns the number of successful operations of all threads. */
     public long answers() {
         return workers.stream().mapToLong(worker -> worker.answers.get()).sum();
     }
 
-    /** Forgets what was, and begins to watch anew. */
+    /** Clears the errors and the longest gaps. */
     public void reset() {
         errors.clear();
         workers.forEach(worker -> worker.longest.set(0));
     }
 
-    /** The longest time between two answers to one thread since the last reset, one that lasts included. */
+    /**
+     * Returns the longest gap between two answers to one thread since the last reset, including a gap that is still
+     * open.
+     */
     public Duration longest() {
         long now = System.nanoTime();
         return Duration.ofNanos(workers.stream()
@@ -68,12 +71,12 @@ public final class Gaps implements AutoCloseable {
                 .orElse(0));
     }
 
-    /** Whether every thread has had an answer after an instant of {@link System#nanoTime()}. */
+    /** Returns whether every thread has received an answer after this {@link System#nanoTime()}. */
     public boolean haveAllAnswersSince(long nanoTime) {
         return workers.stream().allMatch(worker -> worker.answeredAt - nanoTime > 0);
     }
 
-    /** What the application got in place of an answer since the last reset. */
+    /** Returns the errors since the last reset. */
     public List<Throwable> errors() {
         return List.copyOf(errors);
     }
@@ -114,7 +117,7 @@ public final class Gaps implements AutoCloseable {
                     longest.accumulateAndGet(now - answeredAt, Math::max);
                     answeredAt = now;
                     answers.incrementAndGet();
-                    // The pace that was asked for.
+                    // This sleep paces the load.
                     TimeUnit.NANOSECONDS.sleep(pause.toNanos());
                 } catch (InterruptedException e) {
                     return;

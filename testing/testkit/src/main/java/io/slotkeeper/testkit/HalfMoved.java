@@ -5,7 +5,7 @@ import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
 import redis.clients.jedis.HostAndPort;
 
-/** Two nodes, of which the first owns a slot that can be left on its way to the other. */
+/** Two nodes for testing a half-finished slot migration. The first node owns {@link #SLOT}. */
 public final class HalfMoved implements AutoCloseable {
     public static final int SLOT = 77;
 
@@ -22,12 +22,12 @@ public final class HalfMoved implements AutoCloseable {
                 "CLUSTER", "MEET", "127.0.0.1", Integer.toString(group.server(1).port()));
     }
 
-    /** The address of the node that owns the slot. */
+    /** Returns the address of the node that owns the slot. */
     public HostAndPort owner() {
         return group.server(0).address();
     }
 
-    /** As {@code redis-cli --cluster reshard} begins. */
+    /** Sets the slot to MIGRATING, as {@code redis-cli --cluster reshard} does at the start. */
     public void beginToMove() {
         try (RedisProbe other = new RedisProbe(group.server(1).address())) {
             String target = other.nodeId();

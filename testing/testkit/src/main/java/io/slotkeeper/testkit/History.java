@@ -7,20 +7,20 @@ import java.util.Optional;
 import java.util.function.IntPredicate;
 
 /**
- * What a {@link WriteLoad} saw.
+ * The results that a {@link WriteLoad} recorded.
  *
- * @param acks every acknowledged write, in the order of their acknowledgements
- * @param errors failed attempts by kind, for example {@code CLUSTERDOWN} or {@code connection}; redirections
- *     are not errors
+ * @param acks all acknowledged writes, in the order of their acknowledgements
+ * @param errors the number of failed attempts by kind, for example {@code CLUSTERDOWN} or {@code connection};
+ *     redirections are not errors
  */
 public record History(List<Ack> acks, Map<String, Long> errors) {
-    /** Copies both. */
+    /** Copies both collections. */
     public History {
         acks = List.copyOf(acks);
         errors = Map.copyOf(errors);
     }
 
-    /** What several loads of different writers saw, in one. */
+    /** Merges the histories of several loads that have different writers. */
     public static History of(List<History> histories) {
         Map<String, Long> errors = new HashMap<>();
         histories.forEach(each -> each.errors().forEach((kind, count) -> errors.merge(kind, count, Long::sum)));
@@ -33,10 +33,10 @@ public record History(List<Ack> acks, Map<String, Long> errors) {
     }
 
     /**
-     * The first acknowledged write to one of these slots whose successful attempt was sent at or after an
-     * instant: replies that were on their way when a primary was killed do not count.
+     * Returns the first acknowledged write to one of these slots whose successful attempt was sent at or after the
+     * given time. This excludes replies that were already in flight when a primary was killed.
      *
-     * @param nanoTime as from {@link System#nanoTime()}
+     * @param nanoTime a value of {@link System#nanoTime()}
      */
     public Optional<Ack> firstAckSentAfter(long nanoTime, IntPredicate slots) {
         return acks.stream()
@@ -44,13 +44,13 @@ public record History(List<Ack> acks, Map<String, Long> errors) {
                 .findFirst();
     }
 
-    /** How long writes took, from the first attempt to the OK. */
+    /** Returns how long the writes took, from the first attempt to the OK. */
     public Percentiles blockedMillis() {
         return Percentiles.ofNanos(
                 acks.stream().mapToLong(ack -> ack.times().blockedNanos()).toArray());
     }
 
-    /** As above, for the writes that were waiting at some time of an interval. */
+    /** Returns the durations of the writes that were pending at some point in an interval. */
     public Percentiles blockedMillis(long fromNanoTime, long toNanoTime) {
         return Percentiles.ofNanos(acks.stream()
                 .map(Ack::times)

@@ -10,8 +10,8 @@ import redis.clients.jedis.Connection;
 import redis.clients.jedis.HostAndPort;
 
 /**
- * Reads every acknowledged key back from the nodes that are primaries now. Run it when writers have
- * stopped and the cluster is at rest. Thread-safe.
+ * Reads every acknowledged key back from the current primaries. Run it when the writers have stopped and the cluster is
+ * stable. Thread-safe.
  */
 public final class HistoryChecker {
     private static final int BATCH = 500;
@@ -21,20 +21,20 @@ public final class HistoryChecker {
     private final Login login;
 
     /**
-     * What became of the acknowledged writes.
+     * The result of checking the acknowledged writes.
      *
-     * @param acknowledged how many there were
-     * @param lost the primary of the slot answers, but the key is gone or has another value
-     * @param unreadable no running node is primary of the slot, or it refused the read
-     * @param disputedSlots slots that two primaries claim
+     * @param acknowledged the number of acknowledged writes
+     * @param lost the writes whose key is missing or has a different value on the slot's primary
+     * @param unreadable the writes whose slot has no running primary, or whose primary refused the read
+     * @param disputedSlots the slots that two primaries claim
      */
     public record Report(long acknowledged, List<Ack> lost, List<Ack> unreadable, List<Integer> disputedSlots) {
-        /** Whether every acknowledged write is there and no slot is disputed. */
+        /** Returns whether every acknowledged write is present and no slot is disputed. */
         public boolean clean() {
             return lost.isEmpty() && unreadable.isEmpty() && disputedSlots.isEmpty();
         }
 
-        /** One line with counts and the first lost keys. */
+        /** Returns one line with the counts and the first lost keys. */
         @Override
         public String toString() {
             return acknowledged + " acknowledged, " + lost.size() + " lost "
@@ -43,23 +43,23 @@ public final class HistoryChecker {
         }
     }
 
-    /** For nodes without a password: all that may be primaries. */
+    /** Creates a checker for nodes without a password. Pass all nodes that may be primaries. */
     public HistoryChecker(List<HostAndPort> nodes) {
         this(nodes, Login.NONE);
     }
 
-    /** For nodes with a password. */
+    /** Creates a checker for nodes with a password. */
     public HistoryChecker(List<HostAndPort> nodes, Optional<String> password) {
         this(nodes, Login.withPassword(password));
     }
 
-    /** For nodes that are logged in to so. */
+    /** Creates a checker that uses this login. */
     public HistoryChecker(List<HostAndPort> nodes, Login login) {
         this.nodes = List.copyOf(nodes);
         this.login = login;
     }
 
-    /** Reads everything back. Connection errors on the way pass through: the cluster is not at rest then. */
+    /** Reads all keys back. Connection errors are passed on, because they mean that the cluster is not stable. */
     public Report check(History history) {
         ClusterView view = ClusterView.read(nodes, login);
         Map<Integer, List<Ack>> bySlot = history.acks().stream().collect(Collectors.groupingBy(Ack::slot));

@@ -7,14 +7,14 @@ import java.util.Map;
 import java.util.stream.Stream;
 import redis.clients.jedis.HostAndPort;
 
-/** A {@link History} as lines of text, so that one process can hand it to another of the same machine. */
+/** Converts a {@link History} to and from lines of text, to pass it between processes on the same machine. */
 public final class HistoryText {
     private static final String ACK = "ack";
     private static final String ERROR = "error";
 
     private HistoryText() {}
 
-    /** One line for every acknowledgement and every kind of error. */
+    /** Returns one line for each acknowledgement and each kind of error. */
     public static Stream<String> lines(History history) {
         return Stream.concat(
                 history.acks().stream().map(HistoryText::line),
@@ -38,9 +38,9 @@ public final class HistoryText {
     }
 
     /**
-     * The history of these lines.
+     * Parses the lines of a history.
      *
-     * @throws IllegalArgumentException for a line that {@link #lines} does not write
+     * @throws IllegalArgumentException if a line is not in the format of {@link #lines}
      */
     public static History parse(List<String> lines) {
         List<Ack> acks = new ArrayList<>();

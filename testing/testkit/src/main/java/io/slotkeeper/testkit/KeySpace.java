@@ -4,12 +4,12 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * What the keys of a {@link WriteLoad} are called and how long they stay.
+ * The naming and expiry of the keys of a {@link WriteLoad}.
  *
- * @param prefix stands before every key, outside of its hash tag
- * @param expiry how long a key stays when nobody removes it; absent: for ever
+ * @param prefix the prefix of every key, outside its hash tag
+ * @param expiry the TTL of each key; empty for none
  */
 public record KeySpace(String prefix, Optional<Duration> expiry) {
-    /** Short keys that stay. */
+    /** Keys without a prefix or TTL. */
     public static final KeySpace PLAIN = new KeySpace("", Optional.empty());
 }

@@ -7,14 +7,14 @@ import java.util.Set;
 import redis.clients.jedis.HostAndPort;
 
 /**
- * One line of {@code CLUSTER NODES}: what one node believes of another.
+ * One line of {@code CLUSTER NODES}: one node's view of a node.
  *
  * @param id 40 hex digits
- * @param address host may be empty while the node does not know its own
- * @param flags as Redis writes them: {@code myself}, {@code master}, {@code slave}, {@code fail?} …
- * @param primaryId the primary a replica follows
- * @param configEpoch decides between nodes that claim one slot: the highest wins
- * @param linkUp whether the bus link is connected
+ * @param address the host is empty while the node does not know its own address
+ * @param flags as Redis prints them: {@code myself}, {@code master}, {@code slave}, {@code fail?} …
+ * @param primaryId the primary of a replica
+ * @param configEpoch if several nodes claim a slot, the highest config epoch wins
+ * @param linkUp whether the cluster bus link is connected
  */
 public record ListedNode(
         String id,
@@ -25,30 +25,30 @@ public record ListedNode(
         boolean linkUp,
         Slots slots) {
 
-    /** The slots of a node; the set is not to be changed. */
+    /** The slots of a node. Callers must not modify the set. */
     public record Slots(BitSet set) {
-        /** Whether the slot is in the set. */
+        /** Returns whether the slot is in the set. */
         public boolean contains(int slot) {
             return set.get(slot);
         }
 
-        /** How many slots. */
+        /** Returns the number of slots. */
         public int count() {
             return set.cardinality();
         }
     }
 
-    /** Whether the node that was asked speaks of itself. */
+    /** Returns whether this line describes the queried node itself. */
     public boolean myself() {
         return flags.contains("myself");
     }
 
-    /** Whether it is seen as a primary. */
+    /** Returns whether the node is listed as a primary. */
     public boolean primary() {
         return flags.contains("master");
     }
 
-    /** Whether it is seen as failed, or perhaps so. */
+    /** Returns whether the node is flagged {@code fail} or {@code fail?}. */
     public boolean failing() {
         return flags.contains("fail") || flags.contains("fail?");
     }
@@ -56,7 +56,7 @@ public record ListedNode(
     /**
      * Parses the reply of {@code CLUSTER NODES}.
      *
-     * @throws IllegalArgumentException for a line of another form
+     * @throws IllegalArgumentException if a line is malformed
      */
     public static List<ListedNode> parse(String reply) {
         return reply.lines()
@@ -80,7 +80,7 @@ public record ListedNode(
                 parseSlots(words));
     }
 
-    /** {@code host:port@busport[,hostname]}; the host may hold colons (IPv6). */
+    /** Parses {@code host:port@busport[,hostname]}. An IPv6 host contains colons. */
     private static HostAndPort parseAddress(String text) {
         String beforeBus = text.split("@", 2)[0];
         int colon = beforeBus.lastIndexOf(':');

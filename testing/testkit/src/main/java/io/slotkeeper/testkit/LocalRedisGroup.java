@@ -16,8 +16,8 @@ import java.util.function.UnaryOperator;
 import redis.clients.jedis.HostAndPort;
 
 /**
- * Some empty redis-servers in cluster mode on free loopback ports and in one temporary directory. They do
- * not know each other yet. Closing kills them and deletes everything. Thread-safe.
+ * A group of empty Redis servers in cluster mode, on free loopback ports and in one temporary directory. The servers
+ * have not met each other. Closing the group kills them and deletes their files. Thread-safe.
  */
 public final class LocalRedisGroup implements AutoCloseable {
     private static final Duration START_TIMEOUT = Duration.ofSeconds(20);
@@ -30,17 +30,17 @@ public final class LocalRedisGroup implements AutoCloseable {
         this.servers = List.copyOf(servers);
     }
 
-    /** Servers of the binary that {@link RedisBinary#find()} finds, with the default options. */
+    /** Starts servers with the default options, using the binary from {@link RedisBinary#find()}. */
     public static LocalRedisGroup start(int count) {
         return start(RedisBinary.find(), count, UnaryOperator.identity());
     }
 
     /**
-     * Starts all servers and waits until every one answers.
+     * Starts the servers and waits until all of them answer.
      *
      * @param count 1 or more
-     * @param change applied to the default options of each server
-     * @throws RedisProcessException if one does not start; none is left behind then
+     * @param change adjusts the default options of each server
+     * @throws RedisProcessException if a server does not start; all others are stopped then
      */
     public static LocalRedisGroup start(RedisBinary binary, int count, UnaryOperator<RedisServerOptions> change) {
         Path directory = temporaryDirectory();
@@ -60,20 +60,20 @@ public final class LocalRedisGroup implements AutoCloseable {
         }
     }
 
-    /** All servers, in a fixed order. */
+    /** Returns all servers, in a fixed order. */
     public List<RedisServer> servers() {
         return servers;
     }
 
-    /** The server with this index, from 0. */
+    /** Returns the server with this index, from 0. */
     public RedisServer server(int index) {
         return servers.get(index);
     }
 
     /**
-     * The server on this port.
+     * Returns the server on this port.
      *
-     * @throws IllegalArgumentException if none of the group has it
+     * @throws IllegalArgumentException if no server of the group uses the port
      */
     public RedisServer onPort(int port) {
         return servers.stream()
@@ -82,17 +82,17 @@ public final class LocalRedisGroup implements AutoCloseable {
                 .orElseThrow(() -> new IllegalArgumentException("No server of this group has port " + port));
     }
 
-    /** Where clients connect, in the order of the servers. */
+    /** Returns the client addresses, in the order of the servers. */
     public List<HostAndPort> addresses() {
         return servers.stream().map(RedisServer::address).toList();
     }
 
-    /** Holds one directory per server. */
+    /** Returns the directory that contains one subdirectory per server. */
     public Path directory() {
         return directory;
     }
 
-    /** Kills all servers, deletes their files, gives the ports back. */
+    /** Kills all servers, deletes their files and releases their ports. */
     @Override
     public void close() {
         servers.forEach(RedisServer::close);
@@ -104,7 +104,7 @@ public final class LocalRedisGroup implements AutoCloseable {
         try {
             return Files.createTempDirectory("slotkeeper-redis");
         } catch (IOException e) {
-            throw new UncheckedIOException("No temporary directory for redis-server", e);
+            throw new UncheckedIOException("Cannot create a temporary directory for redis-server", e);
         }
     }
 }

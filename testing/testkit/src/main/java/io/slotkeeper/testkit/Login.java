@@ -5,33 +5,33 @@ import java.util.Optional;
 import redis.clients.jedis.SslOptions;
 
 /**
- * How to log in to a node. Never printed.
+ * The credentials for a node. The password is never printed.
  *
- * @param user ACL user; absent for the default user
- * @param password absent for a node without one
- * @param tls encrypts the connection; absent for a node without TLS
+ * @param user the ACL user; empty for the default user
+ * @param password empty for a node without a password
+ * @param tls the TLS options; empty for a node without TLS
  */
 public record Login(Optional<String> user, Optional<String> password, Optional<SslOptions> tls) {
-    /** For nodes without a password. */
+    /** The login for nodes without a password. */
     public static final Login NONE = new Login(Optional.empty(), Optional.empty());
 
-    /** For nodes without TLS. */
+    /** Creates a login for nodes without TLS. */
     public Login(Optional<String> user, Optional<String> password) {
         this(user, password, Optional.empty());
     }
 
-    /** For nodes whose default user may have a password. */
+    /** Returns a login for the default user, with an optional password. */
     public static Login withPassword(Optional<String> password) {
         return new Login(Optional.empty(), password);
     }
 
-    /** Without the password. */
+    /** Omits the password. */
     @Override
     public String toString() {
         return "Login[" + user.orElse("default user") + "]";
     }
 
-    /** The login for a server with these options. */
+    /** Returns the login for a server with these options. */
     public static Login to(RedisServerOptions server) {
         return new Login(
                 Optional.empty(), server.password(), server.tls().map(files -> ((Certificates) files).client()));

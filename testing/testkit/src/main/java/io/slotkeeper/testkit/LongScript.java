@@ -5,14 +5,14 @@ import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.exceptions.JedisBusyException;
 
-/** A script that runs until it is closed. Meanwhile its server says {@code BUSY} to nearly everything. */
+/** Runs a Lua script until it is closed. Meanwhile the server answers almost every command with {@code BUSY}. */
 public final class LongScript implements AutoCloseable {
     private static final int PATIENCE_MILLIS = 60_000;
 
     private final Jedis control;
     private final CompletableFuture<Void> running;
 
-    /** Returns when the server says so. */
+    /** Starts the script, and returns once the server answers with {@code BUSY}. */
     public LongScript(HostAndPort server) {
         control = connect(server);
         control.configSet("lua-time-limit", "1");
@@ -21,7 +21,7 @@ public final class LongScript implements AutoCloseable {
             if (running.isDone()) {
                 control.close();
                 throw new IllegalStateException(
-                        "the script does not run",
+                        "the script did not keep running",
                         running.handle((none, why) -> why).join());
             }
         }
@@ -46,12 +46,12 @@ public final class LongScript implements AutoCloseable {
         }
     }
 
-    /** Whether the script has been stopped. */
+    /** Returns whether the script has been stopped. */
     public boolean hasEnded() {
         return running.isDone();
     }
 
-    /** Returns when the server serves again. */
+    /** Kills the script, and returns once the server serves again. */
     @Override
     public void close() {
         try (control) {

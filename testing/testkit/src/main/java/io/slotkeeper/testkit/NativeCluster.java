@@ -13,10 +13,10 @@ import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.exceptions.JedisException;
 
 /**
- * A plain Redis Cluster with its own failover, for comparison with Slotkeeper.
+ * A plain Redis Cluster with its built-in failover, for comparison with Slotkeeper.
  *
- * <p>Formed by direct commands: every node meets every node, the first nodes become primaries with equal
- * shares of the slots, the others their replicas in turn. Thread-safe.
+ * <p>The cluster is formed with direct commands, and every node meets every other node. The first nodes become
+ * primaries with equal shares of the slots, and the others become their replicas, round-robin. Thread-safe.
  */
 public final class NativeCluster implements AutoCloseable {
     /** Number of hash slots. */
@@ -39,16 +39,16 @@ public final class NativeCluster implements AutoCloseable {
      * @param shards 1 or more; Redis needs 3 for its own failover
      * @param replicas per shard, 0 or more
      * @param nodeTimeout {@code cluster-node-timeout}
-     * @throws RedisProcessException if it does not get healthy within a minute
+     * @throws RedisProcessException if the cluster is not healthy within a minute
      */
     public static NativeCluster start(RedisBinary binary, int shards, int replicas, Duration nodeTimeout) {
         return start(binary, shards, replicas, nodeTimeout, UnaryOperator.identity());
     }
 
     /**
-     * As above.
+     * Starts a cluster with adjusted server options.
      *
-     * @param place applied to the options of one server after the other, the first primaries first
+     * @param place adjusts the options of each server in turn, starting with the primaries
      */
     public static NativeCluster start(
             RedisBinary binary,
@@ -73,25 +73,25 @@ public final class NativeCluster implements AutoCloseable {
         }
     }
 
-    /** All servers; at first the primaries come first. */
+    /** Returns all servers, starting with the initial primaries. */
     public List<RedisServer> servers() {
         return group.servers();
     }
 
-    /** The servers as a group; closing it closes this cluster too. */
+    /** Returns the servers as a group. Closing the group also closes this cluster. */
     public LocalRedisGroup group() {
         return group;
     }
 
-    /** Where clients connect. */
+    /** Returns the client addresses. */
     public List<HostAndPort> addresses() {
         return group.addresses();
     }
 
     /**
-     * The server that says of itself that it is primary of this slot.
+     * Returns the server that considers itself the primary of this slot.
      *
-     * @throws RedisProcessException if no running server says so now
+     * @throws RedisProcessException if no running server does
      */
     public RedisServer primaryOf(int slot) {
         return ClusterView.read(addresses())
@@ -101,10 +101,10 @@ public final class NativeCluster implements AutoCloseable {
     }
 
     /**
-     * Waits until every node runs, sees the whole cluster as ok and no node as failing, and every replica's
-     * link to its primary is up.
+     * Waits until all nodes are running, report {@code cluster_state:ok} and flag no node as failing, and all
+     * replication links are up.
      *
-     * @throws RedisProcessException if that is not so in time
+     * @throws RedisProcessException on timeout
      */
     public void awaitHealthy(Duration timeout) {
         long deadline = System.nanoTime() + timeout.toNanos();
@@ -138,7 +138,7 @@ public final class NativeCluster implements AutoCloseable {
 
     private void meetAll(List<RedisProbe> probes) {
         for (int i = 0; i < probes.size(); i++) {
-            // Distinct epochs from the start: no time is lost on resolving collisions of epoch 0.
+            // Assign distinct epochs, so that no time is spent on resolving collisions of epoch 0.
             probes.get(i).command("CLUSTER", "SET-CONFIG-EPOCH", Integer.toString(i + 1));
         }
         for (RedisProbe probe : probes) {
@@ -158,7 +158,7 @@ public final class NativeCluster implements AutoCloseable {
         }
     }
 
-    /** Repeats until the replica has heard of its primary. */
+    /** Waits until the replica knows its primary, and then runs {@code CLUSTER REPLICATE}. */
     private static void replicate(RedisProbe replica, String primaryId) {
         long deadline = System.nanoTime() + FORM_TIMEOUT.toNanos();
         while (replica.clusterNodes().stream().noneMatch(node -> node.id().equals(primaryId))) {
@@ -185,7 +185,7 @@ public final class NativeCluster implements AutoCloseable {
                     && nodes.stream().filter(node -> !node.primary()).count() == nodes.size() - shards
                     && probe.role().linkUp();
         } catch (JedisException e) {
-            // Not running or loading: not healthy yet; the caller has a deadline.
+            // The node is down or loading, so it is not healthy yet. The caller enforces the deadline.
             return false;
         }
     }

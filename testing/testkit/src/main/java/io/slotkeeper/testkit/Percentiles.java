@@ -13,20 +13,21 @@ public final class Percentiles {
         this.sorted = sorted;
     }
 
-    /** Of durations in nanoseconds; the array is copied. */
+    /** Creates percentiles from durations in nanoseconds. The array is copied. */
     public static Percentiles ofNanos(long[] nanos) {
         long[] copy = nanos.clone();
         Arrays.sort(copy);
         return new Percentiles(copy);
     }
 
-    /** How many values. */
+    /** Returns the number of values. */
     public int count() {
         return sorted.length;
     }
 
     /**
-     * The smallest value that at least this share of all values does not exceed, in milliseconds.
+     * Returns a percentile in milliseconds: the smallest value that at least this percentage of all values does not
+     * exceed.
      *
      * @param percent above 0, at most 100
      * @throws IllegalStateException if there are no values
@@ -42,12 +43,12 @@ public final class Percentiles {
         return sorted[Math.max(rank, 1) - 1] / NANOS_PER_MILLI;
     }
 
-    /** The largest value in milliseconds. */
+    /** Returns the largest value in milliseconds. */
     public double maxMillis() {
         return millis(100);
     }
 
-    /** For example {@code n=20 p50=7.1 ms p99=12.0 ms max=12.0 ms}. */
+    /** Returns a summary such as {@code n=20 p50=7.1 ms p99=12.0 ms max=12.0 ms}. */
     @Override
     public String toString() {
         return sorted.length == 0

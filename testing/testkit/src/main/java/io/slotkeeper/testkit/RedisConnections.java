@@ -8,7 +8,10 @@ import redis.clients.jedis.Connection;
 import redis.clients.jedis.DefaultJedisClientConfig;
 import redis.clients.jedis.HostAndPort;
 
-/** Bare connections: RESP2, no pool, no hello and no client info, so that one request is one round trip. */
+/**
+ * Opens plain Jedis connections: RESP2, no pool, no {@code HELLO} and no client info, so that one request is one round
+ * trip.
+ */
 public final class RedisConnections {
     private RedisConnections() {}
 
@@ -28,7 +31,7 @@ public final class RedisConnections {
         connection.sendCommand(() -> command, Arrays.copyOfRange(words, 1, words.length));
     }
 
-    /** Bytes to strings, at any depth. */
+    /** Decodes all byte arrays in a reply to strings, at any depth. */
     public static Object decoded(Object reply) {
         if (reply instanceof byte[] bytes) {
             return new String(bytes, StandardCharsets.UTF_8);

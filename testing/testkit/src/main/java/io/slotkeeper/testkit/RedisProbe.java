@@ -6,8 +6,8 @@ import redis.clients.jedis.Connection;
 import redis.clients.jedis.HostAndPort;
 
 /**
- * Questions to one node over one connection, opened by the first of them. Errors of Jedis
- * ({@code JedisConnectionException}, {@code JedisDataException}) pass through. Not thread-safe.
+ * Queries one node over a single connection, which is opened on first use. Jedis exceptions
+ * ({@code JedisConnectionException}, {@code JedisDataException}) are passed on. Not thread-safe.
  */
 public final class RedisProbe implements AutoCloseable {
     private static final int TIMEOUT_MILLIS = 2_000;
@@ -17,26 +17,27 @@ public final class RedisProbe implements AutoCloseable {
     private Connection connection;
 
     /**
-     * What {@code ROLE} says.
+     * The reply to {@code ROLE}.
      *
      * @param primary whether the node is a primary
-     * @param offset replication offset in bytes; -1 for a replica that never synced
-     * @param linkUp for a replica: connected to its primary and streaming; true for a primary
-     * @param replicas for a primary: how many replicas are connected
+     * @param offset the replication offset in bytes; -1 for a replica that has never synced
+     * @param linkUp on a replica, whether it is connected and receiving the replication stream; always true on a
+     *     primary
+     * @param replicas on a primary, the number of connected replicas
      */
     public record Role(boolean primary, long offset, boolean linkUp, int replicas) {}
 
-    /** For a node without a password. */
+    /** Creates a probe for a node without a password. */
     public RedisProbe(HostAndPort address) {
         this(address, Login.NONE);
     }
 
-    /** For a node whose default user has this password. */
+    /** Creates a probe for a node whose default user has this password. */
     public RedisProbe(HostAndPort address, Optional<String> password) {
         this(address, Login.withPassword(password));
     }
 
-    /** For a node that is logged in to so. */
+    /** Creates a probe that uses this login. */
     public RedisProbe(HostAndPort address, Login login) {
         this.address = address;
         this.login = login;
@@ -60,7 +61,7 @@ public final class RedisProbe implements AutoCloseable {
         return connection;
     }
 
-    /** The node's own view of its role. */
+    /** Returns the role that the node reports. */
     public Role role() {
         List<?> reply = (List<?>) command("ROLE");
         if (reply.get(0).equals("master")) {
@@ -69,17 +70,17 @@ public final class RedisProbe implements AutoCloseable {
         return new Role(false, (Long) reply.get(4), reply.get(3).equals("connected"), 0);
     }
 
-    /** The node's cluster id, 40 hex digits. */
+    /** Returns the node ID, 40 hex digits. */
     public String nodeId() {
         return (String) command("CLUSTER", "MYID");
     }
 
-    /** How this node sees the cluster. */
+    /** Returns the node's view of the cluster. */
     public List<ListedNode> clusterNodes() {
         return ListedNode.parse((String) command("CLUSTER", "NODES"));
     }
 
-    /** How this node sees itself. */
+    /** Returns the node's own line in {@code CLUSTER NODES}. */
     public ListedNode myself() {
         return clusterNodes().stream()
                 .filter(ListedNode::myself)
@@ -87,17 +88,17 @@ public final class RedisProbe implements AutoCloseable {
                 .orElseThrow(() -> new IllegalStateException(address + " does not list itself in CLUSTER NODES"));
     }
 
-    /** A field of {@code CLUSTER INFO}, for example {@code cluster_state}. */
+    /** Returns a field of {@code CLUSTER INFO}, for example {@code cluster_state}. */
     public String clusterInfo(String field) {
         return field((String) command("CLUSTER", "INFO"), field);
     }
 
-    /** A field of {@code INFO}, for example {@code run_id}. */
+    /** Returns a field of {@code INFO}, for example {@code run_id}. */
     public String info(String field) {
         return field((String) command("INFO"), field);
     }
 
-    /** The present value of a setting. */
+    /** Returns the current value of a setting. */
     public String config(String name) {
         List<?> reply = (List<?>) command("CONFIG", "GET", name);
         if (reply.size() < 2) {
@@ -106,17 +107,17 @@ public final class RedisProbe implements AutoCloseable {
         return (String) reply.get(1);
     }
 
-    /** How many keys the node holds. */
+    /** Returns the number of keys on the node. */
     public long dbSize() {
         return (Long) command("DBSIZE");
     }
 
-    /** The value of a key whose slot this node serves; empty if there is none. */
+    /** Returns the value of a key in one of this node's slots; empty if the key does not exist. */
     public Optional<String> get(String key) {
         return Optional.ofNullable((String) command("GET", key));
     }
 
-    /** The values of keys whose slots this node serves, in one round trip; null where there is none. */
+    /** Returns the values of keys in this node's slots, in one round trip. A missing key yields null. */
     public List<Object> get(List<String> keys) {
         keys.forEach(key -> RedisConnections.send(connection(), "GET", key));
         return connection.getMany(keys.size()).stream()
@@ -124,7 +125,7 @@ public final class RedisProbe implements AutoCloseable {
                 .toList();
     }
 
-    /** Closes the connection; the next question opens another. */
+    /** Closes the connection. The next query opens a new one. */
     @Override
     public void close() {
         if (connection != null) {

@@ -10,7 +10,7 @@ import redis.clients.jedis.exceptions.JedisException;
 
 /** A local server that tests can reach with Jedis, also over TLS, and can freeze and restart. */
 public final class RedisServer extends LocalServer {
-    /** Nothing is started or written yet. */
+    /** Creates the server without starting it or writing any file. */
     public RedisServer(RedisBinary binary, RedisServerOptions options) {
         super(binary, options);
     }
@@ -27,28 +27,33 @@ public final class RedisServer extends LocalServer {
         return this;
     }
 
-    /** Where clients connect. */
+    /** Returns the client address. */
     public HostAndPort address() {
         return new HostAndPort(options().endpoint().bind(), port());
     }
 
-    /** Freezes the process (SIGSTOP): its sockets stay open and nothing answers. */
+    /** Freezes the process (SIGSTOP). Its sockets stay open, but it does not answer. */
     public void sigstop() {
         Signals.send("STOP", pid());
     }
 
-    /** Lets a frozen process go on (SIGCONT). */
+    /** Resumes a frozen process (SIGCONT). */
     public void sigcont() {
         Signals.send("CONT", pid());
     }
 
-    /** Kills the process if it runs, and starts it again on the same directory; returns before it answers. */
+    /**
+     * Kills the process if it is running, and starts it again in the same directory. Returns before the server answers.
+     */
     public synchronized RedisServer restart() {
         endNow();
         return start();
     }
 
-    /** As {@link #restart()}, but all data is deleted first; the node keeps its id and its view (nodes.conf). */
+    /**
+     * Like {@link #restart()}, but deletes all data first. The node keeps its ID and its view of the cluster
+     * (nodes.conf).
+     */
     public synchronized RedisServer restartEmpty() {
         endNow();
         RedisDirectory.deleteData(options().directory());
@@ -60,7 +65,8 @@ public final class RedisServer extends LocalServer {
         try (RedisProbe probe = new RedisProbe(address(), Login.to(options()))) {
             return "PONG".equals(probe.command("PING"));
         } catch (JedisException e) {
-            // Refused, loading or just dying: the caller asks again until its deadline and then shows the log.
+            // The server refuses connections, is loading or is exiting. The caller retries until its deadline, and then
+            // shows the log.
             return false;
         }
     }

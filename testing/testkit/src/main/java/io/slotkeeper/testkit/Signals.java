@@ -8,17 +8,21 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
-/** Sends signals the JDK has no method for, by the shell's own {@code kill}: slim images have no other. */
+/**
+ * Sends signals for which the JDK has no method. It uses the shell's built-in {@code kill}, because slim images have no
+ * other.
+ */
 public final class Signals {
     private static final long SIGINT_BIT = 1L << 1;
 
     private Signals() {}
 
     /**
-     * What to put before a command so that it heeds SIGINT. A shell starts jobs in the background with SIGINT ignored, all
-     * their children inherit that, and a JVM leaves an ignored signal ignored: Ctrl-C could not be tested there.
+     * Returns a command prefix that restores the default handling of SIGINT. A shell starts background jobs with SIGINT
+     * ignored, their children inherit this, and a JVM keeps ignoring the signal. Ctrl-C could not be tested there
+     * without the prefix.
      *
-     * @return empty where SIGINT is not ignored, or where that cannot be told
+     * @return empty if SIGINT is not ignored, or if that cannot be determined
      */
     public static List<String> heedingInterrupts() {
         try (Stream<String> status = Files.lines(Path.of("/proc/self/status"))) {
@@ -32,10 +36,10 @@ public final class Signals {
     }
 
     /**
-     * Sends one to a process.
+     * Sends a signal to a process.
      *
-     * @param signal its name without {@code SIG}
-     * @throws RedisProcessException if there is no such process, or it belongs to another user
+     * @param signal the name without {@code SIG}
+     * @throws RedisProcessException if the process does not exist or belongs to another user
      */
     public static void send(String signal, long pid) {
         try {

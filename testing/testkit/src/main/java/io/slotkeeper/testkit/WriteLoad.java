@@ -16,14 +16,18 @@ import java.util.stream.Collectors;
 import redis.clients.jedis.HostAndPort;
 
 /**
- * Threads that write unique keys as fast as they may and record every acknowledgement.
+ * Writes unique keys from several threads as fast as the pacing allows, and records every acknowledgement.
  *
- * <p>A writer follows MOVED and ASK, unless told otherwise. After any error it tries the same write again on another node about
- * 0.5 ms later, until it is acknowledged, so the time a write was blocked is the time its slot was not
- * writable. Repeating a write whose outcome is unknown is harmless here: nobody else writes the key. Thread-safe.
+ * <p>Writers follow MOVED and ASK by default. After an error, a writer retries the same write on another node about 0.5
+ * ms later, until the write is acknowledged. The time that a write was blocked is therefore the time that its slot was
+ * not writable. Repeating a write with an unknown outcome is harmless, because no other writer uses the key.
+ * Thread-safe.
  */
 public final class WriteLoad implements AutoCloseable {
-    /** Writers take the times themselves; whoever waits for them must leave the processors to what is measured. */
+    /**
+     * The writers record the times themselves, so waiting threads poll slowly and leave the CPUs to the system under
+     * test.
+     */
     private static final long POLL_NANOS = 5_000_000;
 
     private static final Duration JOIN_TIMEOUT = Duration.ofSeconds(30);
@@ -46,7 +50,10 @@ public final class WriteLoad implements AutoCloseable {
         }
     }
 
-    /** The first of so many indexes for writers that no other load of this JVM has; for a load of another process. */
+    /**
+     * Reserves writer indexes that no other load in this JVM uses, and returns the first. Use this for a load in
+     * another process.
+     */
     public static int reserve(int count) {
         return NEXT_WRITER.getAndAdd(count);
     }
@@ -58,7 +65,7 @@ public final class WriteLoad implements AutoCloseable {
         return load;
     }
 
-    /** Acknowledged writes until now. */
+    /** Returns the number of acknowledged writes so far. */
     public long acknowledged() {
         return writers.stream().mapToLong(Writer::acknowledged).sum();
     }
@@ -66,7 +73,7 @@ public final class WriteLoad implements AutoCloseable {
     /**
      * Waits for this many more acknowledged writes.
      *
-     * @throws AssertionError if they do not come in time
+     * @throws AssertionError on timeout
      */
     public void awaitMore(long writes, Duration timeout) {
         long target = acknowledged() + writes;
@@ -74,10 +81,10 @@ public final class WriteLoad implements AutoCloseable {
     }
 
     /**
-     * Waits for a write to one of these slots that was sent and acknowledged after an instant; see
+     * Waits for a write to one of these slots that was sent and acknowledged after the given time; see
      * {@link History#firstAckSentAfter}.
      *
-     * @throws AssertionError if none comes in time
+     * @throws AssertionError on timeout
      */
     public Ack awaitAckSentAfter(long nanoTime, IntPredicate slots, Duration timeout) {
         return await(
@@ -87,21 +94,21 @@ public final class WriteLoad implements AutoCloseable {
     }
 
     /**
-     * Waits for a write to one of these slots that was sent after a node was killed, and acknowledged by another one: a
-     * signal takes some microseconds to work, and a node may answer until then.
+     * Waits for a write to one of these slots that was sent after a node was killed, and that a different node
+     * acknowledged. A signal takes a few microseconds to act, and the killed node may still answer until then.
      *
      * @param killedAt {@link System#nanoTime()} just before the signal
-     * @throws AssertionError if none comes in time
+     * @throws AssertionError on timeout
      */
     public Ack awaitAckOfAnother(HostAndPort killed, long killedAt, IntPredicate slots, Duration timeout) {
         return await(
                 () -> firstAckSentAfter(
                         killedAt, ack -> slots.test(ack.slot()) && !ack.node().equals(killed)),
                 timeout,
-                "a write that another node than " + killed + " took");
+                "a write acknowledged by a node other than " + killed);
     }
 
-    /** What was recorded until now. */
+    /** Returns everything that was recorded so far. */
     public History history() {
         List<Ack> acks = writers.stream()
                 .flatMap(writer -> writer.acks().stream())
@@ -114,9 +121,9 @@ public final class WriteLoad implements AutoCloseable {
     }
 
     /**
-     * Stops the writers and returns all they recorded. A write that is blocked is given up.
+     * Stops the writers and returns everything they recorded. A blocked write is abandoned.
      *
-     * @throws IllegalStateException if a writer died of anything but an answer or silence of Redis
+     * @throws IllegalStateException if a writer failed for any reason other than a Redis error or timeout
      */
     public History stop() {
         close();
@@ -124,7 +131,7 @@ public final class WriteLoad implements AutoCloseable {
         return history();
     }
 
-    /** Stops the writers; harmless when stopped. */
+    /** Stops the writers. Calling this again has no effect. */
     @Override
     public void close() {
         writers.forEach(Writer::stop);
@@ -150,8 +157,7 @@ public final class WriteLoad implements AutoCloseable {
         while (result.isEmpty()) {
             writers.forEach(Writer::rethrow);
             if (System.nanoTime() - deadline > 0 || Thread.currentThread().isInterrupted()) {
-                throw new AssertionError("There were not " + what + " within " + timeout + "; errors of attempts: "
-                        + history().errors());
+                throw new AssertionError("Timed out after " + timeout + " waiting for " + what + "; failed attempts: " + history().errors());
             }
             LockSupport.parkNanos(POLL_NANOS);
             result = condition.get();

@@ -7,15 +7,15 @@ import java.util.stream.IntStream;
 import redis.clients.jedis.HostAndPort;
 
 /**
- * What a {@link WriteLoad} does.
+ * The options of a {@link WriteLoad}.
  *
- * @param seeds nodes to start from and to ask after an error
- * @param login to the nodes
- * @param writers the threads
- * @param slots each writer writes to these in turn
- * @param pacing pause of a writer after each acknowledged write; zero for none
- * @param timeout how long one request may wait for its reply before the connection is given up
- * @param keys what they are called and how long they stay
+ * @param seeds the nodes to start with, and to try after an error
+ * @param login the credentials for the nodes
+ * @param writers the writer threads
+ * @param slots the slots that each writer writes to, round-robin
+ * @param pacing a writer's pause after each acknowledged write; zero for none
+ * @param timeout how long a request waits for its reply before the connection is closed
+ * @param keys the naming and expiry of the keys
  */
 public record WriteLoadOptions(
         List<HostAndPort> seeds,
@@ -27,12 +27,13 @@ public record WriteLoadOptions(
         KeySpace keys) {
 
     /**
-     * The threads of a load.
+     * The writer threads of a load.
      *
      * @param count 1 or more
-     * @param first index of the first one; empty for indexes that no other load of this JVM has, so that no load writes
-     *     the keys of an earlier one
-     * @param redirected whether they follow MOVED and ASK; else they stay with the seeds and take it for a refusal
+     * @param first the index of the first writer; empty to use indexes that no other load in this JVM has, so that no
+     *     load overwrites the keys of an earlier one
+     * @param redirected whether the writers follow MOVED and ASK; otherwise they keep using the seeds and treat a
+     *     redirection as an error
      */
     public record Writers(int count, Optional<Integer> first, boolean redirected) {
         /** Checks the ranges. */
@@ -55,7 +56,7 @@ public record WriteLoadOptions(
         }
     }
 
-    /** Two writers over 64 slots spread evenly, as fast as they can, timeout 1 s, no password. */
+    /** Returns the defaults: two writers, 64 evenly spread slots, no pacing, a 1 s timeout and no password. */
     public static WriteLoadOptions to(List<HostAndPort> seeds) {
         List<Integer> spread = IntStream.range(0, 64).mapToObj(i -> i * 256).toList();
         return new WriteLoadOptions(
@@ -68,17 +69,17 @@ public record WriteLoadOptions(
                 KeySpace.PLAIN);
     }
 
-    /** A copy with another number of threads. */
+    /** Returns a copy with a different number of threads. */
     public WriteLoadOptions withWriters(int count) {
         return withWriters(new Writers(count, writers.first(), writers.redirected()));
     }
 
-    /** A copy whose threads are numbered from this one on. */
+    /** Returns a copy whose writers are numbered from this index. */
     public WriteLoadOptions withFirstWriter(int first) {
         return withWriters(new Writers(writers.count(), Optional.of(first), writers.redirected()));
     }
 
-    /** A copy that stays with its seeds. */
+    /** Returns a copy that does not follow redirections. */
     public WriteLoadOptions withoutRedirection() {
         return withWriters(new Writers(writers.count(), writers.first(), false));
     }
@@ -87,37 +88,37 @@ public record WriteLoadOptions(
         return new WriteLoadOptions(seeds, login, others, slots, pacing, timeout, keys);
     }
 
-    /** A copy that writes to one slot only. */
+    /** Returns a copy that writes to one slot only. */
     public WriteLoadOptions withSlot(int slot) {
         return withSlots(List.of(slot));
     }
 
-    /** A copy that writes to these slots in turn. */
+    /** Returns a copy that writes to these slots, round-robin. */
     public WriteLoadOptions withSlots(List<Integer> others) {
         return new WriteLoadOptions(seeds, login, writers, others, pacing, timeout, keys);
     }
 
-    /** A copy whose writers pause after each acknowledged write. */
+    /** Returns a copy whose writers pause after each acknowledged write. */
     public WriteLoadOptions withPacing(Duration pause) {
         return new WriteLoadOptions(seeds, login, writers, slots, pause, timeout, keys);
     }
 
-    /** A copy with another request timeout. */
+    /** Returns a copy with a different request timeout. */
     public WriteLoadOptions withTimeout(Duration limit) {
         return new WriteLoadOptions(seeds, login, writers, slots, pacing, limit, keys);
     }
 
-    /** A copy that logs in. */
+    /** Returns a copy with this login. */
     public WriteLoadOptions withLogin(Login other) {
         return new WriteLoadOptions(seeds, other, writers, slots, pacing, timeout, keys);
     }
 
-    /** A copy with other keys. */
+    /** Returns a copy with a different key space. */
     public WriteLoadOptions withKeys(KeySpace other) {
         return new WriteLoadOptions(seeds, login, writers, slots, pacing, timeout, other);
     }
 
-    /** Without the password. */
+    /** Omits the password. */
     @Override
     public String toString() {
         return "WriteLoadOptions[seeds=" + seeds + ", writers=" + writers + ", slots=" + slots.size() + ", pacing="

@@ -14,10 +14,16 @@ import redis.clients.jedis.exceptions.JedisDataException;
 import redis.clients.jedis.exceptions.JedisException;
 import redis.clients.jedis.exceptions.JedisRedirectionException;
 
-/** One thread of a {@link WriteLoad}. The list of acks is shared with readers, all else is its own. */
+/**
+ * One thread of a {@link WriteLoad}. Other threads read its list of acknowledgements; its connections are confined to
+ * the thread.
+ */
 final class Writer implements Runnable {
     private static final long RETRY_NANOS = 500_000;
-    /** Whoever is refused for longer asks less often: on few cores the others need them to end that. */
+    /**
+     * The retry interval for a write that has been failing for long. On few cores, the cluster needs the CPU to
+     * recover.
+     */
     private static final long RETRY_LATER_NANOS = 2_000_000;
 
     private static final long LONG_REFUSED_NANOS = 200_000_000;
@@ -44,7 +50,7 @@ final class Writer implements Runnable {
                 int slot = options.slots().get((int) (number % options.slots().size()));
                 write(number, slot);
                 if (!options.pacing().isZero()) {
-                    // The pace that was asked for.
+                    // This sleep paces the load.
                     LockSupport.parkNanos(options.pacing().toNanos());
                 }
             }
@@ -76,7 +82,10 @@ final class Writer implements Runnable {
         }
     }
 
-    /** Looks from the end, where the answer is; attempts of one writer are in the order they were sent. */
+    /**
+     * Searches backwards, because the result is near the end. One writer's acknowledgements are in the order in which
+     * the writes were sent.
+     */
     Optional<Ack> firstAckSentAfter(long nanoTime, Predicate<Ack> which) {
         synchronized (acks) {
             Ack first = null;
@@ -123,14 +132,14 @@ final class Writer implements Runnable {
         return redirection.getTargetNode();
     }
 
-    /** Counts the error and names the node to try next: any other may know better. */
+    /** Counts the error and returns the node to try next. Any other node may have a newer slot map. */
     private HostAndPort retryLater(HostAndPort failed, JedisException error, long firstSent) {
         errors.computeIfAbsent(kind(error), kind -> new LongAdder()).increment();
         if (!(error instanceof JedisDataException)) {
             connections.drop(failed);
         }
         boolean longRefused = System.nanoTime() - firstSent > LONG_REFUSED_NANOS;
-        // As applications do it: nobody tells them when a node is back.
+        // Poll, as applications do: they are not notified when a node is back.
         LockSupport.parkNanos(longRefused ? RETRY_LATER_NANOS : RETRY_NANOS);
         return connections.another();
     }

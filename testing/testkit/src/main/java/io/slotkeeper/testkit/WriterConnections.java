@@ -8,12 +8,12 @@ import redis.clients.jedis.Connection;
 import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.exceptions.JedisDataException;
 
-/** One writer's connections and what it knows of the slots' owners. Not thread-safe. */
+/** One writer's connections, and its cache of slot owners. Not thread-safe. */
 final class WriterConnections implements AutoCloseable {
     private final WriteLoadOptions options;
     private final Map<HostAndPort, Connection> open = new HashMap<>();
     private final Map<Integer, HostAndPort> owners = new HashMap<>();
-    /** Seeds and all that were ever learned: in a long run every seed may have been replaced. */
+    /** The seeds and all nodes discovered since. In a long run, every seed may have been replaced. */
     private final Set<HostAndPort> known;
 
     private int next;
@@ -34,7 +34,7 @@ final class WriterConnections implements AutoCloseable {
         known.add(owner);
     }
 
-    /** Each known node in turn. */
+    /** Returns the next known node, round-robin. */
     HostAndPort another() {
         next = (next + 1) % known.size();
         return node(next);
@@ -44,12 +44,12 @@ final class WriterConnections implements AutoCloseable {
         return known.stream().skip(index).findFirst().orElseThrow();
     }
 
-    /** The next SET is a redirected one: ASKING goes before it. */
+    /** Makes the next SET start with ASKING, after an ASK redirection. */
     void askNext() {
         asking = true;
     }
 
-    /** Sends SET and returns only on OK; all else is an exception of Jedis. */
+    /** Sends SET. Any reply other than OK causes a Jedis exception. */
     void set(HostAndPort node, String key, String value) {
         boolean ask = asking;
         asking = false;

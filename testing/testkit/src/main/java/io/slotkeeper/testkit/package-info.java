@@ -1,5 +1,5 @@
 /**
- * Real Redis processes, faults by real signals, and write histories that can be checked.
+ * Test support: real Redis processes, faults through real signals, and write histories that can be verified.
  *
  * <pre>{@code
  * RedisBinary.find(); RedisBinary.at(path); RedisBinary.embedded()   -> path(), version(), origin()
@@ -11,13 +11,13 @@
  *     RedisServer primary = cluster.primaryOf(0);
  *     load.awaitMore(100, timeout);
  *     long killedAt = primary.kill9();                                // System.nanoTime()
- *     Ack first = load.awaitAckOfAnother(primary.address(), killedAt, slot -> slot == 0, timeout);
+ *     Ack first = load.awaitAckFromOtherNode(primary.address(), killedAt, slot -> slot == 0, timeout);
  *     History history = load.stop();
  *     HistoryChecker.Report report = new HistoryChecker(cluster.addresses()).check(history);
- *     report.lost();                                                  // acknowledged, but gone
+ *     report.lost();                                                  // acknowledged, but missing
  * }
  * }</pre>
  *
- * <p>All times taken from {@link java.lang.System#nanoTime()} are comparable within one JVM only.
+ * <p>Times from {@link java.lang.System#nanoTime()} are comparable only within one JVM.
  */
 package io.slotkeeper.testkit;

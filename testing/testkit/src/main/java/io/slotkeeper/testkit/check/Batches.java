@@ -8,13 +8,13 @@ import redis.clients.jedis.Response;
 import redis.clients.jedis.UnifiedJedis;
 import redis.clients.jedis.exceptions.JedisException;
 
-/** Runs many commands in few round trips: on a busy machine each costs a millisecond. */
+/** Runs many commands in few round trips, because each round trip costs a millisecond on a busy machine. */
 final class Batches {
     private static final int SIZE = 250;
 
     private Batches() {}
 
-    /** Their answers, in order. A command may be carried out twice. */
+    /** Runs the commands and returns their replies in order. A command may be executed twice. */
     static List<Object> run(UnifiedJedis client, List<? extends CommandObject<?>> commands) {
         List<Object> answers = new ArrayList<>();
         for (int from = 0; from < commands.size(); from += SIZE) {
@@ -30,7 +30,7 @@ final class Batches {
             pipeline.sync();
             return pending.stream().<Object>map(Response::get).toList();
         } catch (JedisException | IllegalStateException unanswered) {
-            // Only single commands follow redirections and find a new primary; a true error comes again.
+            // Only single commands follow redirections and find a new primary. A real error occurs again here.
             return batch.stream().<Object>map(client::executeCommand).toList();
         }
     }

@@ -27,9 +27,9 @@ import redis.clients.jedis.exceptions.JedisDataException;
 import redis.clients.jedis.exceptions.JedisMovedDataException;
 
 /**
- * A cluster client that writes, reads and deletes keys of its own throughout, follows MOVED and ASK, and knows what every
- * answer must be. A write whose answer was lost may or may not count; from the next acknowledged one on the value is known
- * again. Each thread owns its keys.
+ * A cluster client that continuously writes, reads and deletes its own keys, and verifies every reply. It follows MOVED
+ * and ASK. A write whose reply was lost may or may not have taken effect; the next acknowledged write makes the value
+ * certain again. Each thread has its own keys.
  */
 public final class CheckingClient implements AutoCloseable {
     private static final int TIMEOUT_MILLIS = 5_000;
@@ -47,15 +47,15 @@ public final class CheckingClient implements AutoCloseable {
     private final AtomicReference<String> firstFailure = new AtomicReference<>();
     private volatile boolean stopped;
 
-    /** For a cluster of these nodes; as fast as it can. */
+    /** Creates a client that runs at full speed against these nodes. */
     public CheckingClient(List<HostAndPort> nodes, Login login) {
         this(nodes, login, Duration.ZERO);
     }
 
     /**
-     * For a cluster of these nodes.
+     * Creates a paced client for these nodes.
      *
-     * @param pause of each thread after every answer
+     * @param pause each thread's pause after every reply
      */
     public CheckingClient(List<HostAndPort> nodes, Login login, Duration pause) {
         this.nodes = List.copyOf(nodes);
@@ -64,9 +64,9 @@ public final class CheckingClient implements AutoCloseable {
     }
 
     /**
-     * Starts threads.
+     * Starts the threads.
      *
-     * @param slots in which the keys are
+     * @param slots the slots of the keys
      */
     public CheckingClient start(int count, List<Integer> slots, int keysPerThread, long seed) {
         for (int t = 0; t < count; t++) {
@@ -79,26 +79,26 @@ public final class CheckingClient implements AutoCloseable {
         return this;
     }
 
-    /** Number of answers so far that were checked and right. */
+    /** Returns the number of correct replies so far. */
     public long answers() {
         return answers.get();
     }
 
-    /** Number of requests so far that were not answered, or refused. */
+    /** Returns the number of requests that were refused or not answered. */
     public long failures() {
         return failures.get();
     }
 
-    /** Why the first of the {@link #failures} was one. */
+    /** Returns the reason for the first of the {@link #failures}. */
     public Optional<String> firstFailure() {
         return Optional.ofNullable(firstFailure.get());
     }
 
     /**
-     * How long requests took that were sent within a period, redirections included, in nanoseconds.
+     * Returns the latencies, including redirections, of the requests that were sent in a period, in nanoseconds.
      *
-     * @param from {@link System#nanoTime()} of its beginning
-     * @param to of its end
+     * @param from the start of the period, from {@link System#nanoTime()}
+     * @param to the end of the period
      */
     public long[] latencies(long from, long to) {
         return List.copyOf(latencies).stream()
@@ -106,12 +106,12 @@ public final class CheckingClient implements AutoCloseable {
                 .toArray();
     }
 
-    /** Answers that contradict what was written, one line each. */
+    /** Returns one line for each reply that contradicts what was written. */
     public List<String> wrong() {
         return List.copyOf(wrong);
     }
 
-    /** Refusals that are neither a redirection nor a sign of a node that is down. */
+    /** Returns the error replies that are neither redirections nor expected during a failover. */
     public List<String> unexpected() {
         return List.copyOf(unexpected);
     }
@@ -121,7 +121,7 @@ public final class CheckingClient implements AutoCloseable {
         stop();
     }
 
-    /** Stops and waits for all threads; each reads all of its keys at the end. */
+    /** Stops all threads and waits for them. Each thread reads all its keys once more before it exits. */
     public void stop() {
         stopped = true;
         for (Thread thread : threads) {
@@ -164,12 +164,12 @@ public final class CheckingClient implements AutoCloseable {
         @Override
         public void run() {
             try {
-                // What an earlier client left under the same names is not known.
+                // An earlier client may have left unknown values under the same keys.
                 keys.forEach(key -> possible.put(key, null));
                 while (!stopped) {
                     turn(keys.get(random.nextInt(keys.size())));
                     if (pauseNanos > 0) {
-                        // The pace that was asked for.
+                        // This sleep paces the load.
                         LockSupport.parkNanos(pauseNanos);
                     }
                 }
@@ -232,7 +232,7 @@ public final class CheckingClient implements AutoCloseable {
             return reply;
         }
 
-        /** Empty when it was not answered; {@link #NIL} for nil. */
+        /** Returns the reply: {@link #NIL} for nil, and empty if the request failed. */
         private Optional<Object> sendOnce(String key, String... words) {
             int slot = HashTags.slotOf(key);
             HostAndPort node = owners.getOrDefault(slot, nodes.get(random.nextInt(nodes.size())));
@@ -295,7 +295,7 @@ public final class CheckingClient implements AutoCloseable {
         }
     }
 
-    /** When the requests of one thread were sent, and how long they took. */
+    /** The send times and latencies of one thread's requests. */
     private static final class Latencies {
         private long[] sent = new long[1024];
         private long[] took = new long[1024];
@@ -320,7 +320,7 @@ public final class CheckingClient implements AutoCloseable {
 
     private static final Object NIL = new Object();
 
-    /** Gives a node that is down a moment. */
+    /** A short backoff after a failed request. */
     private static final class Pause {
         static void millis(long millis) {
             try {

@@ -10,23 +10,23 @@ import java.util.Set;
 import redis.clients.jedis.HostAndPort;
 
 /**
- * Says whether lost writes can be explained by replication being asynchronous: they were acknowledged by a node that lost
- * its role, they are the last that it acknowledged, and it did so when its replicas may have been behind. A hole before a
- * surviving write, or a write lost without a fault, would be something else.
+ * Checks whether asynchronous replication explains lost writes. It does if a deposed primary acknowledged them, they
+ * were its last writes, and its replicas may have lagged at that time. A lost write followed by a surviving one, or a
+ * loss without a fault, has another cause.
  */
 public final class LossCheck {
-    /** How long a replica may be behind on a busy machine. */
+    /** The replication lag that is tolerated on a busy machine. */
     private static final Duration LAG = Duration.ofSeconds(1);
 
     /**
      * A primary that lost its role.
      *
      * @param node the primary
-     * @param begin {@link System#nanoTime()} from when on its replicas may have received nothing
-     * @param end until when it may have accepted writes; writes sent later must not be lost
+     * @param begin the {@link System#nanoTime()} from which its replicas may have received nothing
+     * @param end the last time at which it may have accepted writes; writes sent later must not be lost
      */
     public record Deposed(HostAndPort node, long begin, long end) {
-        /** By kill -9. */
+        /** Returns a primary that was killed with {@code kill -9}. */
         public static Deposed killed(HostAndPort node, long nanoTime) {
             return new Deposed(node, nanoTime, nanoTime);
         }
@@ -34,7 +34,7 @@ public final class LossCheck {
 
     private LossCheck() {}
 
-    /** The lost writes that none of these explains. */
+    /** Returns the lost writes that none of these deposed primaries explains. */
     public static Set<Ack> unexplained(History history, HistoryChecker.Report report, List<Deposed> deposed) {
         Set<Ack> lost = Set.copyOf(report.lost());
         Set<Ack> unexplained = new HashSet<>(lost);
@@ -47,7 +47,7 @@ public final class LossCheck {
         return unexplained;
     }
 
-    /** The unbroken row of lost writes of one writer to the node, backwards from the end. */
+    /** Returns the unbroken run of lost writes at the end of one writer's writes to the node. */
     private static Set<Ack> lostEnd(History history, int writer, Deposed deposed, Set<Ack> lost) {
         Set<Ack> end = new HashSet<>();
         List<Ack> before = history.acks().stream()

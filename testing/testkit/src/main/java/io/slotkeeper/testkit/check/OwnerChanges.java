@@ -11,13 +11,14 @@ import java.util.Map;
 import redis.clients.jedis.HostAndPort;
 
 /**
- * How often the node that accepts the writes of a shard must have changed at least, by the acknowledgements alone.
+ * A lower bound on how often the node that accepts a shard's writes has changed, derived from the acknowledgements
+ * alone.
  *
- * <p>A write took effect at some moment between its sending and its acknowledgement; of two writes, one certainly came first
- * when it was acknowledged before the other was sent. The longest row of such writes in which neighbours were taken by
- * different nodes shows the changes. Two nodes that accept writes at the same time take turns, and every turn counts: more
- * changes than elections prove two writable primaries. That no more are found proves nothing about moments without writes,
- * so write densely. Immutable.
+ * <p>A write takes effect between its request and its acknowledgement. One write therefore certainly precedes another
+ * if it was acknowledged before the other was sent. This class finds the longest chain of such writes in which
+ * neighbours were accepted by different nodes. Two nodes that accept writes at the same time alternate in that chain,
+ * so more changes than elections prove a split-brain. The check cannot see periods without writes, so the load must be
+ * dense. Immutable.
  */
 public final class OwnerChanges {
     private final List<Ack> witnesses;
@@ -26,25 +27,31 @@ public final class OwnerChanges {
         this.witnesses = List.copyOf(witnesses);
     }
 
-    /** Of the acknowledged writes of one shard, of any clients whose clocks are the same. */
+    /** Analyses the acknowledged writes of one shard. They may come from several clients that share a clock. */
     public static OwnerChanges of(List<Ack> acks) {
         return new OwnerChanges(longestRow(acks));
     }
 
-    /** The number of changes; 0 when one node took all writes. */
+    /** Returns the number of changes; 0 if one node accepted all writes. */
     public int count() {
         return Math.max(0, witnesses.size() - 1);
     }
 
-    /** Writes, each sent after the one before was acknowledged, that neighbouring nodes took. */
+    /**
+     * Returns the chain that proves the changes. Each write was sent after the previous one was acknowledged, and a
+     * different node accepted it.
+     */
     public List<Ack> witnesses() {
         return witnesses;
     }
 
-    /** The longest row that ends with a write, by its length and the write before it. */
+    /** The longest chain that ends with a write, with its length and its prefix. */
     private record Row(Ack last, Row before, int length) {}
 
-    /** Goes through all sendings and acknowledgements in their order; at a sending, only what is acknowledged counts. */
+    /**
+     * Processes all requests and acknowledgements in time order. A request can extend only chains whose last write is
+     * already acknowledged.
+     */
     private static List<Ack> longestRow(List<Ack> acks) {
         Map<HostAndPort, Row> longest = new HashMap<>();
         Map<Ack, Row> sent = new HashMap<>();
@@ -83,7 +90,10 @@ public final class OwnerChanges {
 
     private record Moment(Ack ack, long nanoTime, boolean sending) {}
 
-    /** In the order of time; sendings first among equals, for only what is strictly earlier came certainly before. */
+    /**
+     * Returns the events in time order. Requests sort first among equal times, because only a strictly earlier
+     * acknowledgement certainly came before.
+     */
     private static List<Moment> moments(List<Ack> acks) {
         List<Moment> moments = new ArrayList<>();
         for (Ack ack : acks) {

@@ -8,13 +8,16 @@ import java.util.Objects;
 import java.util.TreeSet;
 import redis.clients.jedis.HostAndPort;
 
-/** Compares all keys of a replica with its primary's. For nodes at rest, with string values and without a password. */
+/**
+ * Compares all keys of a replica with those of its primary. The nodes must be idle, have only string values and need no
+ * password.
+ */
 public final class ReplicaCheck {
     private static final String BATCH = "1000";
 
     private ReplicaCheck() {}
 
-    /** Keys that one of the two lacks or that have different values, in their order. */
+    /** Returns the sorted keys that are missing on one node or have different values. */
     public static List<String> differences(HostAndPort primary, HostAndPort replica) {
         Map<String, Object> here = content(primary);
         Map<String, Object> there = content(replica);

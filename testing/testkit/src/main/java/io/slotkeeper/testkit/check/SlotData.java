@@ -27,16 +27,16 @@ import redis.clients.jedis.StreamEntryID;
 import redis.clients.jedis.UnifiedJedis;
 
 /**
- * Keys of all types in given slots, and what they hold: to be compared before and after something that must keep them. Not
- * thread-safe.
+ * Writes keys of all types into given slots and remembers their contents, to verify that an operation preserves them.
+ * Not thread-safe.
  */
 public final class SlotData implements AutoCloseable {
-    /** A key whose time runs out is compared to within this time. */
+    /** The tolerance for comparing expiry times. */
     private static final long EXPIRY_TOLERANCE_MILLIS = 5_000;
 
     private static final long EXPIRY_SECONDS = 100_000;
     private static final int KINDS = 7;
-    /** Few enough that their times to live are told at about one moment. */
+    /** Small enough that the TTLs of a batch are read at almost the same time. */
     private static final int READ_TOGETHER = 250;
 
     private static final CommandObjects COMMANDS = new ClusterCommandObjects(RedisProtocol.RESP3);
@@ -46,11 +46,11 @@ public final class SlotData implements AutoCloseable {
     private long expiryToleranceMillis = EXPIRY_TOLERANCE_MILLIS;
 
     /**
-     * What a key holds.
+     * The contents of a key.
      *
-     * @param type as Redis names it
-     * @param value in an order that does not depend on the server
-     * @param expiryMillis when its time runs out, milliseconds since 1970; -1 for never
+     * @param type the Redis type name
+     * @param value the value, in an order that does not depend on the server
+     * @param expiryMillis the expiry time in milliseconds since 1970; -1 for none
      */
     public record Held(String type, String value, long expiryMillis) {
         boolean sameAs(Held other, long toleranceMillis) {
@@ -67,7 +67,7 @@ public final class SlotData implements AutoCloseable {
         }
     }
 
-    /** For a cluster that one of these nodes belongs to. */
+    /** Connects to the cluster that these nodes belong to. */
     public SlotData(List<HostAndPort> nodes) {
         this.cluster = RedisClusterClient.create(Set.copyOf(nodes));
     }
@@ -76,24 +76,24 @@ public final class SlotData implements AutoCloseable {
         this.cluster = server;
     }
 
-    /** For a server that is in no cluster. */
+    /** Connects to a standalone server. */
     public static SlotData onServer(HostAndPort server) {
         return new SlotData(RedisClient.create(server));
     }
 
-    /** Asks one of these nodes for the slot map: a node that has left the cluster redirects nobody. */
+    /** Reloads the slot map from these nodes. A node that has left the cluster no longer redirects clients. */
     public void reconnect(List<HostAndPort> nodes) {
         UnifiedJedis fresh = RedisClusterClient.create(Set.copyOf(nodes));
         cluster.close();
         cluster = fresh;
     }
 
-    /** From now on times to live may differ by so much. */
+    /** Sets the tolerance for comparing expiry times. */
     public void letKeysLiveLonger(Duration tolerance) {
         expiryToleranceMillis = tolerance.toMillis();
     }
 
-    /** Writes keys of all types, of which every third expires in a day. */
+    /** Writes keys of all types. Every third key expires after about a day. */
     public SlotData fill(String prefix, List<Integer> slots, int perSlot, long seed) {
         Random random = new Random(seed);
         List<String> keys = new ArrayList<>();
@@ -113,7 +113,7 @@ public final class SlotData implements AutoCloseable {
         return this;
     }
 
-    /** Deletes the keys that were written with a prefix. From now on it is a difference if one of them is there. */
+    /** Deletes the keys that were written with this prefix. If one of them reappears, that counts as a difference. */
     public void delete(String prefix) {
         List<String> keys =
                 written.keySet().stream().filter(key -> key.startsWith(prefix)).toList();
@@ -151,12 +151,12 @@ public final class SlotData implements AutoCloseable {
         return bytes;
     }
 
-    /** What differs from what was written, one line for each key; empty when nothing does. */
+    /** Returns one line for each key that differs from what was written. */
     public List<String> differences() {
         return differences(cluster);
     }
 
-    /** The same for the keys of another cluster, which one of these nodes belongs to. */
+    /** Returns the differences in another cluster, to which these nodes belong. */
     public List<String> differencesAt(List<HostAndPort> nodes) {
         try (RedisClusterClient other = RedisClusterClient.create(Set.copyOf(nodes))) {
             return differences(other);
@@ -175,7 +175,7 @@ public final class SlotData implements AutoCloseable {
         return differences;
     }
 
-    /** How many keys were written. */
+    /** Returns the number of keys that were written. */
     public int size() {
         return written.size();
     }
@@ -225,7 +225,7 @@ public final class SlotData implements AutoCloseable {
         return value instanceof Map<?, ?> fields ? new TreeMap<>(fields).toString() : Objects.toString(value, "");
     }
 
-    /** Removes all keys again and closes the connections. */
+    /** Deletes all written keys and closes the connections. */
     @Override
     public void close() {
         Batches.run(cluster, written.keySet().stream().map(COMMANDS::del).toList());

@@ -7,13 +7,19 @@ import java.util.List;
 import redis.clients.jedis.Connection;
 import redis.clients.jedis.HostAndPort;
 
-/** Keys that primaries hold although they do not own their slots: nobody can reach them, and they may be doubles. */
+/**
+ * Counts leftover keys: keys that a primary holds in slots that it does not own. Clients cannot reach them, and they
+ * may be duplicates.
+ */
 public final class StrayKeys {
     private static final int TIMEOUT_MILLIS = 10_000;
 
     private StrayKeys() {}
 
-    /** How many there are, by the nodes' own word; keys that come or go meanwhile may be counted wrong. */
+    /**
+     * Returns the number of leftover keys, according to each node's own view. The count may be wrong if keys are added
+     * or deleted meanwhile.
+     */
     public static long count(List<HostAndPort> nodes) {
         return ClusterView.read(nodes).primaries().stream()
                 .mapToLong(StrayKeys::countAt)

@@ -1,2 +1,2 @@
-/** Whether the data of a cluster is what it should be: keys, answers, replicas, and what went wrong when an acknowledged write is lost. */
+/** Checks a cluster's data: keys, replies and replicas, and whether lost writes have an acceptable cause. */
 package io.slotkeeper.testkit.check;

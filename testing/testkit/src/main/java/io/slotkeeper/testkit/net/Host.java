@@ -6,17 +6,17 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * A machine of a {@link TestNetwork}: a network namespace with one address and a loopback interface of its own. Files,
- * process ids and signals are those of the real machine.
+ * A host in a {@link TestNetwork}: a network namespace with one address and its own loopback interface. It shares
+ * files, process IDs and signals with the real machine.
  *
- * @param name unique in its network
- * @param address IPv4
- * @param namespace as {@code ip netns} names it; empty for the host that is the JVM's own network
- * @param device the interface towards the switch, as the host sees it
+ * @param name unique within the network
+ * @param address an IPv4 address
+ * @param namespace the name in {@code ip netns}; empty for the host that represents the JVM's own network
+ * @param device the name of the host's interface to the switch
  */
 public record Host(String name, String address, Optional<String> namespace, String device)
         implements RedisServerOptions.Machine {
-    /** What to put before a command so that it runs on this host. The pid stays that of the process started. */
+    /** Returns the prefix that runs a command on this host. The command keeps the PID of the started process. */
     @Override
     public List<String> enter() {
         return namespace
@@ -24,7 +24,7 @@ public record Host(String name, String address, Optional<String> namespace, Stri
                 .orElse(List.of());
     }
 
-    /** A command of {@code ip} or {@code tc} in the host's namespace. */
+    /** Returns an {@code ip} or {@code tc} command line for the host's namespace. */
     List<String> tool(String tool, String... words) {
         Stream<String> in = namespace.stream().flatMap(name -> Stream.of("-n", name));
         return Stream.of(Stream.of(tool), in, Stream.of(words))

@@ -14,9 +14,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A {@link WriteLoad} in a JVM on a host, so that it goes on when the host is cut off from this one.
- * It is steered by pipes, which no cut affects. Its times can be compared with this JVM's: both are readings of the
- * kernel's one monotonic clock. Not thread-safe.
+ * Runs a {@link WriteLoad} in a separate JVM on a host, so that it continues while the host is cut off. It is
+ * controlled through pipes, which network cuts do not affect. Its times are comparable with this JVM's, because both
+ * read the kernel's monotonic clock. Not thread-safe.
  */
 public final class HostLoad implements AutoCloseable {
     static final String WRITING = "writing";
@@ -30,9 +30,9 @@ public final class HostLoad implements AutoCloseable {
     }
 
     /**
-     * Starts it and waits for its first acknowledged write. No password.
+     * Starts the load and waits for its first acknowledged write. Passwords are not supported.
      *
-     * @throws NetworkException if it ends before
+     * @throws NetworkException if the process exits before that
      */
     public static HostLoad start(Host host, WriteLoadOptions options) {
         List<String> command = new ArrayList<>(host.enter());
@@ -56,7 +56,7 @@ public final class HostLoad implements AutoCloseable {
         }
     }
 
-    /** Ends the writers and returns all they recorded. */
+    /** Stops the writers and returns everything they recorded. */
     public History stop() {
         try {
             process.getOutputStream().close();
@@ -72,11 +72,11 @@ public final class HostLoad implements AutoCloseable {
         String read = output.readLine();
         if (!line.equals(read)) {
             close();
-            throw new NetworkException("The load on a host said '" + read + "' instead of '" + line + "'.");
+            throw new NetworkException("The load on a host printed '" + read + "' instead of '" + line + "'.");
         }
     }
 
-    /** Kills it if it still runs. */
+    /** Kills the process if it is still running. */
     @Override
     public void close() {
         process.destroyForcibly();

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import redis.clients.jedis.HostAndPort;
 
-/** The process of a {@link HostLoad}: writes until its standard input ends, then prints its history. */
+/** The process of a {@link HostLoad}. It writes until its standard input is closed, and then prints its history. */
 final class HostLoadMain {
     private static final Duration FIRST_WRITE = Duration.ofSeconds(30);
 
@@ -52,7 +52,7 @@ final class HostLoadMain {
             output.println(HostLoad.WRITING);
             output.flush();
             while (System.in.read() >= 0) {
-                // Nothing is ever written there: the end is the signal.
+                // The parent sends no input. End of input is the signal to stop.
             }
             HistoryText.lines(load.stop()).forEach(output::println);
             output.flush();

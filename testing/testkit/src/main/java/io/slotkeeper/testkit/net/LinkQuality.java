@@ -3,10 +3,11 @@ package io.slotkeeper.testkit.net;
 import java.time.Duration;
 
 /**
- * How slow a link is; applied by the kernel's {@code netem}, which not every kernel has ({@link NetworkSupport#netemMissing}).
+ * The latency of a link. It is applied with {@code netem}, which some kernels lack
+ * ({@link NetworkSupport#netemMissing}).
  *
- * @param delay added to every packet, 0 or more
- * @param jitter the delay varies by up to this much either way
+ * @param delay the delay of every packet, 0 or more
+ * @param jitter the maximum variation of the delay, in either direction
  */
 public record LinkQuality(Duration delay, Duration jitter) {
     /** Checks the ranges. */

@@ -1,15 +1,17 @@
 package io.slotkeeper.testkit.net;
 
-/** A test network could not be made, changed or removed; the message has the command and its output. */
+/**
+ * Thrown when a test network cannot be created, changed or removed. The message contains the command and its output.
+ */
 public class NetworkException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
-    /** With its reason. */
+    /** Creates an exception with a message. */
     public NetworkException(String message) {
         super(message);
     }
 
-    /** With its cause. */
+    /** Creates an exception with a message and a cause. */
     public NetworkException(String message, Throwable cause) {
         super(message, cause);
     }

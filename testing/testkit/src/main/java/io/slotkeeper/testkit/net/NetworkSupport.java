@@ -3,13 +3,15 @@ package io.slotkeeper.testkit.net;
 import java.util.List;
 import java.util.Optional;
 
-/** What this machine can do, found by trying it. */
+/** Detects which network faults this machine supports, by trying them. */
 public final class NetworkSupport {
     static final Optional<String> MISSING = findMissing();
 
     private NetworkSupport() {}
 
-    /** Why links cannot lose or delay packets by {@link LinkQuality}; empty where they can. Makes a network to try. */
+    /**
+     * Returns why a {@link LinkQuality} cannot be applied; empty if it can. Tries it on a host of the given network.
+     */
     public static Optional<String> netemMissing(TestNetwork network) {
         Host host = network.hosts().get(0);
         Shell.Result result = Shell.attempt(
@@ -22,7 +24,7 @@ public final class NetworkSupport {
         return Optional.empty();
     }
 
-    /** Why hosts cannot lose some of their packets; empty where they can. */
+    /** Returns why random packet loss is not available; empty if it is. */
     public static Optional<String> nftablesMissing() {
         return runs(List.of("nft", "--version"))
                 ? Optional.empty()

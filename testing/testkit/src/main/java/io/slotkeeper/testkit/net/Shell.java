@@ -5,13 +5,13 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** Runs short commands of iproute2 and waits for their end. Blocks. */
+/** Runs short iproute2 commands, and blocks until they exit. */
 final class Shell {
     private static final int TIMEOUT_SECONDS = 10;
 
     private Shell() {}
 
-    /** What a command left. */
+    /** The exit code and output of a command. */
     record Result(int exit, String output) {
         boolean ok() {
             return exit == 0;
@@ -21,13 +21,13 @@ final class Shell {
     /**
      * Runs a command that must succeed.
      *
-     * @throws NetworkException if it does not
+     * @throws NetworkException if it fails
      */
     static void run(List<String> command) {
         run(command, "");
     }
 
-    /** As above, with text for its standard input. */
+    /** Runs a command that must succeed, with text on its standard input. */
     static void run(List<String> command, String input) {
         Result result = attempt(command, input);
         if (!result.ok()) {
@@ -52,7 +52,7 @@ final class Shell {
             String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
             if (!process.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
                 process.destroyForcibly();
-                throw new NetworkException("'" + String.join(" ", command) + "' did not end.");
+                throw new NetworkException("'" + String.join(" ", command) + "' did not exit in time.");
             }
             return new Result(process.exitValue(), output);
         } catch (IOException e) {

@@ -12,9 +12,9 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A file system of a few megabytes, in memory, to be filled up. It is mounted in the mount namespace of a process that does
- * nothing else, and reached by that process's entry in {@code /proc}: the machine's own mounts stay as they are, and the disk is
- * gone with this JVM, however that ends. Needs Linux and root. Not thread-safe.
+ * An in-memory file system of a few megabytes, for testing full disks. It is mounted in the mount namespace of an idle
+ * helper process, and accessed through that process's {@code /proc} entry. The machine's own mounts therefore stay
+ * unchanged, and the disk disappears however this JVM exits. Needs Linux and root. Not thread-safe.
  */
 public final class SmallDisk implements AutoCloseable {
     private static final String MOUNTED = "mounted";
@@ -28,7 +28,7 @@ public final class SmallDisk implements AutoCloseable {
         this.holder = holder;
     }
 
-    /** Why small disks cannot be made here; empty where they can. */
+    /** Returns why small disks cannot be created here; empty if they can. */
     public static Optional<String> missing() {
         try {
             SmallDisk.create(1).close();
@@ -39,9 +39,9 @@ public final class SmallDisk implements AutoCloseable {
     }
 
     /**
-     * Mounts an empty one.
+     * Mounts an empty disk.
      *
-     * @throws NetworkException if that is not permitted
+     * @throws NetworkException if mounting is not permitted
      */
     public static SmallDisk create(int megabytes) {
         String mount = "mount -t tmpfs -o size=" + megabytes + "m none " + MOUNT_POINT + " && echo " + MOUNTED
@@ -62,12 +62,12 @@ public final class SmallDisk implements AutoCloseable {
         }
     }
 
-    /** Its root directory, for every process of this user. */
+    /** Returns the disk's root directory, which all processes of this user can access. */
     public Path path() {
         return Path.of("/proc/" + holder.pid() + "/root" + MOUNT_POINT);
     }
 
-    /** Takes all space that is left, also what others give back as they find the disk full. */
+    /** Fills the disk, including space that other processes free when they find it full. */
     public void fill() {
         fill(FILL_ATTEMPTS);
     }
@@ -90,7 +90,7 @@ public final class SmallDisk implements AutoCloseable {
         }
     }
 
-    /** Gives back what {@link #fill} took. */
+    /** Frees the space that {@link #fill} used. */
     public void free() {
         try {
             Files.deleteIfExists(path().resolve(FILLER));
@@ -99,16 +99,16 @@ public final class SmallDisk implements AutoCloseable {
         }
     }
 
-    /** What is left. */
+    /** Returns the free space. */
     public long freeBytes() {
         try {
             return Files.getFileStore(path()).getUsableSpace();
         } catch (IOException e) {
-            throw new UncheckedIOException("the disk at " + path() + " cannot be asked", e);
+            throw new UncheckedIOException("cannot read the free space of the disk at " + path(), e);
         }
     }
 
-    /** Unmounts it; what is on it is lost. */
+    /** Unmounts the disk and discards its contents. */
     @Override
     public void close() {
         holder.destroyForcibly();

@@ -16,9 +16,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * A number that is this JVM's alone on the machine, by a locked file, and with it the addresses {@code 198.18.N.x} (set
- * aside for tests by RFC 2544) and all names that begin with {@code skN}. The kernel gives the lock up when the JVM dies,
- * however it dies: what bears a number whose lock is free is a leftover.
+ * A number N that this JVM holds exclusively on the machine, through a file lock. It reserves the addresses
+ * {@code 198.18.N.x} (set aside for tests by RFC 2544) and all names that start with {@code skN}. The kernel releases
+ * the lock however the JVM exits, so anything named after an unlocked number is a leftover.
  */
 final class Subnet implements AutoCloseable {
     private static final Path LOCKS = Path.of("/run/slotkeeper-testkit");
@@ -35,7 +35,7 @@ final class Subnet implements AutoCloseable {
         this.channel = channel;
     }
 
-    /** Takes a free number, after what dead JVMs left is removed. */
+    /** Removes the leftovers of dead JVMs, and takes a free number. */
     static Subnet take() {
         sweep();
         for (int number = 0; number < COUNT; number++) {
@@ -47,7 +47,10 @@ final class Subnet implements AutoCloseable {
         throw new NetworkException("All " + COUNT + " test networks of this machine are in use, see " + LOCKS + ".");
     }
 
-    /** One thread at a time, and never the file of a lock that this JVM holds: closing it again would give the lock up. */
+    /**
+     * Tries to lock a number. It never reopens a lock file that this JVM holds, because closing that file would release
+     * the lock.
+     */
     private static Optional<Subnet> tryTake(int number) {
         synchronized (HELD) {
             return HELD.contains(number) ? Optional.empty() : tryLock(number);
@@ -67,11 +70,11 @@ final class Subnet implements AutoCloseable {
             HELD.add(number);
             return Optional.of(new Subnet(number, channel));
         } catch (IOException e) {
-            throw new NetworkException(LOCKS + " cannot hold the locks of test networks", e);
+            throw new NetworkException("Cannot create the lock of a test network in " + LOCKS, e);
         }
     }
 
-    /** Removes the namespaces of JVMs that died without doing so. */
+    /** Removes the namespaces that dead JVMs have left behind. */
     static void sweep() {
         namespaces("").stream()
                 .map(OURS::matcher)
@@ -97,10 +100,12 @@ final class Subnet implements AutoCloseable {
         }
     }
 
-    /** Deletes every namespace with this number. The interfaces in it go with it, and so do their other ends. */
+    /**
+     * Deletes every namespace with this number. This also deletes their interfaces and the peers of those interfaces.
+     */
     void removeAll() {
         namespaces(name("")).forEach(name -> Shell.attempt(List.of("ip", "netns", "del", name)));
-        // A namespace ends later when a process still runs in it; the machine's own end is not to wait for that.
+        // A namespace lives on while a process runs in it, so delete the machine's own interface explicitly.
         Shell.attempt(List.of("ip", "link", "del", outsideDevice()));
     }
 
@@ -108,17 +113,17 @@ final class Subnet implements AutoCloseable {
         return "sk" + number + "-" + host;
     }
 
-    /** The interface of the network in the JVM's own namespace. */
+    /** Returns the name of the network's interface in the JVM's own namespace. */
     String outsideDevice() {
         return "sk" + number + "out";
     }
 
-    /** Address of the host with this number, 1 to 254. */
+    /** Returns the address of the host with this number, from 1 to 254. */
     String address(int host) {
         return "198.18." + number + "." + host;
     }
 
-    /** Gives the number back. */
+    /** Releases the number. */
     @Override
     public void close() {
         synchronized (HELD) {
@@ -131,7 +136,7 @@ final class Subnet implements AutoCloseable {
         try {
             channel.close();
         } catch (IOException e) {
-            throw new UncheckedIOException("the lock of a test network cannot be given up", e);
+            throw new UncheckedIOException("cannot release the lock of a test network", e);
         }
     }
 }

@@ -10,11 +10,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The bridge between the hosts, in a namespace of its own, and the faults done with its ports.
+ * The bridge that connects the hosts, in its own namespace, and the faults that are injected at its ports.
  *
- * <p>All of it works with what every kernel with bridges has: a disabled port (both ways), a queue that holds no packet (one
- * way), a second bridge (islands), a neighbour entry with a wrong address (one host to another). Only lossy links need a tool
- * more, {@code nft}. Not thread-safe.
+ * <p>The faults use only features that every kernel with bridges has: a disabled port (cuts both directions), a queue
+ * of length zero (cuts one direction), a second bridge (partitions), and a neighbour entry with a wrong address (cuts
+ * one host off from another). Only packet loss needs another tool, {@code nft}. Not thread-safe.
  */
 final class Switch {
     private static final String MAIN = "br0";
@@ -22,7 +22,7 @@ final class Switch {
     private static final String FILTER = "slotkeeper_test";
     private static final String DISABLED = "0";
     private static final String FORWARDING = "3";
-    /** No interface has this address: frames to it reach nobody. */
+    /** A MAC address that no interface has, so frames to it are lost. */
     private static final String NOBODY = "02:00:00:00:00:01";
 
     private final String namespace;
@@ -59,14 +59,15 @@ final class Switch {
     }
 
     /**
-     * The machine itself takes its packets by a local route, and gets no address, not of IPv6 either: whenever one comes or goes, Chromium
-     * fails all requests that wait for a connection, also those of tests that run beside this one.
+     * Connects the real machine with a local route instead of an address, and without an IPv6 address. Whenever an
+     * address appears or disappears, Chromium fails all requests that wait for a connection, including those of tests
+     * that run in parallel.
      */
     private static void giveRoutes(Host host) {
         String device = host.device();
         String address = host.address();
         String subnet = address.substring(0, address.lastIndexOf('.')) + ".0/24";
-        // A kernel without IPv6 refuses it.
+        // This fails on a kernel without IPv6.
         Shell.attempt(host.tool("ip", "link", "set", "dev", device, "addrgenmode", "none"));
         Shell.run(host.tool("ip", "link", "set", "dev", device, "up"));
         Shell.run(host.tool("ip", "route", "add", "local", address, "dev", device));
@@ -112,7 +113,7 @@ final class Switch {
         Shell.run(words(host.tool("tc"), "qdisc replace dev " + host.device() + " root", netem));
     }
 
-    /** By a filter of the host's own: a bridge hands packets on unseen. */
+    /** Drops packets with a filter on each host, because a bridge forwards packets without filtering them. */
     long lose(int percent, Collection<Host> hosts) {
         long begin = System.nanoTime();
         for (Host host : hosts) {
@@ -133,7 +134,7 @@ final class Switch {
         losing.forEach(host -> nft(host, "delete table inet " + FILTER));
         losing.clear();
         for (Host host : hosts) {
-            // Deleting what is not there is an error, and says so: the queue is the default one then.
+            // Deleting a missing qdisc fails, which is fine: the default queue is in place then.
             Shell.attempt(List.of("tc", "-n", namespace, "qdisc", "del", "dev", port(host), "root"));
             Shell.attempt(host.tool("tc", "qdisc", "del", "dev", host.device(), "root"));
             Shell.run(host.tool("ip", "neigh", "flush", "nud", "permanent", "dev", host.device()));
@@ -154,7 +155,7 @@ final class Switch {
         return "link set dev " + port(host) + " master " + bridge;
     }
 
-    /** One process for all hosts, so that all are hit within microseconds. */
+    /** Runs the commands for all hosts in one process, so that they take effect within microseconds of each other. */
     private static long batch(List<String> tool, Collection<Host> hosts, Function<Host, String> line) {
         String input = hosts.stream().map(line).collect(Collectors.joining("\n", "", "\n"));
         long begin = System.nanoTime();

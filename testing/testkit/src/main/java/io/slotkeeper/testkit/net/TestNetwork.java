@@ -8,17 +8,18 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Some hosts on one switch, and this JVM as one more, named {@link #OUTSIDE}.
+ * A set of hosts on one switch. This JVM takes part as an additional host named {@link #OUTSIDE}.
  *
- * <p>Cuts lose packets silently, as a broken switch or cable far away does: no host sees its link go down, nothing is
- * refused or reset. Every fault lasts until {@link #heal}. Methods that cut return {@link System#nanoTime()} from just
- * before the cut. They block for some milliseconds. Thread-safe.
+ * <p>Cuts drop packets silently, like a broken switch or cable far away: no host sees its link go down, and no
+ * connection is refused or reset. Every fault lasts until {@link #heal}. Methods that cut return the
+ * {@link System#nanoTime()} from just before the cut, and block for a few milliseconds. Thread-safe.
  *
- * <p>Closing removes everything, as does the end of the JVM. What a killed JVM leaves is removed when the next network is
- * made. Processes on the hosts are their starters' business: put {@link Host#enter()} before a command.
+ * <p>Closing the network removes everything, and so does the exit of the JVM. The leftovers of a killed JVM are removed
+ * when the next network is created. Callers manage the processes on the hosts themselves, by prefixing a command with
+ * {@link Host#enter()}.
  */
 public final class TestNetwork implements AutoCloseable {
-    /** The host that is the JVM's own network. */
+    /** The name of the host that represents the JVM's own network. */
     public static final String OUTSIDE = "outside";
 
     private static final int MAX_HOSTS = 200;
@@ -37,21 +38,21 @@ public final class TestNetwork implements AutoCloseable {
         this.wires = new Switch(subnet.name("switch"));
     }
 
-    /** Why networks cannot be made here; empty where they can. The answer is found once. */
+    /** Returns why test networks cannot be created here; empty if they can. The result is cached. */
     public static Optional<String> missing() {
         return NetworkSupport.MISSING;
     }
 
     /**
-     * Makes hosts that all reach each other.
+     * Creates hosts that can all reach each other.
      *
-     * @param names of 1 to 200 hosts: lower-case letters and digits, at most 8 of them
-     * @throws NetworkException if it cannot be made; nothing is left behind then
+     * @param names 1 to 200 host names, each of at most 8 lower-case letters and digits
+     * @throws NetworkException if the network cannot be created; nothing is left behind then
      */
     public static TestNetwork create(List<String> names) {
         checkNames(names);
         missing().ifPresent(reason -> {
-            throw new NetworkException("No test network here: " + reason);
+            throw new NetworkException("Cannot create a test network: " + reason);
         });
         TestNetwork network = new TestNetwork(Subnet.take());
         Runtime.getRuntime().addShutdownHook(network.hook);
@@ -75,8 +76,7 @@ public final class TestNetwork implements AutoCloseable {
                 .filter(name -> !name.matches("[a-z0-9]{1,8}") || name.equals(OUTSIDE) || name.equals("switch"))
                 .findAny()
                 .ifPresent(name -> {
-                    throw new IllegalArgumentException("'" + name + "' is no name for a host: take 1 to 8 lower-case"
-                            + " letters and digits, but not 'switch' or '" + OUTSIDE + "'.");
+                    throw new IllegalArgumentException("'" + name + "' is not a valid host name: use 1 to 8 lower-case" + " letters and digits, but not 'switch' or '" + OUTSIDE + "'.");
                 });
     }
 
@@ -97,7 +97,7 @@ public final class TestNetwork implements AutoCloseable {
     }
 
     /**
-     * The host of this name.
+     * Returns the host with this name.
      *
      * @throws IllegalArgumentException if there is none
      */
@@ -109,12 +109,12 @@ public final class TestNetwork implements AutoCloseable {
         return host;
     }
 
-    /** The JVM's own end. */
+    /** Returns the host that represents this JVM. */
     public Host outside() {
         return host(OUTSIDE);
     }
 
-    /** All hosts but the JVM's own. */
+    /** Returns all hosts except the one that represents this JVM. */
     public synchronized List<Host> hosts() {
         return hosts.values().stream()
                 .filter(host -> !host.name().equals(OUTSIDE))
@@ -123,50 +123,50 @@ public final class TestNetwork implements AutoCloseable {
 
     // --- Faults ---------------------------------------------------------------------------------------------------
 
-    /** Nothing reaches these hosts any more, and nothing of theirs reaches anybody: each is alone. */
+    /** Isolates each of these hosts from all other hosts, in both directions. */
     public synchronized long cut(Host... alone) {
         return wires.cut(List.of(alone));
     }
 
-    /** These hosts reach each other and nobody else; nobody else reaches them. */
+    /** Partitions these hosts from the rest. They can still reach each other. */
     public synchronized long island(Collection<Host> together) {
         return wires.island(together);
     }
 
-    /** The host hears nobody any more, and all hear it. */
+    /** Drops all packets to a host. Its outgoing packets still arrive. */
     public synchronized long cutIn(Host deaf) {
         return wires.cutIn(deaf);
     }
 
-    /** Nobody hears the host any more, and it hears all. */
+    /** Drops all packets from a host. It still receives packets. */
     public synchronized long cutOut(Host mute) {
         return wires.cutOut(mute);
     }
 
-    /** No host of the one group reaches one of the other, in either direction. */
+    /** Drops all packets between two groups of hosts, in both directions. */
     public synchronized long cutBetween(Collection<Host> one, Collection<Host> other) {
         long begin = cutTowards(one, other);
         cutTowards(other, one);
         return begin;
     }
 
-    /** What a host of the one group sends to one of the other is lost; the other direction works. */
+    /** Drops the packets from one group of hosts to another. The other direction still works. */
     public synchronized long cutTowards(Collection<Host> from, Collection<Host> to) {
         long begin = System.nanoTime();
         from.forEach(sender -> wires.misdirect(sender, to));
         return begin;
     }
 
-    /** From now on the host's packets, in both directions, meet with this. It replaces an earlier quality. */
+    /** Applies a link quality to the host's packets in both directions, replacing any earlier one. */
     public synchronized void setQuality(Host host, LinkQuality quality) {
         wires.setQuality(host, quality);
     }
 
     /**
-     * From now on each of these hosts loses a share of the packets that reach it, chosen at random.
+     * Makes each of these hosts drop a random share of its incoming packets.
      *
      * @param percent 1 to 100
-     * @throws NetworkException if there is no {@code nft}; see {@link NetworkSupport#nftablesMissing}
+     * @throws NetworkException if {@code nft} is missing; see {@link NetworkSupport#nftablesMissing}
      */
     public synchronized long lose(int percent, Collection<Host> hosts) {
         return wires.lose(percent, hosts);
@@ -191,7 +191,7 @@ public final class TestNetwork implements AutoCloseable {
         return after;
     }
 
-    /** Ends all faults. Connections find back by themselves, as fast as their retransmissions let them. */
+    /** Ends all faults. Open connections recover with their next TCP retransmission. */
     public synchronized void heal() {
         wires.heal(hosts.values());
     }
@@ -203,7 +203,7 @@ public final class TestNetwork implements AutoCloseable {
         try {
             Runtime.getRuntime().removeShutdownHook(hook);
         } catch (IllegalStateException e) {
-            // The JVM is ending: the hook runs already.
+            // The JVM is shutting down, and the hook is already running.
         }
     }
 

@@ -1,8 +1,9 @@
 /**
- * Hosts that are network namespaces, and what can go wrong between them: cuts both ways and one way, partitions, poor
- * links. Needs Linux, root and iproute2; {@link io.slotkeeper.testkit.net.TestNetwork#missing} says what is missing.
+ * Simulates hosts with network namespaces, and injects faults between them: two-way and one-way cuts, partitions, and
+ * slow or lossy links. It needs Linux, root and iproute2; {@link io.slotkeeper.testkit.net.TestNetwork#missing} reports
+ * what is missing.
  *
- * <p>Nothing here touches the network of the machine but for one interface per network, by which the JVM that made it takes
- * part as the host {@code outside}.
+ * <p>The only change to the machine's own network is one interface per test network. Through it, the JVM takes part as
+ * the host {@code outside}.
  */
 package io.slotkeeper.testkit.net;
