@@ -15,14 +15,14 @@ import picocli.CommandLine.Option;
         mixinStandardHelpOptions = true,
         sortOptions = false,
         description =
-                "How fast a cluster is saved while clients read and write, beside redis-cli --rdb of each primary. The backup is restored into a cluster of another size, and every key is compared. Exit code 1 when one differs.")
+                "Measure how fast a cluster is backed up under load, compared with redis-cli --rdb of each primary. The backup is then restored into a cluster of a different size, and every key is compared. Exits with 1 if a key differs.")
 final class BackupBenchCommand implements Callable<Integer> {
     @Option(
             names = "--keys",
             paramLabel = "N",
             defaultValue = "1000000",
             converter = Bounded.Keys.class,
-            description = "Keys, of all types, 32 bytes to 64 KiB. Default: ${DEFAULT-VALUE}.")
+            description = "Number of keys, of all types and from 32 bytes to 64 KiB. Default: ${DEFAULT-VALUE}.")
     int keys;
 
     @Option(
@@ -30,7 +30,7 @@ final class BackupBenchCommand implements Callable<Integer> {
             paramLabel = "N",
             defaultValue = "3",
             converter = Bounded.Shards.class,
-            description = "Shards of the cluster. Default: ${DEFAULT-VALUE}.")
+            description = "Number of shards. Default: ${DEFAULT-VALUE}.")
     int shards;
 
     @Option(
@@ -38,13 +38,13 @@ final class BackupBenchCommand implements Callable<Integer> {
             paramLabel = "N",
             defaultValue = "5",
             converter = Bounded.Shards.class,
-            description = "Shards of the cluster that gets the backup. Default: ${DEFAULT-VALUE}.")
+            description = "Number of shards in the cluster that the backup is restored into. Default: ${DEFAULT-VALUE}.")
     int restoredShards;
 
     @Option(
             names = "--without-native",
             fallbackValue = "true",
-            description = "Measures Slotkeeper only; there is no ratio then.")
+            description = "Measure only Slotkeeper, and print no ratio.")
     boolean withoutNative;
 
     @Mixin

@@ -10,8 +10,7 @@ import picocli.CommandLine.Spec;
         name = "bench",
         mixinStandardHelpOptions = true,
         description =
-                "Measurements on this machine, native Redis Cluster and Slotkeeper side by side. Each starts clusters of its"
-                        + " own on free ports and leaves nothing behind.",
+                "Benchmark Slotkeeper against native Redis Cluster on this machine. Each benchmark starts its own clusters" + " on free ports and cleans up afterwards.",
         subcommands = {
             FailoverBenchCommand.class,
             SwitchoverBenchCommand.class,
@@ -36,6 +35,6 @@ final class BenchCommand implements Runnable {
     public void run() {
         throw new ParameterException(
                 spec.commandLine(),
-                "Name a measurement: " + String.join(", ", spec.subcommands().keySet()) + ".");
+                "Name a benchmark: " + String.join(", ", spec.subcommands().keySet()) + ".");
     }
 }

@@ -14,8 +14,8 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * One measurement, on a thread of its own so that Ctrl-C, SIGTERM and SIGHUP can end it at any point: its clusters are
- * closed then, which makes whatever it is doing fail, and nothing is left behind.
+ * Runs one benchmark on its own thread, so that Ctrl-C, SIGTERM and SIGHUP can stop it at any point. A signal closes
+ * the benchmark's clusters, which makes its current step fail and leaves nothing behind.
  */
 public final class BenchSession {
     private static final long UNWIND_MILLIS = 20_000;
@@ -24,16 +24,16 @@ public final class BenchSession {
     private boolean stopping;
 
     /**
-     * Runs it.
+     * Runs the benchmark.
      *
-     * @return the work's exit code, or that of the signal
-     * @throws CommandFailure for a measurement that could not go on
+     * @return the exit code of the benchmark, or of the signal that stopped it
+     * @throws CommandFailure if the benchmark could not continue
      */
     public ExitCode run(Function<BenchSession, ExitCode> work) {
         StopSignal signal = StopSignal.listen();
         CompletableFuture<ExitCode> result = new CompletableFuture<>();
         Thread worker = new Thread(() -> work(work, result), "bench");
-        // The exit of the process does not wait for a measurement that hangs.
+        // A hanging benchmark must not keep the process from exiting.
         worker.setDaemon(true);
         worker.start();
         CompletableFuture.anyOf(result.handle((code, failure) -> true), signal.received())
@@ -48,9 +48,9 @@ public final class BenchSession {
     }
 
     /**
-     * Starts a cluster and keeps it until the measurement is over or stopped.
+     * Starts a cluster, uses it, and closes it afterwards or when the benchmark is stopped.
      *
-     * @param use its result is returned; the cluster is closed afterwards
+     * @param use the work to do; its result is returned
      */
     public <C extends Disposable, R> R with(Supplier<C> start, Function<C, R> use) {
         try (C cluster = start.get()) {
@@ -83,7 +83,7 @@ public final class BenchSession {
         clusters.forEach(Disposable::close);
     }
 
-    // The failure is passed on whatever it is: this is the end of a thread.
+    // This is the top of the worker thread, so every failure is passed on.
     private void work(Function<BenchSession, ExitCode> work, CompletableFuture<ExitCode> result) {
         try {
             result.complete(work.apply(this));

@@ -2,7 +2,7 @@ package io.slotkeeper.bench;
 
 import io.slotkeeper.cli.config.CountConverter;
 
-/** Whole numbers within bounds, which the complaint names. */
+/** Converters for whole numbers with bounds. Their error messages name the bounds. */
 final class Bounded {
     private Bounded() {}
 
@@ -13,14 +13,14 @@ final class Bounded {
         }
     }
 
-    /** 1 to 64: more nodes than that say more about the machine than about the cluster. */
+    /** 1 to 64. More shards would measure the machine rather than the cluster. */
     static final class Shards extends CountConverter {
         Shards() {
             super("a number of shards to measure", 1, 64);
         }
     }
 
-    /** 1 to 5: without a replica there is nothing to promote. */
+    /** 1 to 5. A failover needs at least one replica. */
     static final class Replicas extends CountConverter {
         Replicas() {
             super("a number of replicas to measure", 1, 5);
@@ -41,7 +41,7 @@ final class Bounded {
         }
     }
 
-    /** 1 to 25000: all come from one address, whose ports are limited. */
+    /** 1 to 25000. All subscribers connect from one address, which has a limited number of ports. */
     static final class Subscribers extends CountConverter {
         Subscribers() {
             super("a number of subscribers", 1, 25_000);
@@ -55,7 +55,7 @@ final class Bounded {
         }
     }
 
-    /** Milliseconds. */
+    /** 100 to 60000 milliseconds. */
     static final class NodeTimeout extends CountConverter {
         NodeTimeout() {
             super("a node timeout in milliseconds", 100, 60_000);
@@ -104,17 +104,17 @@ final class Bounded {
         }
     }
 
-    /** Of a played cluster: two for each of the most shards that there can be. */
+    /** 2 to 1000 simulated nodes: two for each shard, up to the maximum number of shards. */
     static final class Nodes extends CountConverter {
         Nodes() {
             super("a number of nodes", 2, 1000);
         }
     }
 
-    /** Connections of played agents. */
+    /** 1 to 1000 connections of simulated agents. */
     static final class Lines extends CountConverter {
         Lines() {
-            super("a number of lines", 1, 1000);
+            super("a number of connections", 1, 1000);
         }
     }
 }

@@ -11,7 +11,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 
-/** Which clients take part, and where the libraries are that do not come with the bench. */
+/** The options that select the clients to measure, and locate the libraries that are not bundled. */
 final class ClientChoice {
     @Option(
             names = "--clients",
@@ -19,38 +19,38 @@ final class ClientChoice {
             split = ",",
             defaultValue = "jedis,lettuce,vertx,redisson,ioredis,node-redis",
             converter = ClientNameConverter.class,
-            description = "Which. Default: ${DEFAULT-VALUE}.")
+            description = "Clients to measure. Default: ${DEFAULT-VALUE}.")
     List<MeasuredClient> clients;
 
     @Option(
             names = "--node-modules",
             paramLabel = "DIR",
-            description = "Where npm has installed ioredis and redis; without it they are left out. Needs Node.js.")
+            description = "Directory in which npm has installed ioredis and redis. Without it, these clients are skipped. Needs Node.js.")
     Path nodeModules;
 
     @Option(
             names = "--redisson",
             paramLabel = "CLASSPATH",
             description =
-                    "The jars of Redisson and of what it needs, for example 'lib/*'; without it Redisson is left out.")
+                    "Class path of Redisson and its dependencies, for example 'lib/*'. Without it, Redisson is skipped.")
     String redisson;
 
     @Option(
             names = "--adapters-only",
             fallbackValue = "true",
-            description = "Leave out the clients as they are, which take long to come back.")
+            description = "Skip the clients without an adapter, which take long to recover.")
     boolean adaptersOnly;
 
     ProgramLibraries libraries() {
         return new ProgramLibraries(Optional.ofNullable(nodeModules), Optional.ofNullable(redisson));
     }
 
-    /** Those that can. */
+    /** Returns the selected clients that can be measured. */
     List<MeasuredClient> present() {
         return clients.stream().filter(client -> !isAbsent(client)).toList();
     }
 
-    /** One line on those that are left out, and what adds them. */
+    /** Returns a line that names the skipped clients and the options that would add them. */
     Optional<String> leftOut() {
         List<ClientProgram> absent = clients.stream()
                 .filter(this::isAbsent)
@@ -64,7 +64,7 @@ final class ClientChoice {
                         + ".");
     }
 
-    /** Refuses what cannot be measured, before anything is started. */
+    /** Rejects a selection that cannot be measured, before anything is started. */
     void check(CommandSpec spec) {
         present().stream()
                 .filter(ClientProgram.class::isInstance)

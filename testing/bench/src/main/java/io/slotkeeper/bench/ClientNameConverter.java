@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
-/** Names of client libraries, whether they come with the bench or not. */
+/** Converts the name of a client library, bundled or not. */
 final class ClientNameConverter implements ITypeConverter<MeasuredClient> {
     @Override
     public MeasuredClient convert(String value) {
@@ -20,7 +20,7 @@ final class ClientNameConverter implements ITypeConverter<MeasuredClient> {
         MeasuredClient client = names.get(value);
         if (client == null) {
             throw new TypeConversionException(
-                    "'" + value + "' does not take part: use some of " + String.join(", ", names.keySet()));
+                    "'" + value + "' is not a supported client: choose from " + String.join(", ", names.keySet()));
         }
         return client;
     }

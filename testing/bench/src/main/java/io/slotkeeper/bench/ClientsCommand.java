@@ -18,10 +18,7 @@ import picocli.CommandLine.Spec;
         mixinStandardHelpOptions = true,
         sortOptions = false,
         description =
-                "What applications notice of a switchover, a crash, a hang, slots that move and the loss of a node: Jedis, Lettuce"
-                        + " and the Vert.x Redis client as they are, and with the adapters that follow the slot map; also Redisson,"
-                        + " ioredis and node-redis where they are installed. All at once."
-                        + " Exit code 1 when one with an adapter got an error.")
+                "Measure how applications experience a switchover, a crash, a hang, a slot migration and the loss of a node." + " Runs Jedis, Lettuce and the Vert.x Redis client side by side, with and without the slot map adapters," + " and also Redisson, ioredis and node-redis if they are installed." + " Exits with 1 if a client with an adapter gets an error.")
 final class ClientsCommand implements Callable<Integer> {
     private static final int SHARDS = 3;
 
@@ -33,7 +30,7 @@ final class ClientsCommand implements Callable<Integer> {
             paramLabel = "N",
             defaultValue = "5",
             converter = Bounded.Rounds.class,
-            description = "Faults of each kind. Default: ${DEFAULT-VALUE}.")
+            description = "Number of faults of each kind. Default: ${DEFAULT-VALUE}.")
     int rounds;
 
     @Option(
@@ -42,7 +39,7 @@ final class ClientsCommand implements Callable<Integer> {
             split = ",",
             defaultValue = "none,switchover,crash,hang,rebalance,loss",
             converter = FaultConverter.class,
-            description = "Which; none shows what the machine itself does to clients. Default: ${DEFAULT-VALUE}.")
+            description = "Faults to inject; 'none' measures the machine's own noise. Default: ${DEFAULT-VALUE}.")
     List<ClientFault> faults;
 
     @Option(
@@ -51,7 +48,7 @@ final class ClientsCommand implements Callable<Integer> {
             defaultValue = "0",
             converter = Bounded.Mebibytes.class,
             description =
-                    "Memory that the primary holds when it is hit, as a large one would. Default: ${DEFAULT-VALUE}.")
+                    "Extra memory that the primary holds during the fault, to simulate a large node. Default: ${DEFAULT-VALUE}.")
     int ballast;
 
     @Mixin
@@ -68,14 +65,14 @@ final class ClientsCommand implements Callable<Integer> {
         choice.check(spec);
         return output.measure((session, progress) -> {
             choice.leftOut().ifPresent(progress);
-            // As users run it. All clients have the same cluster, so none gains by that.
+            // Use the production priority. All clients share the cluster, so this favours none of them.
             BenchSetup layout = redis.layout(SHARDS, 1).withPrecedence();
             return new ClientsBench(layout, rounds, ballast, choice.libraries(), progress)
                     .run(session, choice.present(), !choice.adaptersOnly, faults);
         });
     }
 
-    /** Labels of faults. */
+    /** Converts fault labels. */
     static final class FaultConverter extends ConstantConverter<ClientFault> {
         FaultConverter() {
             super(ClientFault.class, "is not a fault");

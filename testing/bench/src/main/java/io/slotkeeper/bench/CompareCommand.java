@@ -21,9 +21,7 @@ import picocli.CommandLine.Spec;
         mixinStandardHelpOptions = true,
         sortOptions = false,
         description =
-                "Holds the nodes of the simulator against real servers: random schedules of writes, dumps, kills, restarts,"
-                        + " promotions and broken links, after each step of which both must be in the same state. Stops at the"
-                        + " first difference that is there every time, prints the shortest schedule that was found to show one, and ends with exit code 1.")
+                "Compare the simulator's nodes with real servers. Both run random schedules of writes, saves, kills, restarts," + " promotions and broken links, and must be in the same state after each step. At the first reproducible" + " difference, prints the shortest schedule found that shows it, and exits with 1.")
 final class CompareCommand implements Callable<Integer> {
     private static final int PROGRESS_EVERY = 50;
 
@@ -35,7 +33,7 @@ final class CompareCommand implements Callable<Integer> {
             paramLabel = "N",
             defaultValue = "100",
             converter = Bounded.Seeds.class,
-            description = "How many schedules. Default: ${DEFAULT-VALUE}.")
+            description = "Number of schedules. Default: ${DEFAULT-VALUE}.")
     int seeds;
 
     @Option(
@@ -43,7 +41,7 @@ final class CompareCommand implements Callable<Integer> {
             paramLabel = "SEED",
             defaultValue = "0",
             converter = Bounded.Seed.class,
-            description = "The seed of the first. Default: ${DEFAULT-VALUE}.")
+            description = "Seed of the first schedule. Default: ${DEFAULT-VALUE}.")
     int from;
 
     @Option(
@@ -51,7 +49,7 @@ final class CompareCommand implements Callable<Integer> {
             paramLabel = "N",
             defaultValue = "4",
             converter = Bounded.Threads.class,
-            description = "How many run at once. Default: ${DEFAULT-VALUE}.")
+            description = "Number of clusters that run in parallel. Default: ${DEFAULT-VALUE}.")
     int clusters;
 
     @Mixin
@@ -65,12 +63,10 @@ final class CompareCommand implements Callable<Integer> {
         Optional<Comparison.Difference> difference = run(terminal, comparisons);
         List<Comparison.Difference> races = comparisons.races();
         races.forEach(
-                race -> terminal.line("a race, which the servers ended as the simulator does in another run: " + race));
+                race -> terminal.line("race (the servers matched the simulator in another run): " + race));
         terminal.line(difference
                 .map(Object::toString)
-                .orElse("the simulator's nodes did what " + (binary.isValkey() ? "Valkey " : "Redis ")
-                        + binary.version() + " did in " + seeds + " schedules"
-                        + (races.isEmpty() ? "" : "; in " + races.size() + " of them not every time")));
+                .orElse("the simulator matched " + (binary.isValkey() ? "Valkey " : "Redis ") + binary.version() + " in " + seeds + " schedules" + (races.isEmpty() ? "" : "; " + races.size() + " of them did not match in every run")));
         return (difference.isEmpty() ? ExitCode.OK : ExitCode.FAILED).code();
     }
 

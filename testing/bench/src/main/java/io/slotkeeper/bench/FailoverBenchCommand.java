@@ -16,15 +16,14 @@ import picocli.CommandLine.Option;
         mixinStandardHelpOptions = true,
         sortOptions = false,
         description =
-                "kill -9 of a primary to the first accepted write: Slotkeeper, native Redis Cluster, and the floor (the"
-                        + " replica promoted right after the kill by hand). Exit code 1 when something did not recover.")
+                "Measure the time from kill -9 of a primary to the first accepted write, for Slotkeeper, native Redis Cluster" + " and the floor (the benchmark promotes the replica right after the kill). Exits with 1 if a cluster does not recover.")
 final class FailoverBenchCommand implements Callable<Integer> {
     @Option(
             names = "--kills",
             paramLabel = "N",
             defaultValue = "20",
             converter = Bounded.Rounds.class,
-            description = "Kills for Slotkeeper and for the floor. Default: ${DEFAULT-VALUE}.")
+            description = "Number of kills for Slotkeeper and for the floor. Default: ${DEFAULT-VALUE}.")
     int kills;
 
     @Option(
@@ -40,14 +39,14 @@ final class FailoverBenchCommand implements Callable<Integer> {
             names = "--native-kills",
             paramLabel = "N",
             converter = Bounded.Rounds.class,
-            description = "Kills for each native cluster. Default: 10; 3 for a timeout of 5000 ms and more.")
+            description = "Number of kills for each native cluster. Default: 10, or 3 for a timeout of 5000 ms or more.")
     Integer nativeKills;
 
     @Option(
             names = "--rest",
             paramLabel = "DURATION",
             converter = DurationConverter.class,
-            description = "How long Slotkeeper's cluster is left alone before the first kill. Default: not at all.")
+            description = "How long Slotkeeper's cluster stays idle before the first kill. Default: no wait.")
     Duration rest = Duration.ZERO;
 
     @Mixin

@@ -16,9 +16,7 @@ import picocli.CommandLine.Option;
         mixinStandardHelpOptions = true,
         sortOptions = false,
         description =
-                "Crash, hang, silence, loss of a zone, loss of leader and primary: Slotkeeper beside native Redis Cluster"
-                        + " and Redis Sentinel, each at one second and at its default. Silence and zones need network namespaces"
-                        + " (Linux, root). Exit code 1 when Slotkeeper did not recover.")
+                "Measure recovery from a crash, a hang, a network cut (silence), the loss of a zone, and the loss of the leader" + " together with a primary. Compares Slotkeeper with native Redis Cluster and Redis Sentinel, each with a 1 s timeout" + " and with its default. Silence and zone loss need network namespaces (Linux, root). Exits with 1 if Slotkeeper does not recover.")
 final class FaultsCommand implements Callable<Integer> {
     @Option(
             names = "--faults",
@@ -26,7 +24,7 @@ final class FaultsCommand implements Callable<Integer> {
             split = ",",
             defaultValue = "crash,hang,silence,zone-loss,leader-and-primary",
             converter = KindConverter.class,
-            description = "Which, and in which order. Default: ${DEFAULT-VALUE}.")
+            description = "Faults to inject, in this order. Default: ${DEFAULT-VALUE}.")
     List<BenchFault> kinds;
 
     @Option(
@@ -35,7 +33,7 @@ final class FaultsCommand implements Callable<Integer> {
             split = ",",
             defaultValue = "slotkeeper,native-fast,native,sentinel-fast,sentinel",
             converter = VariantConverter.class,
-            description = "Who takes part; fast: set to 1000 ms, else with its default. Default: ${DEFAULT-VALUE}.")
+            description = "Systems to measure. The -fast variants use a 1000 ms timeout, the others their default. Default: ${DEFAULT-VALUE}.")
     List<Contender> variants;
 
     @Option(
@@ -43,7 +41,7 @@ final class FaultsCommand implements Callable<Integer> {
             paramLabel = "N",
             defaultValue = "5",
             converter = Bounded.Rounds.class,
-            description = "Faults of each kind for Slotkeeper. Default: ${DEFAULT-VALUE}.")
+            description = "Number of faults of each kind for Slotkeeper. Default: ${DEFAULT-VALUE}.")
     int rounds;
 
     @Option(
@@ -51,7 +49,7 @@ final class FaultsCommand implements Callable<Integer> {
             paramLabel = "N",
             defaultValue = "3",
             converter = Bounded.Rounds.class,
-            description = "For the others at 1000 ms. Default: ${DEFAULT-VALUE}.")
+            description = "Number of faults of each kind for the -fast variants. Default: ${DEFAULT-VALUE}.")
     int fastRounds;
 
     @Option(
@@ -59,7 +57,7 @@ final class FaultsCommand implements Callable<Integer> {
             paramLabel = "N",
             defaultValue = "1",
             converter = Bounded.Rounds.class,
-            description = "For the others at their defaults. Default: ${DEFAULT-VALUE}.")
+            description = "Number of faults of each kind for the variants with default timeouts. Default: ${DEFAULT-VALUE}.")
     int slowRounds;
 
     @Option(
@@ -67,7 +65,7 @@ final class FaultsCommand implements Callable<Integer> {
             paramLabel = "N",
             defaultValue = "4",
             converter = Bounded.Shards.class,
-            description = "Shards of every cluster, with one replica each. Default: ${DEFAULT-VALUE}.")
+            description = "Number of shards in each cluster, with one replica each. Default: ${DEFAULT-VALUE}.")
     int shards;
 
     @Mixin
@@ -84,17 +82,17 @@ final class FaultsCommand implements Callable<Integer> {
         });
     }
 
-    /** Labels of faults. */
+    /** Converts fault labels. */
     static final class KindConverter extends ConstantConverter<BenchFault> {
         KindConverter() {
             super(BenchFault.class, "is not a fault");
         }
     }
 
-    /** Names of contenders in lower case. */
+    /** Converts lower-case variant names. */
     static final class VariantConverter extends ConstantConverter<Contender> {
         VariantConverter() {
-            super(Contender.class, "does not take part");
+            super(Contender.class, "is not a variant");
         }
     }
 }

@@ -13,14 +13,14 @@ import picocli.CommandLine.Option;
         name = "footprint",
         mixinStandardHelpOptions = true,
         sortOptions = false,
-        description = "Memory and processor time of agents and coordinator beside idle Redis nodes. Linux only.")
+        description = "Measure the memory and CPU use of the agents and the coordinator, compared with idle Redis nodes. Linux only.")
 final class FootprintCommand implements Callable<Integer> {
     @Option(
             names = "--shards",
             paramLabel = "N",
             defaultValue = "1",
             converter = Bounded.Shards.class,
-            description = "Shards, with one replica each. Default: ${DEFAULT-VALUE}.")
+            description = "Number of shards, with one replica each. Default: ${DEFAULT-VALUE}.")
     int shards;
 
     @Option(
@@ -28,7 +28,7 @@ final class FootprintCommand implements Callable<Integer> {
             paramLabel = "N",
             defaultValue = "30",
             converter = Bounded.Seconds.class,
-            description = "How long to look. Default: ${DEFAULT-VALUE}.")
+            description = "Duration of the measurement. Default: ${DEFAULT-VALUE}.")
     int seconds;
 
     @Option(
@@ -36,7 +36,7 @@ final class FootprintCommand implements Callable<Integer> {
             paramLabel = "DURATION",
             defaultValue = "5m",
             converter = DurationConverter.class,
-            description = "How long to wait before that. Default: ${DEFAULT-VALUE}.")
+            description = "How long the cluster stays idle before the measurement. Default: ${DEFAULT-VALUE}.")
     Duration rest;
 
     @Mixin

@@ -12,14 +12,14 @@ import picocli.CommandLine.Option;
         mixinStandardHelpOptions = true,
         sortOptions = false,
         description =
-                "How fast a single server that is written to is taken over, and for how long nobody takes writes, beside a loop of SCAN and MIGRATE COPY. Every key and every acknowledged write is compared. Exit code 1 when one is missing or differs.")
+                "Measure how fast a standalone server under write load is imported, and how long writes are unavailable, compared with a loop of SCAN and MIGRATE COPY. Every key and every acknowledged write is checked. Exits with 1 if one is missing or differs.")
 final class ImportBenchCommand implements Callable<Integer> {
     @Option(
             names = "--keys",
             paramLabel = "N",
             defaultValue = "1000000",
             converter = Bounded.Keys.class,
-            description = "Keys, of all types, 32 bytes to 64 KiB. Default: ${DEFAULT-VALUE}.")
+            description = "Number of keys, of all types and from 32 bytes to 64 KiB. Default: ${DEFAULT-VALUE}.")
     int keys;
 
     @Option(
@@ -27,13 +27,13 @@ final class ImportBenchCommand implements Callable<Integer> {
             paramLabel = "N",
             defaultValue = "3",
             converter = Bounded.Shards.class,
-            description = "Shards of the cluster. Default: ${DEFAULT-VALUE}.")
+            description = "Number of shards. Default: ${DEFAULT-VALUE}.")
     int shards;
 
     @Option(
             names = "--without-native",
             fallbackValue = "true",
-            description = "Measures Slotkeeper only; there is no ratio then.")
+            description = "Measure only Slotkeeper, and print no ratio.")
     boolean withoutNative;
 
     @Mixin

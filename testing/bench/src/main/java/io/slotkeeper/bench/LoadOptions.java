@@ -10,9 +10,9 @@ import java.time.Duration;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** What the measurements under load have in common. */
+/** The options that all benchmarks under write load share. */
 final class LoadOptions {
-    /** How Slotkeeper's parts are spread over processes. */
+    /** How Slotkeeper's components are distributed over processes. */
     enum Mode {
         QUICKSTART,
         PROCESSES
@@ -23,7 +23,7 @@ final class LoadOptions {
             paramLabel = "N",
             defaultValue = "3",
             converter = Bounded.Shards.class,
-            description = "Shards of every cluster, 1 to 64; Redis's own failover needs 3. Default: ${DEFAULT-VALUE}.")
+            description = "Number of shards in each cluster, 1 to 64. Native Redis Cluster needs 3 for a failover. Default: ${DEFAULT-VALUE}.")
     int shards;
 
     @Option(
@@ -39,7 +39,7 @@ final class LoadOptions {
             paramLabel = "N",
             defaultValue = "4",
             converter = Bounded.Writers.class,
-            description = "Threads that write. Default: ${DEFAULT-VALUE}.")
+            description = "Number of writer threads. Default: ${DEFAULT-VALUE}.")
     int writers;
 
     @Option(
@@ -47,8 +47,7 @@ final class LoadOptions {
             paramLabel = "DURATION",
             defaultValue = "1ms",
             converter = DurationConverter.class,
-            description = "Pause of a writer after each acknowledged write; 0ms: as fast as it can."
-                    + " Default: ${DEFAULT-VALUE}.")
+            description = "Pause of a writer after each acknowledged write; 0ms for none." + " Default: ${DEFAULT-VALUE}.")
     Duration pause;
 
     @Option(
@@ -57,8 +56,7 @@ final class LoadOptions {
             defaultValue = "quickstart",
             converter = ModeConverter.class,
             description =
-                    "quickstart: Slotkeeper in one JVM of its own; processes: a JVM for the coordinator and one for"
-                            + " each agent. Default: ${DEFAULT-VALUE}.")
+                    "quickstart: run all of Slotkeeper in one separate JVM; processes: run one JVM for the coordinator and one for" + " each agent. Default: ${DEFAULT-VALUE}.")
     Mode mode;
 
     @Mixin
@@ -79,7 +77,7 @@ final class LoadOptions {
         return mode == Mode.PROCESSES ? ProcessesContender.start(layout) : QuickstartContender.start(layout);
     }
 
-    /** Names of modes in lower case. */
+    /** Converts lower-case mode names. */
     static final class ModeConverter extends ConstantConverter<Mode> {
         ModeConverter() {
             super(Mode.class, "is not a mode");

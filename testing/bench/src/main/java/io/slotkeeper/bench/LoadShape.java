@@ -8,16 +8,16 @@ import java.util.List;
 import redis.clients.jedis.HostAndPort;
 
 /**
- * The write load, the same for every contender.
+ * The write load, which is the same for every system under test.
  *
- * @param writers threads
- * @param pause of each after an acknowledged write
- * @param shards of the cluster
+ * @param writers the number of threads
+ * @param pause each writer's pause after an acknowledged write
+ * @param shards the number of shards in the cluster
  */
 public record LoadShape(int writers, Duration pause, int shards) {
     private static final int SLOTS_PER_SHARD = 16;
 
-    /** Starts it against a cluster. */
+    /** Starts the load against a cluster. */
     public WriteLoad start(List<HostAndPort> nodes) {
         return WriteLoad.start(WriteLoadOptions.to(nodes)
                 .withWriters(writers)

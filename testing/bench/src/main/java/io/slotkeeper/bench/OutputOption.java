@@ -11,9 +11,9 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** {@code -o}: results for people or for programs. */
+/** The {@code -o} option, which selects tables or JSON. */
 final class OutputOption {
-    /** Forms of output. */
+    /** The output formats. */
     enum Format {
         HUMAN,
         JSON
@@ -31,9 +31,9 @@ final class OutputOption {
     private CommandSpec command;
 
     /**
-     * Runs a measurement to its end, or until it is stopped, and shows what it has found.
+     * Runs a benchmark until it completes or is stopped, and prints its report.
      *
-     * @param work gets the session that keeps its clusters, and who hears how far it is
+     * @param work the benchmark; it receives the session that owns its clusters, and a consumer for progress messages
      * @return the exit code
      */
     Integer measure(BiFunction<BenchSession, Consumer<String>, Report> work) {
@@ -47,7 +47,7 @@ final class OutputOption {
                 .code();
     }
 
-    /** Shows a result in the form that is wanted. */
+    /** Prints a result in the selected format. */
     void show(Terminal terminal, Supplier<String> json, Consumer<Terminal> tables) {
         if (format == Format.JSON) {
             terminal.line(json.get());
@@ -56,10 +56,10 @@ final class OutputOption {
         }
     }
 
-    /** Names in lower case. */
+    /** Converts lower-case format names. */
     static final class FormatConverter extends ConstantConverter<Format> {
         FormatConverter() {
-            super(Format.class, "is not a form of output");
+            super(Format.class, "is not an output format");
         }
     }
 }

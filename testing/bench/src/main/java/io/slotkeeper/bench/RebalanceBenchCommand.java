@@ -17,16 +17,14 @@ import picocli.CommandLine.Option;
         mixinStandardHelpOptions = true,
         sortOptions = false,
         description =
-                "How fast a cluster grows by a shard while clients read, write and check every answer: Slotkeeper, and"
-                        + " redis-cli --cluster rebalance with its default and with --cluster-pipeline 100. All keys are"
-                        + " compared before and after. Exit code 1 when a key, or an answer of ours, was wrong.")
+                "Measure how fast a shard is added while clients read, write and verify every reply. Compares Slotkeeper with" + " redis-cli --cluster rebalance, with its defaults and with --cluster-pipeline 100. All keys are" + " compared before and after. Exits with 1 if a key differs, or if a client of Slotkeeper's cluster gets a wrong reply.")
 final class RebalanceBenchCommand implements Callable<Integer> {
     @Option(
             names = "--keys",
             paramLabel = "N",
             defaultValue = "1000000",
             converter = Bounded.Keys.class,
-            description = "Keys, of all types, 32 bytes to 64 KiB. Default: ${DEFAULT-VALUE}.")
+            description = "Number of keys, of all types and from 32 bytes to 64 KiB. Default: ${DEFAULT-VALUE}.")
     int keys;
 
     @Option(
@@ -34,7 +32,7 @@ final class RebalanceBenchCommand implements Callable<Integer> {
             paramLabel = "N",
             defaultValue = "3",
             converter = Bounded.Shards.class,
-            description = "Shards before; one is added. redis-cli needs 3. Default: ${DEFAULT-VALUE}.")
+            description = "Number of shards before one is added. redis-cli needs 3. Default: ${DEFAULT-VALUE}.")
     int shards;
 
     @Option(
@@ -50,7 +48,7 @@ final class RebalanceBenchCommand implements Callable<Integer> {
             paramLabel = "N",
             defaultValue = "4",
             converter = Bounded.Writers.class,
-            description = "Clients that read, write and check. Default: ${DEFAULT-VALUE}.")
+            description = "Number of clients that read, write and verify. Default: ${DEFAULT-VALUE}.")
     int clients;
 
     @Option(
@@ -58,13 +56,13 @@ final class RebalanceBenchCommand implements Callable<Integer> {
             paramLabel = "DURATION",
             defaultValue = "1ms",
             converter = DurationConverter.class,
-            description = "Pause of a client after each answer. Default: ${DEFAULT-VALUE}.")
+            description = "Pause of a client after each reply. Default: ${DEFAULT-VALUE}.")
     Duration pause;
 
     @Option(
             names = "--without-native",
             fallbackValue = "true",
-            description = "Measures Slotkeeper only; there is no ratio then.")
+            description = "Measure only Slotkeeper, and print no ratio.")
     boolean withoutNative;
 
     @Mixin

@@ -5,20 +5,20 @@ import io.slotkeeper.local.RedisBinary;
 import java.nio.file.Path;
 import picocli.CommandLine.Option;
 
-/** {@code --redis-server}: which binary the clusters run. */
+/** The {@code --redis-server} option, which selects the server binary. */
 final class RedisServerOption {
     @Option(
             names = "--redis-server",
             paramLabel = "PATH",
-            description = "redis-server binary. Without it: the one on the PATH, else the embedded one.")
+            description = "Path of the redis-server binary. Default: the one on the PATH, or else the embedded one.")
     private Path redisServer;
 
-    /** The one that is named, or the best that is there. */
+    /** Returns the given binary, or else the best one available. */
     RedisBinary binary() {
         return redisServer == null ? RedisBinary.find() : RedisBinary.at(redisServer);
     }
 
-    /** Clusters of this size that run it. */
+    /** Returns the setup for clusters of this size that run the binary. */
     BenchSetup layout(int shards, int replicas) {
         return new BenchSetup(binary(), shards, replicas);
     }

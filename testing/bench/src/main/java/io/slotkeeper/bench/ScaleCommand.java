@@ -17,9 +17,7 @@ import picocli.CommandLine.Spec;
         mixinStandardHelpOptions = true,
         sortOptions = false,
         description =
-                "Processor time, memory and failovers of three coordinators under the traffic of many agents, which are played."
-                        + " Exit code 1 after a false failover or a missed change. Linux only; needs three file descriptors for each line and"
-                        + " one for each subscriber (ulimit -n).")
+                "Measure the CPU use, memory and failover time of three coordinators under the traffic of many simulated agents." + " Exits with 1 after a false failover or a missed change. Linux only. Needs three file descriptors for each connection" + " (--lines) and one for each subscriber (ulimit -n).")
 final class ScaleCommand implements Callable<Integer> {
 
     @Spec
@@ -31,7 +29,7 @@ final class ScaleCommand implements Callable<Integer> {
             split = ",",
             defaultValue = "10,100,1000",
             converter = Bounded.Nodes.class,
-            description = "Sizes to measure, in shards of two nodes. Default: ${DEFAULT-VALUE}.")
+            description = "Cluster sizes to measure, with two nodes per shard. Default: ${DEFAULT-VALUE}.")
     List<Integer> nodes;
 
     @Option(
@@ -40,7 +38,7 @@ final class ScaleCommand implements Callable<Integer> {
             defaultValue = "100",
             converter = Bounded.Lines.class,
             description =
-                    "Most connections of agents to each coordinator. Real agents have one each, which for 1000 of them takes this process a core. Default: ${DEFAULT-VALUE}.")
+                    "Maximum number of agent connections to each coordinator. Real agents have one each, but 1000 connections cost this process a whole core. Default: ${DEFAULT-VALUE}.")
     int lines;
 
     @Option(
@@ -49,7 +47,7 @@ final class ScaleCommand implements Callable<Integer> {
             defaultValue = "10000",
             converter = Bounded.Subscribers.class,
             description =
-                    "WebSocket clients with which the last size is measured once more. Default: ${DEFAULT-VALUE}.")
+                    "Number of WebSocket clients for an additional run of the last size. Default: ${DEFAULT-VALUE}.")
     int subscribers;
 
     @Option(
@@ -57,7 +55,7 @@ final class ScaleCommand implements Callable<Integer> {
             paramLabel = "N",
             defaultValue = "10",
             converter = Bounded.Seconds.class,
-            description = "How long to look while nothing fails. Default: ${DEFAULT-VALUE}.")
+            description = "Duration of the measurement without failures. Default: ${DEFAULT-VALUE}.")
     int seconds;
 
     @Option(
@@ -65,7 +63,7 @@ final class ScaleCommand implements Callable<Integer> {
             paramLabel = "N",
             defaultValue = "10",
             converter = Bounded.Rounds.class,
-            description = "Primaries that die, one after the other. Default: ${DEFAULT-VALUE}.")
+            description = "Number of primaries to kill, one at a time. Default: ${DEFAULT-VALUE}.")
     int kills;
 
     @Mixin
@@ -74,7 +72,7 @@ final class ScaleCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         if (nodes.stream().anyMatch(size -> size % 2 != 0)) {
-            throw new ParameterException(spec.commandLine(), "--nodes takes even numbers: each shard has two.");
+            throw new ParameterException(spec.commandLine(), "--nodes takes even numbers, because each shard has two nodes.");
         }
         return output.measure((session, progress) ->
                 new ScaleBench(nodes, lines, subscribers, Duration.ofSeconds(seconds), kills, progress).run(session));

@@ -20,9 +20,7 @@ import picocli.CommandLine.Spec;
         mixinStandardHelpOptions = true,
         sortOptions = false,
         description =
-                "Whole clusters in virtual time, one seed each: faults of every kind, and the invariants after every step."
-                        + " Stops at the first violation, prints the smallest scenario that was found to fail like it, and"
-                        + " ends with exit code 1. With --flaw it is the other way round: the mistake must be found.")
+                "Simulate whole clusters in virtual time, one per seed, with faults of every kind, and check the invariants after" + " every step. At the first violation, prints the smallest scenario found that fails in the same way, and" + " exits with 1. With --flaw, exits with 1 if the injected bug is not detected.")
 final class SimulateCommand implements Callable<Integer> {
     @Spec
     CommandSpec spec;
@@ -32,7 +30,7 @@ final class SimulateCommand implements Callable<Integer> {
             paramLabel = "N",
             defaultValue = "10000",
             converter = Bounded.Seeds.class,
-            description = "How many seeds. Default: ${DEFAULT-VALUE}.")
+            description = "Number of seeds. Default: ${DEFAULT-VALUE}.")
     int seeds;
 
     @Option(
@@ -40,36 +38,35 @@ final class SimulateCommand implements Callable<Integer> {
             paramLabel = "SEED",
             defaultValue = "0",
             converter = Bounded.Seed.class,
-            description = "The first of them. Default: ${DEFAULT-VALUE}.")
+            description = "First seed. Default: ${DEFAULT-VALUE}.")
     int from;
 
     @Option(
             names = "--threads",
             paramLabel = "N",
             converter = Bounded.Threads.class,
-            description = "Seeds that are run at once. Default: as many as the machine has processors.")
+            description = "Number of seeds that run in parallel. Default: the number of CPUs.")
     Integer threads;
 
-    @Option(names = "--seed", paramLabel = "SEED", converter = Bounded.Seed.class, description = "Only this one.")
+    @Option(names = "--seed", paramLabel = "SEED", converter = Bounded.Seed.class, description = "Run only this seed.")
     Integer seed;
 
     @Option(
             names = "--trace",
             fallbackValue = "true",
-            description = "With --seed: print all that happens, one line each.")
+            description = "With --seed: print every event of the run.")
     boolean trace;
 
     @Option(
             names = "--flaw",
             paramLabel = "NAME",
-            description = "Run with a deliberate mistake around the product, to see that it is found: one of"
-                    + " ${COMPLETION-CANDIDATES}.")
+            description = "Inject a deliberate bug, to verify that the checks detect it: one of" + " ${COMPLETION-CANDIDATES}.")
     Flaw flaw;
 
     @Option(
             names = "--data-faults",
             fallbackValue = "true",
-            description = "Nodes also come back with old data, links break, copies stop half-way and disks are full.")
+            description = "Add data faults: restarts with outdated data, broken replication links, stalled full syncs and full disks.")
     boolean dataFaults;
 
     @Mixin

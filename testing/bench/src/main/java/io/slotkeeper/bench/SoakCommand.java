@@ -22,9 +22,7 @@ import picocli.CommandLine.Spec;
         mixinStandardHelpOptions = true,
         sortOptions = false,
         description =
-                "A cluster under load on a machine whose cores are all taken by other processes: counts failovers,"
-                        + " killed servers and refused writes, of which there must be none. Exit code 1 when there is one, a version is missed,"
-                        + " or a write is lost.")
+                "Run a cluster under load while other processes saturate all CPUs, and count failovers, killed servers and" + " refused writes. Exits with 1 if any of these occurs, a map version is missed," + " or a write is lost.")
 final class SoakCommand implements Callable<Integer> {
     private static final Duration SHORTEST = Duration.ofSeconds(1);
     private static final double LEAST_SHARE = 0.01;
@@ -37,22 +35,21 @@ final class SoakCommand implements Callable<Integer> {
             paramLabel = "DURATION",
             defaultValue = "10m",
             converter = DurationConverter.class,
-            description = "How long, 1s and more. Default: ${DEFAULT-VALUE}.")
+            description = "Duration of the run, at least 1s. Default: ${DEFAULT-VALUE}.")
     Duration time;
 
     @Option(
             names = "--burners",
             paramLabel = "N",
             converter = Bounded.Burners.class,
-            description = "Processes that take all the time they get. Default: two for each core.")
+            description = "Number of busy-looping processes. Default: two per core.")
     Integer burners;
 
     @Option(
             names = "--cpu-limit",
             paramLabel = "SHARE",
             description =
-                    "Share of a core that the coordinator and each agent get from their start on, 0.01 to 1, as the"
-                            + " processor limits of containers give it. With --mode processes; needs Linux, root and control groups.")
+                    "Limit the coordinator and each agent to this share of a core (0.01 to 1) from their start, like a" + " container's CPU limit. Needs --mode processes, Linux, root and cgroups.")
     Double cpuLimit;
 
     @Mixin

@@ -12,8 +12,7 @@ import picocli.CommandLine.Option;
         mixinStandardHelpOptions = true,
         sortOptions = false,
         description =
-                "How soon many WebSocket subscribers have a change of the slot map. Exit code 1 when one of them missed a"
-                        + " change or had one twice. Two processes need a file descriptor for each subscriber (ulimit -n).")
+                "Measure how fast a slot map change reaches many WebSocket subscribers. Exits with 1 if a subscriber misses a" + " change or receives one twice. Two processes each need one file descriptor per subscriber (ulimit -n).")
 final class StreamBenchCommand implements Callable<Integer> {
     private static final int SHARDS = 3;
     private static final int REPLICAS = 1;
@@ -23,7 +22,7 @@ final class StreamBenchCommand implements Callable<Integer> {
             paramLabel = "N",
             defaultValue = "10000",
             converter = Bounded.Subscribers.class,
-            description = "WebSocket clients. Default: ${DEFAULT-VALUE}.")
+            description = "Number of WebSocket clients. Default: ${DEFAULT-VALUE}.")
     int subscribers;
 
     @Option(
@@ -31,7 +30,7 @@ final class StreamBenchCommand implements Callable<Integer> {
             paramLabel = "N",
             defaultValue = "100",
             converter = Bounded.Rounds.class,
-            description = "Switchovers, each a change. Default: ${DEFAULT-VALUE}.")
+            description = "Number of switchovers; each one changes the map. Default: ${DEFAULT-VALUE}.")
     int changes;
 
     @Mixin

@@ -17,8 +17,7 @@ import picocli.CommandLine.Spec;
         mixinStandardHelpOptions = true,
         sortOptions = false,
         description =
-                "How long writes are blocked by a planned promotion: Slotkeeper's switchover and native CLUSTER FAILOVER."
-                        + " Exit code 1 when one failed or ours lost an acknowledged write.")
+                "Measure how long a planned promotion blocks writes, for Slotkeeper's switchover and native CLUSTER FAILOVER." + " Exits with 1 if a promotion fails or Slotkeeper loses an acknowledged write.")
 final class SwitchoverBenchCommand implements Callable<Integer> {
     private static final int NATIVE_NEEDS_SHARDS = 3;
 
@@ -30,7 +29,7 @@ final class SwitchoverBenchCommand implements Callable<Integer> {
             paramLabel = "N",
             defaultValue = "20",
             converter = Bounded.Rounds.class,
-            description = "Switchovers of each cluster. Default: ${DEFAULT-VALUE}.")
+            description = "Number of switchovers in each cluster. Default: ${DEFAULT-VALUE}.")
     int rounds;
 
     @Option(
@@ -39,8 +38,7 @@ final class SwitchoverBenchCommand implements Callable<Integer> {
             defaultValue = "1000",
             converter = Bounded.NodeTimeout.class,
             description =
-                    "cluster-node-timeout of the native cluster; for twice as long it refuses to vote for the same shard"
-                            + " again. Default: ${DEFAULT-VALUE}.")
+                    "cluster-node-timeout of the native cluster. For twice this time, its primaries refuse to vote for the same shard" + " again. Default: ${DEFAULT-VALUE}.")
     int nativeTimeout;
 
     @Mixin

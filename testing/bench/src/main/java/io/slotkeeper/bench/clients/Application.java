@@ -5,38 +5,44 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/** An application with one client: threads that write and threads that read. Every other operation concerns the shard that is hit. */
+/**
+ * An application that uses one client from writer and reader threads. Every second operation goes to the shard that the
+ * faults hit.
+ */
 interface Application extends AutoCloseable {
     int WRITERS = 2;
     int READERS = 1;
     Duration PAUSE = Duration.ofMillis(2);
 
-    /** After so many operations the keys come again. */
+    /** The keys repeat after this many operations. */
     int KEYS = 1000;
 
-    /** Which key an operation is about; the shard that is hit owns slot 0 and those after it. */
+    /** Returns the key of an operation. The shard that the faults hit owns the lowest slots. */
     static String key(long number) {
         return number % 2 == 0
                 ? "bench:" + number % 500
                 : "{" + HashTags.forSlot((int) (number % ShardFaults.SLOTS)) + "}bench";
     }
 
-    /** As it stands in the table. */
+    /** Returns the name shown in the table. */
     String name();
 
-    /** Answers of all threads so far. */
+    /** Returns the number of successful operations of all threads. */
     long answers();
 
-    /** Forgets what was, and begins to watch anew. */
+    /** Clears the recorded gaps and errors. */
     void reset();
 
-    /** Adds what it noticed since the last reset. */
+    /** Adds the gaps and errors since the last reset to the stats. */
     void report(ClientFigures figures);
 
-    /** Some errors that it got since the last reset. */
+    /** Returns a few of the errors since the last reset. */
     List<String> errors();
 
-    /** What is missing until every thread has had an answer after this instant of {@link System#nanoTime()}. */
+    /**
+     * Returns a description of what is still awaited; empty once every thread has received an answer after this
+     * {@link System#nanoTime()}.
+     */
     Optional<String> missingSince(long nanoTime);
 
     @Override

@@ -2,21 +2,21 @@ package io.slotkeeper.bench.clients;
 
 import java.util.Locale;
 
-/** What happens to a shard while applications use it. */
+/** A fault that hits a shard while applications use it. */
 public enum ClientFault {
-    /** Nothing, for two seconds: what the machine itself does to clients. */
+    /** No fault for two seconds, to measure the machine's own noise. */
     NONE,
     SWITCHOVER,
-    /** SIGKILL to the primary, which is started again after a moment. */
+    /** SIGKILL to the primary, which is restarted shortly afterwards. */
     CRASH,
     /** SIGSTOP to the primary. */
     HANG,
-    /** Slots move to another shard. */
+    /** A slot migration to another shard. */
     REBALANCE,
-    /** SIGKILL to the primary, which stays away for {@link ClientsBench#AWAY}. */
+    /** SIGKILL to the primary, which stays down for {@link ClientsBench#AWAY}. */
     LOSS;
 
-    /** As it stands in the table. */
+    /** Returns the name shown in the table. */
     public String label() {
         return name().toLowerCase(Locale.ROOT);
     }

@@ -3,13 +3,13 @@ package io.slotkeeper.bench.clients;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What one client noticed of one kind of fault. Grows round by round; used by one thread. */
+/** The measurements of one client for one kind of fault, one entry per round. Not thread-safe. */
 final class ClientFigures {
     private final List<Long> writeGaps = new ArrayList<>();
     private final List<Long> readGaps = new ArrayList<>();
     private int errors;
 
-    /** Nanoseconds for which a thread had no answer, and how many errors the application got. */
+    /** Adds a round: the longest write and read gaps in nanoseconds, and the number of errors. */
     void add(long writes, long reads, int failed) {
         writeGaps.add(writes);
         readGaps.add(reads);

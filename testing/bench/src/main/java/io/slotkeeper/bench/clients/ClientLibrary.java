@@ -21,7 +21,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import redis.clients.jedis.HostAndPort;
 
-/** The libraries that have an adapter. Each is used with its defaults; the adapters also send writes again that may run twice, as the libraries do. */
+/**
+ * The client libraries that have an adapter. Each runs with its defaults. Like the libraries themselves, the adapters
+ * resend writes that may then run twice.
+ */
 public enum ClientLibrary implements MeasuredClient {
     JEDIS("Jedis") {
         @Override
@@ -109,7 +112,7 @@ public enum ClientLibrary implements MeasuredClient {
         this.label = label;
     }
 
-    /** Writes one key and waits for the answer. */
+    /** Writes one key and waits for the reply. */
     interface Write {
         void set(String key, String value) throws Exception;
     }
@@ -119,7 +122,7 @@ public enum ClientLibrary implements MeasuredClient {
         void get(String key) throws Exception;
     }
 
-    /** A client at work, and what closes it. */
+    /** A connected client, and the action that closes it. */
     record Connected(Write write, Read read, Runnable close) {}
 
     @Override
@@ -136,9 +139,9 @@ public enum ClientLibrary implements MeasuredClient {
         }
     }
 
-    /** With its own discovery of nodes. */
+    /** Connects a client that uses the library's own node discovery. */
     abstract Connected plain(List<HostAndPort> nodes);
 
-    /** With the adapter. */
+    /** Connects a client that uses the adapter. */
     abstract Connected following(SlotMapSubscription slots, List<HostAndPort> nodes);
 }

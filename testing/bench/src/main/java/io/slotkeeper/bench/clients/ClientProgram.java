@@ -12,8 +12,8 @@ import java.util.function.Consumer;
 import redis.clients.jedis.HostAndPort;
 
 /**
- * Libraries that do not come with the bench, so that whoever wants to measure them names them. Each application is a process of its own and knows
- * nothing but the topology port. All have their defaults.
+ * The client libraries that are not bundled, and that the user must supply. Each application runs in its own process
+ * with the library's defaults, and knows only the topology port.
  */
 public enum ClientProgram implements MeasuredClient {
     REDISSON(ProgramRuntime.JAVA, "redisson", "Redisson"),
@@ -35,17 +35,17 @@ public enum ClientProgram implements MeasuredClient {
         return label;
     }
 
-    /** The option that names its library. */
+    /** Returns the option that locates the library. */
     public String option() {
         return runtime.option();
     }
 
-    /** Whether that option was given. */
+    /** Returns whether that option was given. */
     public boolean isNamed(ProgramLibraries libraries) {
         return runtime.isNamed(libraries);
     }
 
-    /** What is wrong with the library that was named, and the remedy. */
+    /** Returns the problem with the supplied library, and how to fix it; empty if there is none. */
     public Optional<String> complaint(ProgramLibraries libraries) {
         return runtime.complaint(libraries, module);
     }

@@ -14,10 +14,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** Client libraries, each as it is and with its adapter, use one cluster at the same time, and so meet the same faults. */
+/**
+ * Runs client libraries with and without their adapters against one cluster at the same time, so that all see the same
+ * faults.
+ */
 public record ClientsBench(
         BenchSetup layout, int rounds, int ballastMebibytes, ProgramLibraries libraries, Consumer<String> progress) {
-    /** How long a node stays away that is lost. */
+    /** How long a lost node stays down. */
     public static final Duration AWAY = Duration.ofSeconds(15);
 
     private static final Duration BACK = Duration.ofSeconds(2);
@@ -26,7 +29,7 @@ public record ClientsBench(
     private static final int BETWEEN = 100;
     private static final int ANSWERS_AFTER = 4;
 
-    /** Runs all. */
+    /** Measures all clients under all faults. */
     public ClientsReport run(
             BenchSession session,
             Collection<? extends MeasuredClient> clients,
@@ -94,7 +97,7 @@ public record ClientsBench(
         said.forEach(progress);
     }
 
-    /** Several times: the first answer after a fault can be that of another shard. */
+    /** Waits for several answers in a row, because the first answer after a fault may come from another shard. */
     private static void awaitAnswer(Application application) {
         for (int i = 0; i < ANSWERS_AFTER; i++) {
             long now = System.nanoTime();

@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** The figures of one run. Filled by one thread. */
+/** The results of one run of the client benchmark. Not thread-safe. */
 public final class ClientsReport implements Report {
     static final String ADAPTER = " + adapter";
 
@@ -32,7 +32,7 @@ public final class ClientsReport implements Report {
         nanos.ifPresent(all::add);
     }
 
-    /** The last round, for people who wait. */
+    /** Returns the results of the last round, as a progress message. */
     String last(ClientFault fault) {
         return clients.entrySet().stream()
                 .map(client -> {
@@ -48,7 +48,7 @@ public final class ClientsReport implements Report {
         return Distribution.text(nanos / 1e6);
     }
 
-    /** Whether no application with an adapter got an error. */
+    /** Returns whether all applications with an adapter ran without errors. */
     @Override
     public boolean clean() {
         return clients.entrySet().stream()
@@ -57,7 +57,7 @@ public final class ClientsReport implements Report {
                 .allMatch(figures -> figures.errors() == 0);
     }
 
-    /** Tables for people. */
+    /** Prints the results as tables. */
     @Override
     public void print(Terminal terminal) {
         terminal.line(
@@ -90,7 +90,7 @@ public final class ClientsReport implements Report {
         return Distribution.text(distribution.p50()) + " " + Distribution.text(distribution.max());
     }
 
-    /** One JSON document. */
+    /** Returns the results as one JSON document. */
     @Override
     public String json() {
         List<Map<String, Object>> variants = new ArrayList<>();

@@ -2,16 +2,17 @@ package io.slotkeeper.bench.clients;
 
 import java.util.function.Consumer;
 
-/** A client library that can take part. */
+/** A client library that the benchmark can measure. */
 public sealed interface MeasuredClient permits ClientLibrary, ClientProgram {
-    /** As it stands in the table. */
+    /** Returns the name shown in the table. */
     String label();
 
     /**
-     * Starts applications with it, with and without the adapter if there is one.
+     * Starts the applications for this library, including one with the adapter if there is an adapter.
      *
-     * @param plain whether also as it is
-     * @param started hears of each at once, so that whoever closes them knows all when the next one fails
+     * @param plain whether to start an application without the adapter
+     * @param started receives each application at once, so that the caller can close it even if the next one fails to
+     *     start
      */
     void start(Surroundings surroundings, boolean plain, Consumer<Application> started);
 }

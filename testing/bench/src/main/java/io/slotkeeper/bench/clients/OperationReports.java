@@ -10,9 +10,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * What an application in a process of its own says: after each operation a line {@code THREAD NANOS ok}, or the error in place of
- * {@code ok}. Writers are the threads from 0. NANOS are those of {@link System#nanoTime()}, which on Linux is a clock that all processes
- * share. Thread-safe.
+ * Parses the output of an application in a separate process. After each operation it prints {@code THREAD NANOS ok}, or
+ * the error instead of {@code ok}. The writers are the first threads, from 0. NANOS is on the clock of
+ * {@link System#nanoTime()}, which all processes share on Linux. Thread-safe.
  */
 final class OperationReports {
     private static final Pattern REPORT = Pattern.compile("(\\d{1,3}) (-?\\d{1,18}) (.+)");
@@ -29,7 +29,7 @@ final class OperationReports {
     private long answers;
     private int failed;
 
-    /** Nobody has had an answer yet. */
+    /** Creates the state in which no thread has received an answer yet. */
     OperationReports(int writers, int readers, long nanoTime) {
         this.writers = writers;
         this.begun = nanoTime;
@@ -40,10 +40,10 @@ final class OperationReports {
     }
 
     /**
-     * Takes the next line. What is no report is kept for {@link #said()}.
+     * Processes the next line. Lines that are not reports are kept for {@link #said()}.
      *
-     * @param nanoTime now
-     * @throws IllegalArgumentException if the other process has another clock
+     * @param nanoTime the current time
+     * @throws IllegalArgumentException if the other process uses a different clock
      */
     synchronized void hear(String line, long nanoTime) {
         Matcher report = REPORT.matcher(line);
@@ -56,7 +56,7 @@ final class OperationReports {
         }
         long time = Long.parseLong(report.group(2));
         if (time - begun < 0 || nanoTime - time < 0) {
-            throw new IllegalArgumentException("its clock is not that of this JVM");
+            throw new IllegalArgumentException("its clock differs from this JVM's clock");
         }
         if (report.group(3).equals("ok")) {
             answered(Integer.parseInt(report.group(1)), time);
@@ -69,7 +69,7 @@ final class OperationReports {
     }
 
     private void answered(int thread, long time) {
-        // A line that was under way at the reset tells of the time before.
+        // A line that was in flight during the reset belongs to the previous period.
         if (time - resetAt >= 0) {
             longest[thread] = Math.max(longest[thread], time - answeredAt[thread]);
         }
@@ -77,7 +77,7 @@ final class OperationReports {
         answers++;
     }
 
-    /** Forgets what was until now, except for when each thread had its last answer. */
+    /** Clears the gaps and errors, but keeps the time of each thread's last answer. */
     synchronized void reset(long nanoTime) {
         resetAt = nanoTime;
         Arrays.fill(longest, 0);
@@ -85,7 +85,7 @@ final class OperationReports {
         failed = 0;
     }
 
-    /** Adds the longest times between two answers to a thread since the reset, and the errors. */
+    /** Adds the errors and the longest gaps between two answers to a thread since the reset. */
     synchronized void report(ClientFigures figures, long nanoTime) {
         figures.add(longest(0, writers, nanoTime), longest(writers, longest.length, nanoTime), failed);
     }
@@ -106,12 +106,12 @@ final class OperationReports {
         return Arrays.stream(answeredAt).allMatch(time -> time - nanoTime > 0);
     }
 
-    /** Some that came since the reset. */
+    /** Returns a few of the errors since the reset. */
     synchronized List<String> errors() {
         return List.copyOf(errors);
     }
 
-    /** The last lines that were no reports, such as why the program ended. */
+    /** Returns the last lines that were not reports, for example the reason why the program exited. */
     synchronized String said() {
         return String.join("\n", others);
     }

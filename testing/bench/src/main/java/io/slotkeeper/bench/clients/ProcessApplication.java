@@ -14,7 +14,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 
-/** An application in a process of its own, which says what becomes of each operation. It never outlives this JVM. */
+/**
+ * An application in a separate process, which prints the outcome of each operation. The process never outlives this
+ * JVM.
+ */
 final class ProcessApplication implements Application {
     private static final int STOP_SECONDS = 5;
 
@@ -33,9 +36,9 @@ final class ProcessApplication implements Application {
     }
 
     /**
-     * Starts one.
+     * Starts the process.
      *
-     * @param directory with its program; deleted in the end
+     * @param directory contains the program, and is deleted on close
      */
     static ProcessApplication start(String name, BenchDirectory directory, ProcessBuilder command) {
         try {
@@ -58,7 +61,7 @@ final class ProcessApplication implements Application {
                     LongStream.range(0, KEYS).mapToObj(Application::key).collect(Collectors.joining("\n", "", "\n\n")));
             keys.flush();
         } catch (IOException e) {
-            // It has ended already, which whoever waits for its answers hears with the reason.
+            // The process has already exited. The next caller that waits for answers gets the reason.
             broken = Optional.of(e.getMessage());
         }
     }
@@ -68,7 +71,7 @@ final class ProcessApplication implements Application {
             for (String line = lines.readLine(); line != null; line = lines.readLine()) {
                 reports.hear(line, System.nanoTime());
             }
-            broken = Optional.of("it has ended");
+            broken = Optional.of("the process has exited");
         } catch (IOException | UncheckedIOException | IllegalArgumentException e) {
             broken = Optional.of(e.getMessage());
         }
@@ -108,11 +111,11 @@ final class ProcessApplication implements Application {
 
     private void requireWhole() {
         broken.ifPresent(reason -> {
-            throw new BenchFailure(name + " does not go on: " + reason + ". It said:\n" + reports.said());
+            throw new BenchFailure(name + " has stopped: " + reason + ". Its output was:\n" + reports.said());
         });
     }
 
-    /** The end of its input ends it. */
+    /** Stops the process by closing its standard input. */
     @Override
     public void close() {
         try {

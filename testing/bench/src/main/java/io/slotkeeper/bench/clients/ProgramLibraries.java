@@ -4,9 +4,9 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * Client libraries that do not come with the bench.
+ * The locations of the client libraries that are not bundled.
  *
- * @param nodeModules a directory where npm has installed clients for Node.js, or its {@code node_modules}
- * @param redisson the class path of Redisson, as {@code java -cp} takes it
+ * @param nodeModules a directory in which npm has installed the Node.js clients, or its {@code node_modules}
+ * @param redisson the class path of Redisson, in the format of {@code java -cp}
  */
 public record ProgramLibraries(Optional<Path> nodeModules, Optional<String> redisson) {}

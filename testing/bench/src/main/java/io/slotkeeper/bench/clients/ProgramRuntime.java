@@ -7,7 +7,7 @@ import java.util.Arrays;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** What runs the applications that are processes of their own, from their source. */
+/** The runtimes that run an application from its source file, in a separate process. */
 enum ProgramRuntime {
     JAVA("--redisson CLASSPATH", "RedissonApplication.java") {
         @Override
@@ -21,8 +21,7 @@ enum ProgramRuntime {
                     .filter(part ->
                             !Files.exists(Path.of(part.endsWith("*") ? part.substring(0, part.length() - 1) : part)))
                     .findFirst()
-                    .map(part -> "--redisson names '" + part
-                            + "', which is not there: give it the jars of Redisson and of all that it needs.");
+                    .map(part -> "--redisson names '" + part + "', which does not exist: pass the jars of Redisson and its dependencies.");
         }
 
         @Override
@@ -75,22 +74,22 @@ enum ProgramRuntime {
         this.source = source;
     }
 
-    /** The option that names the libraries. */
+    /** Returns the option that locates the libraries. */
     String option() {
         return option;
     }
 
-    /** The program, a resource of this package. */
+    /** Returns the name of the program's source file, which is a resource in this package. */
     String source() {
         return source;
     }
 
-    /** Whether that option was given. */
+    /** Returns whether that option was given. */
     abstract boolean isNamed(ProgramLibraries libraries);
 
-    /** What is wrong with it for this module, with the remedy. */
+    /** Returns the problem with the option's value for this module, and how to fix it; empty if there is none. */
     abstract Optional<String> complaint(ProgramLibraries libraries, String module);
 
-    /** The beginning of the command; the program and its arguments follow. */
+    /** Returns the start of the command line, to which the caller adds the program and its arguments. */
     abstract ProcessBuilder launcher(ProgramLibraries libraries, String module);
 }

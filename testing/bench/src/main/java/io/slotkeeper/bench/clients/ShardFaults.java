@@ -14,11 +14,11 @@ import java.util.Optional;
 import redis.clients.jedis.HostAndPort;
 
 /**
- * Hits the shard that owns slot 0, and says how long that lasted for a client that knows the shard's nodes and tries one after the other:
- * the failover itself. Used by one thread.
+ * Injects faults into the shard that owns slot 0. It also measures the failover itself, with a reference client that
+ * knows all nodes and tries them in turn. Not thread-safe.
  */
 final class ShardFaults implements AutoCloseable {
-    /** From 0; these move in a rebalance. */
+    /** The number of slots, starting at 0, that a rebalance moves. */
     static final int SLOTS = 200;
 
     private static final Duration PAUSE = Duration.ofMillis(1);
@@ -35,7 +35,7 @@ final class ShardFaults implements AutoCloseable {
         this.reference = new LoadShape(1, PAUSE, shards).start(cluster.addresses());
     }
 
-    /** The node that would be hit now. */
+    /** Returns the node that the next fault would hit. */
     HostAndPort primary() {
         Shard shard = shard();
         Node primary = shard.primary().orElseThrow(() -> new BenchFailure("Shard " + shard.id() + " has no primary."));
@@ -43,16 +43,19 @@ final class ShardFaults implements AutoCloseable {
     }
 
     private Shard shard() {
-        return slots.map().shardOf(0).orElseThrow(() -> new BenchFailure("Nobody owns slot 0."));
+        return slots.map().shardOf(0).orElseThrow(() -> new BenchFailure("No shard owns slot 0."));
     }
 
-    /** Returns nanoseconds until another node took a write, or nothing where none has to; the cluster may still be healing. */
+    /**
+     * Injects a fault, and returns the nanoseconds until another node accepted a write; empty if the fault causes no
+     * failover. The cluster may still be recovering afterwards.
+     */
     Optional<Long> strike(ClientFault fault) {
         Shard shard = shard();
         HostAndPort address = primary();
         long begun = System.nanoTime();
         switch (fault) {
-            // What the machine does to clients by itself shows only when time passes.
+            // Only waiting can show the machine's own noise.
             case NONE -> Polls.pause(QUIET);
             case SWITCHOVER -> cluster.switchOver(0);
             case CRASH, LOSS -> begun = cluster.kill(address);
@@ -62,7 +65,7 @@ final class ShardFaults implements AutoCloseable {
                         .map(Shard::id)
                         .filter(id -> !id.equals(shard.id()))
                         .findFirst()
-                        .orElseThrow(() -> new BenchFailure("There is one shard only."));
+                        .orElseThrow(() -> new BenchFailure("A rebalance needs at least two shards."));
                 move(other);
                 move(shard.id());
             }

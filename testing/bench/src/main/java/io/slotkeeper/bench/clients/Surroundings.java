@@ -5,12 +5,12 @@ import java.util.List;
 import redis.clients.jedis.HostAndPort;
 
 /**
- * What applications are given.
+ * Everything that an application needs to connect.
  *
- * @param slots the live map, for adapters
- * @param nodes of the cluster
- * @param topologyPort where the coordinator tells any client of the nodes
- * @param libraries for clients that are processes of their own
+ * @param slots the live slot map, for adapters
+ * @param nodes the nodes of the cluster
+ * @param topologyPort the coordinator's port on which any Redis client can discover the nodes
+ * @param libraries the libraries for clients that run in separate processes
  */
 record Surroundings(
         SlotMapSubscription slots, List<HostAndPort> nodes, HostAndPort topologyPort, ProgramLibraries libraries) {}

@@ -6,14 +6,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** An application in this JVM. */
+/** An application that runs in this JVM. */
 final class ThreadsApplication implements Application {
     private final String name;
     private final Connected client;
     private final Gaps writes;
     private final Gaps reads;
 
-    /** Begins at once. */
+    /** Starts the threads at once. */
     ThreadsApplication(String name, Connected client) {
         this.name = name;
         this.client = client;

@@ -1,2 +1,2 @@
-/** What applications notice of faults, with each client library as it is and with the adapter that follows the slot map. */
+/** Measures how applications experience faults, for each client library with and without its slot map adapter. */
 package io.slotkeeper.bench.clients;

@@ -8,7 +8,9 @@ import java.nio.file.Path;
 import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
 
-/** A temporary directory that is deleted with all it holds, also while processes are still ending in it. */
+/**
+ * A temporary directory that is deleted with its contents on close, even while processes that use it are still exiting.
+ */
 public final class BenchDirectory implements AutoCloseable {
     private static final int ATTEMPTS = 5;
 
@@ -18,16 +20,16 @@ public final class BenchDirectory implements AutoCloseable {
         this.path = path;
     }
 
-    /** Makes one. */
+    /** Creates the directory. */
     public static BenchDirectory create() {
         try {
             return new BenchDirectory(Files.createTempDirectory("slotkeeper-bench"));
         } catch (IOException e) {
-            throw new BenchFailure("No temporary directory can be made: " + e.getMessage(), e);
+            throw new BenchFailure("Cannot create a temporary directory: " + e.getMessage(), e);
         }
     }
 
-    /** Where it is. */
+    /** Returns the directory's path. */
     public Path path() {
         return path;
     }
@@ -38,7 +40,7 @@ public final class BenchDirectory implements AutoCloseable {
             try {
                 Files.walkFileTree(path, new Deletion());
             } catch (IOException e) {
-                // A process that is just ending may add a file behind the visitor's back.
+                // A process that is exiting may add a file during the walk.
                 if (attempt == ATTEMPTS) {
                     throw new BenchFailure(path + " cannot be deleted: " + e.getMessage(), e);
                 }

@@ -5,17 +5,17 @@ import io.slotkeeper.local.FreePorts;
 /**
  * Free ports for a control plane and its nodes.
  *
- * @param redis first of the nodes' consecutive ports, their cluster bus ports free too
- * @param http REST and WebSocket
- * @param cluster membership of the coordinator; agents take this port + 10 and, one each, those after it
- * @param raft consensus
- * @param topology tells clients of Redis where the nodes are
+ * @param redis the first of the nodes' consecutive ports; their cluster bus ports are free too
+ * @param http the port for REST and WebSocket
+ * @param cluster the coordinator's membership port; the agents use consecutive ports starting 10 above it
+ * @param raft the Raft port
+ * @param topology the port on which Redis clients discover the nodes
  */
 record BenchPorts(int redis, int http, int cluster, int raft, int topology) {
-    /** What quickstart adds to the cluster port for its agents. */
+    /** The offset from the cluster port to the first agent port, as in quickstart. */
     static final int AGENT_OFFSET = 10;
 
-    /** Looks for them. */
+    /** Reserves free ports for a cluster with this many nodes. */
     static BenchPorts find(int nodes) {
         return new BenchPorts(
                 FreePorts.reserveBlock(nodes),

@@ -5,35 +5,36 @@ import io.slotkeeper.local.RedisServerOptions;
 import java.util.List;
 
 /**
- * What every contender of one run is made of.
+ * The setup that all systems under test share in one run.
  *
- * @param binary redis-server
+ * @param binary the redis-server binary
  * @param shards 1 or more
  * @param replicas per shard, 1 or more
- * @param precedence whether coordinators and agents go before other processes; not where they are compared with others
+ * @param precedence whether coordinators and agents run with a raised priority; false when Slotkeeper is compared with
+ *     other systems
  */
 public record BenchSetup(RedisBinary binary, int shards, int replicas, boolean precedence) {
-    /** Nobody goes before others: rivals do not either. */
+    /** Creates a setup with normal priority, which the other systems have too. */
     public BenchSetup(RedisBinary binary, int shards, int replicas) {
         this(binary, shards, replicas, false);
     }
 
-    /** Coordinators and agents go before other processes, as the launcher has it. */
+    /** Returns a copy in which coordinators and agents run with a raised priority, as the launcher starts them. */
     public BenchSetup withPrecedence() {
         return new BenchSetup(binary, shards, replicas, true);
     }
 
-    /** What comes before the command of a coordinator or an agent. */
+    /** Returns the prefix for the command line of a coordinator or an agent. */
     List<String> enter() {
         return precedence ? LauncherOptions.PRECEDENCE : List.of();
     }
 
-    /** What a node needs for its values to be compared: a debug command. */
+    /** Enables the {@code DEBUG} command, which is needed to compare a node's values. */
     public RedisServerOptions debuggable(RedisServerOptions options) {
         return options.withLine(binary.debugLine());
     }
 
-    /** How many nodes. */
+    /** Returns the total number of nodes. */
     public int nodes() {
         return shards * (1 + replicas);
     }

@@ -16,11 +16,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
- * One {@code slotkeeper} command in a JVM of its own, with the options that the launcher script gives it. Its output goes
- * to files; it never outlives this JVM. Closing may be repeated; thread-safe.
+ * One {@code slotkeeper} command in a separate JVM, with the options that the launcher script would use. Its output
+ * goes to files, and it never outlives this JVM. Closing is idempotent. Thread-safe.
  */
 record ChildJvm(String name, Process process, Path output, Path errors) implements AutoCloseable {
-    /** That of this JVM, unless it has more than the launcher would give it, as in tests. */
+    /** This JVM's class path by default. Tests override it, because their class path has more than the launcher's. */
     private static final String CLASS_PATH =
             System.getProperty("slotkeeper.bench.class-path", System.getProperty("java.class.path"));
 
@@ -30,15 +30,15 @@ record ChildJvm(String name, Process process, Path output, Path errors) implemen
     /**
      * Starts {@code slotkeeper args…}.
      *
-     * @param name of the output files
-     * @param directory for output and temporary files; the child's own end up there too, so whoever deletes it deletes all
-     * @param options the names of its argument files, from {@link LauncherOptions}
+     * @param name the base name of the output files
+     * @param directory receives the output and the child's temporary files, so that deleting it removes everything
+     * @param options the names of the JVM argument files, from {@link LauncherOptions}
      */
     static ChildJvm start(String name, Path directory, List<String> options, List<String> args) {
         return start(List.of(), name, directory, options, args);
     }
 
-    /** As above, with words before the command, which decide where it runs. */
+    /** Starts {@code slotkeeper args…} with a command prefix that decides where it runs. */
     static ChildJvm start(List<String> enter, String name, Path directory, List<String> options, List<String> args) {
         List<String> command = new ArrayList<>(enter);
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
@@ -68,7 +68,7 @@ record ChildJvm(String name, Process process, Path output, Path errors) implemen
         }
     }
 
-    /** What {@code slotkeeper rehearse} wrote beside the jar, if it was run, as the launcher script uses it. */
+    /** Returns the options for the CDS archive beside the jar, if one was built. The launcher script does the same. */
     private static List<String> archive(String part) {
         int end = CLASS_PATH.indexOf(File.pathSeparatorChar);
         Path jar = Path.of(end < 0 ? CLASS_PATH : CLASS_PATH.substring(0, end));
@@ -86,15 +86,16 @@ record ChildJvm(String name, Process process, Path output, Path errors) implemen
     }
 
     /**
-     * Waits for a line that begins like this on its standard output.
+     * Waits for a line with this prefix on the standard output.
      *
-     * @throws BenchFailure if the process ends before, or the time is over; with the end of what it said
+     * @throws BenchFailure if the process exits first or the timeout expires; the message contains the end of its
+     *     output
      */
     void awaitLine(String beginning, Duration timeout) {
         long deadline = System.nanoTime() + timeout.toNanos();
         while (lines(output).stream().noneMatch(line -> line.startsWith(beginning))) {
             if (!process.isAlive()) {
-                throw new BenchFailure(name + " ended with exit code " + process.exitValue() + ". " + said());
+                throw new BenchFailure(name + " exited with code " + process.exitValue() + ". " + said());
             }
             if (System.nanoTime() - deadline > 0) {
                 throw new BenchFailure(
@@ -108,26 +109,26 @@ record ChildJvm(String name, Process process, Path output, Path errors) implemen
         return process.isAlive();
     }
 
-    /** The process must run now; else a failure with the end of what it said. */
+    /** Throws a failure with the end of the output if the process has exited. */
     void requireAlive() {
         if (!process.isAlive()) {
-            throw new BenchFailure(name + " has ended with exit code " + process.exitValue() + ". " + said());
+            throw new BenchFailure(name + " has exited with code " + process.exitValue() + ". " + said());
         }
     }
 
-    /** The end of both outputs, for an error text. */
+    /** Returns the end of the standard output and error, for an error message. */
     String said() {
         List<String> all = new ArrayList<>(lines(output));
         all.addAll(lines(errors));
-        return "It said:\n" + String.join("\n", all.subList(Math.max(0, all.size() - LOG_LINES), all.size()));
+        return "Its output was:\n" + String.join("\n", all.subList(Math.max(0, all.size() - LOG_LINES), all.size()));
     }
 
-    /** SIGKILL, without waiting. */
+    /** Sends SIGKILL without waiting. */
     void kill9() {
         process.destroyForcibly();
     }
 
-    /** SIGTERM, and SIGKILL when it is still there some seconds later. */
+    /** Sends SIGTERM, and SIGKILL if the process is still running a few seconds later. */
     @Override
     public void close() {
         process.destroy();
@@ -141,7 +142,7 @@ record ChildJvm(String name, Process process, Path output, Path errors) implemen
         }
     }
 
-    /** Asks it to end without waiting, so that several can end side by side. */
+    /** Sends SIGTERM without waiting, so that several processes can exit in parallel. */
     void askToEnd() {
         process.destroy();
     }

@@ -8,14 +8,14 @@ import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.exceptions.JedisException;
 
 /**
- * Whether the nodes themselves see a whole cluster. The same check for every contender, so that none gets its next kill
- * earlier than another.
+ * Checks that the nodes themselves see a healthy cluster. All systems under test use the same check, so that none is
+ * killed again sooner than another.
  *
- * @param nodes all of them
- * @param shards how many primaries with slots there must be
+ * @param nodes all nodes
+ * @param shards the expected number of primaries
  */
 record ClusterHealth(List<HostAndPort> nodes, int shards) {
-    /** The first thing that is not well; empty when all is. */
+    /** Returns the first problem found; empty if the cluster is healthy. */
     Optional<String> missing() {
         return nodes.stream().flatMap(node -> missingAt(node).stream()).findFirst();
     }
@@ -24,7 +24,7 @@ record ClusterHealth(List<HostAndPort> nodes, int shards) {
         try (RedisProbe probe = new RedisProbe(node)) {
             return complaint(probe).map(text -> node + " " + text);
         } catch (JedisException e) {
-            // Not started yet, loading or just dying: the caller has a deadline.
+            // The node is starting, loading or exiting. The caller enforces the deadline.
             return Optional.of(node + " does not answer (" + e.getMessage() + ")");
         }
     }
@@ -43,7 +43,8 @@ record ClusterHealth(List<HostAndPort> nodes, int shards) {
         if (view.stream().filter(ListedNode::primary).count() != shards) {
             return Optional.of("does not see exactly " + shards + " primaries");
         }
-        // Whom a node follows is not taken from the handshake, but from the next heartbeat, up to a second later.
+        // A node learns a replica's primary not from the handshake but from the next cluster heartbeat, up to a second
+        // later.
         if (view.stream().anyMatch(node -> !node.primary() && node.primaryId().isEmpty())) {
             return Optional.of("does not know the primary of every replica");
         }

@@ -13,7 +13,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** A group of three coordinators, one JVM each, on the hosts of a {@link Site}. Thread-safe. */
+/** A group of three coordinators, each in its own JVM on a host of a {@link Site}. Thread-safe. */
 public final class CoordinatorJvms implements Disposable {
 
     private final Site site;
@@ -22,7 +22,7 @@ public final class CoordinatorJvms implements Disposable {
     private final BenchDirectory directory = BenchDirectory.create();
     private final Map<String, ChildJvm> running = new TreeMap<>();
 
-    /** Where one coordinator listens. */
+    /** The host and ports of one coordinator. */
     private record Watcher(int number, String host, int http, int cluster, int raft) {
         String id() {
             return "c" + number;
@@ -30,9 +30,9 @@ public final class CoordinatorJvms implements Disposable {
     }
 
     /**
-     * Starts nothing yet.
+     * Reserves the ports, without starting the coordinators.
      *
-     * @param flags what each is told besides where they all are
+     * @param flags additional command-line flags for every coordinator, besides its addresses
      */
     public CoordinatorJvms(Site site, List<String> flags) {
         this.site = site;
@@ -43,7 +43,7 @@ public final class CoordinatorJvms implements Disposable {
                 .toList();
     }
 
-    /** Starts every one that is not running. */
+    /** Starts every coordinator that is not running. */
     public synchronized void start() {
         for (Watcher watcher : watchers) {
             if (!running.containsKey(watcher.id()) || !running.get(watcher.id()).isAlive()) {
@@ -78,43 +78,43 @@ public final class CoordinatorJvms implements Disposable {
         return words;
     }
 
-    /** As agents are told them. */
+    /** Returns the value of {@code --seeds}. */
     String seeds() {
         return watchers.stream().map(each -> each.host() + ":" + each.cluster()).collect(Collectors.joining(","));
     }
 
-    /** Of REST and the stream. */
+    /** Returns the addresses for REST and the slot stream. */
     public List<URI> addresses() {
         return watchers.stream()
                 .map(each -> URI.create("http://" + each.host() + ":" + each.http()))
                 .toList();
     }
 
-    /** Where they take the lines of agents. */
+    /** Returns the addresses at which the coordinators accept agent connections. */
     public Set<SocketAddress> lines() {
         return watchers.stream()
                 .map(each -> SocketAddress.inetSocketAddress(LineStation.portFor(each.cluster()), each.host()))
                 .collect(Collectors.toSet());
     }
 
-    /** Their processes, by id. */
+    /** Returns the process IDs, by coordinator ID. */
     public synchronized Map<String, Long> pids() {
         Map<String, Long> pids = new TreeMap<>();
         running.forEach((id, jvm) -> pids.put(id, jvm.pid()));
         return pids;
     }
 
-    /** SIGKILL. Returns whether there is one of that id. */
+    /** Sends SIGKILL to a coordinator, and returns whether one with this ID exists. */
     synchronized boolean kill(String id) {
         Optional<ChildJvm> jvm = Optional.ofNullable(running.get(id));
         jvm.ifPresent(ChildJvm::kill9);
         return jvm.isPresent();
     }
 
-    /** The last words of each. */
+    /** Returns the end of each coordinator's output. */
     public synchronized String said() {
         return running.values().stream()
-                .map(jvm -> jvm.name() + (jvm.isAlive() ? " runs. " : " has ended. ") + jvm.said())
+                .map(jvm -> jvm.name() + (jvm.isAlive() ? " is running. " : " has exited. ") + jvm.said())
                 .collect(Collectors.joining("\n"));
     }
 

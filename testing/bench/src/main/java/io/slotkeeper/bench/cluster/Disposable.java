@@ -1,6 +1,9 @@
 package io.slotkeeper.bench.cluster;
 
-/** Something with processes and files that are gone once it is closed. Closing may be repeated, by any thread. */
+/**
+ * A resource whose processes and files are removed when it is closed. Closing is idempotent and allowed from any
+ * thread.
+ */
 public interface Disposable extends AutoCloseable {
     @Override
     void close();

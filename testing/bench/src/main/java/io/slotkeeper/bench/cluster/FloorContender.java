@@ -6,18 +6,19 @@ import java.time.Duration;
 import redis.clients.jedis.HostAndPort;
 
 /**
- * What this machine can do at best: the killer itself promotes the replica right after the kill, over a connection that is
- * open already. No detection, no agreement, no record: the difference to it is what a control plane costs.
+ * The fastest failover possible on this machine. The benchmark itself promotes the replica right after the kill, over a
+ * connection that is already open. There is no detection, consensus or log record, so the difference from this floor is
+ * the cost of a control plane.
  */
 public final class FloorContender extends NativeContender {
-    // Nothing of Redis's own may come in between.
+    // Long enough that Redis's own failover does not interfere.
     private static final Duration NODE_TIMEOUT = Duration.ofSeconds(15);
 
     private FloorContender(NativeCluster cluster, int shards) {
         super("floor", cluster, shards);
     }
 
-    /** Starts one. */
+    /** Starts the cluster. */
     public static FloorContender start(BenchSetup layout) {
         NativeCluster cluster = NativeCluster.start(layout.binary(), layout.shards(), layout.replicas(), NODE_TIMEOUT);
         return new FloorContender(cluster, layout.shards());

@@ -9,8 +9,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * As in production with three coordinators: one JVM for each of them and for each agent, on the hosts of a {@link Site}. Thread-safe
- * where {@link MeasuredCluster} asks for it.
+ * A production-like Slotkeeper cluster with three coordinators. Each coordinator and each agent runs in its own JVM on
+ * a host of a {@link Site}. Thread-safe as far as {@link MeasuredCluster} requires.
  */
 public final class GroupContender extends SlotkeeperContender implements OwnServers {
     private static final Duration NODE_TIMEOUT = Duration.ofSeconds(20);
@@ -40,7 +40,7 @@ public final class GroupContender extends SlotkeeperContender implements OwnServ
         this.servers = servers;
     }
 
-    /** Starts one and waits until it is healthy. */
+    /** Starts the cluster and waits until it is healthy. */
     public static GroupContender start(BenchSetup layout, Site site) {
         CoordinatorJvms coordinators =
                 new CoordinatorJvms(site, List.of("--shards=" + layout.shards(), "--replicas=" + layout.replicas()));
@@ -87,11 +87,11 @@ public final class GroupContender extends SlotkeeperContender implements OwnServ
         }
     }
 
-    /** SIGKILL to the coordinator that leads. */
+    /** Sends SIGKILL to the leader. */
     public synchronized void killLeader() {
         String leader = Json.text(Json.parse(client().get("/v1/status")).path("leader"));
         if (!coordinators.kill(leader)) {
-            throw new BenchFailure(name() + ": no coordinator leads now.");
+            throw new BenchFailure(name() + ": there is no leader at the moment.");
         }
     }
 
@@ -110,7 +110,7 @@ public final class GroupContender extends SlotkeeperContender implements OwnServ
         return coordinators.said();
     }
 
-    /** Agents before coordinators before nodes: nobody takes the end of a node for a crash. */
+    /** Stops the agents, then the coordinators, then the nodes, so that a stopping node is not mistaken for a crash. */
     @Override
     public synchronized void close() {
         agents.forEach(ChildJvm::askToEnd);

@@ -5,7 +5,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** The launcher's argument files and environment for each server: what is measured must be what users run. */
+/**
+ * The argument files and environment that the launcher uses for each server, so that the benchmarks measure what users
+ * run.
+ */
 final class LauncherOptions {
     static final List<String> AGENT = List.of("agent");
     static final List<String> COORDINATOR = List.of("coordinator");
@@ -18,8 +21,9 @@ final class LauncherOptions {
             "GLIBC_TUNABLES", "glibc.malloc.arena_max=1:glibc.malloc.tcache_count=0:glibc.malloc.mmap_threshold=32000");
 
     /**
-     * What runs a program with the precedence that the launcher takes for servers, {@code SLOTKEEPER_NICE} included. Each has a
-     * session of its own here. Without the right to do so the program runs as it is.
+     * A command prefix that raises the priority as the launcher does for servers, honouring {@code SLOTKEEPER_NICE}.
+     * Each program runs in its own session here. Without the required permission, the program runs with normal
+     * priority.
      */
     static final List<String> PRECEDENCE = List.of(
             "sh",
@@ -45,12 +49,12 @@ final class LauncherOptions {
                 .toList();
     }
 
-    /** The launcher passes the directory of the argument files. */
+    /** Returns the JVM argument for an argument file. The launcher passes the files' directory as a system property. */
     static String file(String name) {
         return "@" + Path.of(System.getProperty("slotkeeper.jvm-options"), name + ".args");
     }
 
-    /** {@link #COORDINATOR} or {@link #QUICKSTART}, as they are without a processor limit. */
+    /** Returns the options of {@link #COORDINATOR} or {@link #QUICKSTART} for a process without a CPU limit. */
     static List<String> unlimited(List<String> options) {
         return Stream.concat(options.stream(), Stream.of("eager-compiler")).toList();
     }

@@ -4,47 +4,49 @@ import java.util.List;
 import redis.clients.jedis.HostAndPort;
 
 /**
- * A running cluster of real processes whose primaries are killed or switched. Methods block; used by one thread, except
- * {@link #close()}, which any thread may call and which harms nothing when repeated.
+ * A running cluster of real processes, whose primaries a benchmark kills or switches over. Methods block and are not
+ * thread-safe, except {@link #close()}, which is idempotent and allowed from any thread.
  */
 public interface MeasuredCluster extends Disposable {
-    /** What stands in the table, for example {@code native 15000 ms}. */
+    /** Returns the name shown in the table, for example {@code native 15000 ms}. */
     String name();
 
-    /** Where clients connect; the same for the cluster's whole life. */
+    /** Returns the client addresses, which never change. */
     List<HostAndPort> addresses();
 
     /**
-     * Kills a primary by SIGKILL.
+     * Kills a primary with SIGKILL.
      *
      * @return {@link System#nanoTime()} just before the signal was sent
      */
     long kill(HostAndPort primary);
 
-    /** Starts a killed node again, where the cluster does not do so by itself; returns before it answers. */
+    /** Restarts a killed node, unless the cluster does that itself. Returns before the node answers. */
     void revive(HostAndPort node);
 
     /**
-     * Asks for a planned promotion in the shard that owns a slot, again when it is refused, and waits until it is done.
+     * Requests a planned promotion in the shard that owns a slot, retries if it is refused, and waits until it
+     * completes.
      *
-     * @return how often it was refused before
-     * @throws BenchFailure if it was not done in time
+     * @return the number of refused attempts
+     * @throws BenchFailure on timeout
      */
     int switchOver(int slot);
 
     /**
-     * Waits until all nodes run, all replicas are in sync and everybody agrees: the next kill may come.
+     * Waits until the cluster is ready for the next kill: all nodes are running, all replicas are in sync and all views
+     * agree.
      *
-     * @throws BenchFailure if that is not so in time
+     * @throws BenchFailure on timeout
      */
     void awaitHealthy();
 
-    /** What the cluster's own processes said last, for the text of a failure; may be empty. */
+    /** Returns the end of the output of the cluster's processes, for a failure message; may be empty. */
     default String said() {
         return "";
     }
 
-    /** Ends all processes and removes all files. */
+    /** Stops all processes and removes all files. */
     @Override
     void close();
 }

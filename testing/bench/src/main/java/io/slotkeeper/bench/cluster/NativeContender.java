@@ -12,7 +12,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import redis.clients.jedis.HostAndPort;
 
-/** Redis Cluster as it is, with its own failover. */
+/** A plain Redis Cluster with its built-in failover. */
 public class NativeContender implements OwnServers {
     private static final Duration HEAL_TIMEOUT = Duration.ofSeconds(90);
     private static final int SWITCH_ATTEMPTS = 5;
@@ -30,12 +30,12 @@ public class NativeContender implements OwnServers {
         this.health = new ClusterHealth(cluster.addresses(), shards);
     }
 
-    /** Starts one whose nodes fail over after this silence ({@code cluster-node-timeout}). */
+    /** Starts a cluster with this {@code cluster-node-timeout}. */
     public static NativeContender start(BenchSetup layout, Duration nodeTimeout) {
         return start(layout, Site.loopback(layout), nodeTimeout);
     }
 
-    /** As above, with the nodes on the hosts of a site: primary and replica of a shard in different zones. */
+    /** Starts a cluster on the hosts of a site, with each shard's primary and replica in different zones. */
     public static NativeContender start(BenchSetup layout, Site site, Duration nodeTimeout) {
         AtomicInteger next = new AtomicInteger();
         return new NativeContender(
@@ -65,8 +65,8 @@ public class NativeContender implements OwnServers {
     }
 
     /**
-     * A replica gives up a manual failover after 5 s without the votes of a majority; primaries refuse theirs to a shard they
-     * voted for less than two node timeouts ago.
+     * Retries {@code CLUSTER FAILOVER}. A replica gives up after 5 s without a majority of votes, and primaries refuse
+     * to vote for a shard again within two node timeouts.
      */
     @Override
     public int switchOver(int slot) {
@@ -112,7 +112,7 @@ public class NativeContender implements OwnServers {
                 .orElseThrow(() -> new BenchFailure(name + ": no node is primary of slot " + slot + " now."));
     }
 
-    /** Any replica of a primary that answers. */
+    /** Returns any replica of a running primary. */
     final HostAndPort replicaOf(HostAndPort primary) {
         try (RedisProbe probe = new RedisProbe(primary)) {
             String id = probe.nodeId();

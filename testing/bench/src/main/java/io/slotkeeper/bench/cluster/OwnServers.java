@@ -4,9 +4,9 @@ import io.slotkeeper.testkit.RedisServer;
 import java.util.List;
 import redis.clients.jedis.HostAndPort;
 
-/** A cluster whose nodes are processes of this JVM, and stay dead until they are revived. */
+/** A cluster whose nodes are child processes of this JVM. A killed node stays down until the benchmark restarts it. */
 interface OwnServers extends MeasuredCluster {
-    /** The nodes' processes, in the order of the hosts. */
+    /** Returns the node processes, in the order of the hosts. */
     List<RedisServer> servers();
 
     @Override
@@ -23,6 +23,6 @@ interface OwnServers extends MeasuredCluster {
         return servers().stream()
                 .filter(server -> server.address().equals(address))
                 .findFirst()
-                .orElseThrow(() -> new BenchFailure(name() + ": " + address + " is none of its nodes."));
+                .orElseThrow(() -> new BenchFailure(name() + ": " + address + " is not a node of this cluster."));
     }
 }

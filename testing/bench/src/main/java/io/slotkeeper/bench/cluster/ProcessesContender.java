@@ -11,7 +11,7 @@ import java.util.function.LongConsumer;
 import java.util.function.UnaryOperator;
 import redis.clients.jedis.HostAndPort;
 
-/** As in production: one JVM for the coordinator, one for each agent. */
+/** A production-like Slotkeeper cluster, with one JVM for the coordinator and one for each agent. */
 public final class ProcessesContender extends SlotkeeperContender implements OwnServers {
     private static final Duration NODE_TIMEOUT = Duration.ofSeconds(20);
     private static final Duration LIMITED_TIMEOUT = Duration.ofMinutes(20);
@@ -29,16 +29,16 @@ public final class ProcessesContender extends SlotkeeperContender implements Own
         this.enter = layout.enter();
     }
 
-    /** Starts one and waits until it is healthy. */
+    /** Starts the cluster and waits until it is healthy. */
     public static ProcessesContender start(BenchSetup layout) {
         return start(layout, 0, UnaryOperator.identity());
     }
 
     /**
-     * As above, with nodes that are in no shard.
+     * Starts the cluster with spare nodes, and waits until it is healthy.
      *
-     * @param spares how many
-     * @param change applied to the options of every node
+     * @param spares the number of nodes that belong to no shard
+     * @param change adjusts the options of every node
      */
     public static ProcessesContender start(BenchSetup layout, int spares, UnaryOperator<RedisServerOptions> change) {
         return start(layout, spares, change, Optional.empty());
@@ -54,7 +54,7 @@ public final class ProcessesContender extends SlotkeeperContender implements Own
             contender.startControlPlane(ports, layout, limit.isPresent());
             limit.ifPresent(hold -> contender.jvms.forEach(jvm -> hold.accept(jvm.pid())));
             contender.awaitHealthy(limit.isPresent() ? LIMITED_TIMEOUT : HEAL_TIMEOUT);
-            // Not before: the cluster is formed of the nodes that come first.
+            // Start the spares' agents only now, because the cluster is formed from the nodes that register first.
             contender.startAgents(ports, layout.nodes(), count);
             return contender;
         } catch (RuntimeException e) {
@@ -64,25 +64,25 @@ public final class ProcessesContender extends SlotkeeperContender implements Own
     }
 
     /**
-     * Starts one whose JVMs have a processor limit, and waits until it is healthy: minutes.
+     * Starts a cluster whose JVMs have a CPU limit, and waits until it is healthy, which takes minutes.
      *
-     * @param limit gets the process id of each as soon as they run
+     * @param limit receives the process ID of each JVM as soon as they are running
      */
     public static ProcessesContender startLimited(BenchSetup layout, LongConsumer limit) {
         return start(layout, 0, UnaryOperator.identity(), Optional.of(limit));
     }
 
-    /** Where the nodes are that are in no shard at first. */
+    /** Returns the addresses of the nodes that start as spares. */
     public synchronized List<HostAndPort> spares() {
         return servers.stream().skip(nodes).map(RedisServer::address).toList();
     }
 
-    /** Process ids of the agents' JVMs, in the order of the nodes. */
+    /** Returns the process IDs of the agents, in the order of the nodes. */
     public List<Long> agents() {
         return jvms.stream().skip(1).map(ChildJvm::pid).toList();
     }
 
-    /** Process id of the coordinator's JVM. */
+    /** Returns the process ID of the coordinator. */
     public long coordinator() {
         return jvms.get(0).pid();
     }
@@ -92,7 +92,7 @@ public final class ProcessesContender extends SlotkeeperContender implements Own
         return servers;
     }
 
-    /** Agents before the coordinator before the nodes: nobody takes the end of a node for a crash. */
+    /** Stops the agents and the coordinator before the nodes, so that a stopping node is not mistaken for a crash. */
     @Override
     public synchronized void close() {
         jvms.forEach(ChildJvm::askToEnd);

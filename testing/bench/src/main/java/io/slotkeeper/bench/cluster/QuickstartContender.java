@@ -7,8 +7,8 @@ import java.util.List;
 import redis.clients.jedis.HostAndPort;
 
 /**
- * {@code slotkeeper quickstart} in a JVM of its own: coordinator and agents share it, the nodes are its children. It starts
- * killed nodes again by itself.
+ * Runs {@code slotkeeper quickstart} in a separate JVM. The coordinator and the agents share that JVM, and the nodes
+ * are its child processes. Quickstart restarts killed nodes itself.
  */
 public final class QuickstartContender extends SlotkeeperContender {
     private static final Duration START_TIMEOUT = Duration.ofMinutes(2);
@@ -25,12 +25,12 @@ public final class QuickstartContender extends SlotkeeperContender {
         this.topologyPort = new HostAndPort(HOST, ports.topology());
     }
 
-    /** Starts one and waits until it is writable. */
+    /** Starts the cluster and waits until it is writable. */
     public static QuickstartContender start(BenchSetup layout) {
         return start(layout, RESTART_DELAY);
     }
 
-    /** The same, with another time after which killed nodes are started again. */
+    /** Starts the cluster with a custom delay before killed nodes are restarted. */
     public static QuickstartContender start(BenchSetup layout, Duration restartDelay) {
         BenchPorts ports = BenchPorts.find(layout.nodes());
         BenchDirectory directory = BenchDirectory.create();
@@ -72,12 +72,12 @@ public final class QuickstartContender extends SlotkeeperContender {
         return now;
     }
 
-    /** Stops a node's process by SIGSTOP; its agent kills it. */
+    /** Suspends a node's process with SIGSTOP. Its agent then kills it. */
     public void freeze(HostAndPort primary) {
         Signals.send("STOP", processOf(primary).pid());
     }
 
-    /** Where any client of Redis Cluster hears of the nodes. */
+    /** Returns the port on which any Redis Cluster client can discover the nodes. */
     public HostAndPort topologyPort() {
         return topologyPort;
     }
@@ -87,18 +87,17 @@ public final class QuickstartContender extends SlotkeeperContender {
         return process.said();
     }
 
-    /** The process behind a port, as it says itself. */
+    /** Returns the process behind a port, according to its {@code INFO}. */
     private ProcessHandle processOf(HostAndPort node) {
         process.requireAlive();
         try (RedisProbe probe = new RedisProbe(node)) {
             long pid = Long.parseLong(probe.info("process_id"));
             return ProcessHandle.of(pid)
-                    .orElseThrow(() -> new BenchFailure("The redis-server at " + node + " says it is pid " + pid
-                            + ", but there is no such process. Is another redis-server on that port?"));
+                    .orElseThrow(() -> new BenchFailure("The redis-server at " + node + " reports PID " + pid + ", but there is no such process. Is another redis-server on that port?"));
         }
     }
 
-    /** Nothing to do: quickstart starts it again by itself. */
+    /** Only checks that quickstart is running, because quickstart restarts the node itself. */
     @Override
     public void revive(HostAndPort node) {
         process.requireAlive();

@@ -18,8 +18,9 @@ import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.exceptions.JedisException;
 
 /**
- * Redis with three Sentinels, as its manual shows it: primaries with their replicas, not in cluster mode, so that each shard is a
- * Redis of its own. Node i is primary of shard i at first, node i + shards its replica. Used by one thread, except {@link #close()}.
+ * Redis with three Sentinels, set up as in the Redis manual. The nodes are not in cluster mode, so each shard is an
+ * independent primary with its replicas. Initially, node i is the primary of shard i, and node i + shards is its
+ * replica. Not thread-safe, except {@link #close()}.
  */
 public final class SentinelGroup implements AutoCloseable {
     private static final Duration NODE_TIMEOUT = Duration.ofSeconds(20);
@@ -32,7 +33,7 @@ public final class SentinelGroup implements AutoCloseable {
     private final List<RedisServer> servers = new ArrayList<>();
     private final List<Sentinel> sentinels = new ArrayList<>();
 
-    /** One Sentinel; its configuration is its memory, so it is written once. */
+    /** One Sentinel. It stores its state in its config file, so the file is written only once. */
     private final class Sentinel {
         private final int number;
         private final HostAndPort address;
@@ -76,7 +77,7 @@ public final class SentinelGroup implements AutoCloseable {
                 List<?> fields = (List<?>) probe.command("SENTINEL", "MASTER", "s" + shard);
                 HostAndPort named = new HostAndPort(field(fields, "ip"), Integer.parseInt(field(fields, "port")));
                 if (!named.equals(primaryOf(shard).orElse(null))) {
-                    return Optional.of(address + " takes " + named + " for the primary of shard " + shard);
+                    return Optional.of(address + " reports " + named + " as the primary of shard " + shard);
                 }
                 if (!field(fields, "flags").equals("master")) {
                     return Optional.of(address + " sees shard " + shard + " as " + field(fields, "flags"));
@@ -92,7 +93,7 @@ public final class SentinelGroup implements AutoCloseable {
                         == layout.replicas();
                 return replicas
                         ? Optional.empty()
-                        : Optional.of(address + " does not see all replicas of shard " + shard + " in order");
+                        : Optional.of(address + " does not see all replicas of shard " + shard + " as healthy");
             } catch (JedisException e) {
                 return Optional.of("the Sentinel at " + address + " does not answer (" + e.getMessage() + ")");
             }
@@ -109,7 +110,7 @@ public final class SentinelGroup implements AutoCloseable {
         this.site = site;
     }
 
-    /** Starts one and waits until it is healthy. */
+    /** Starts the group and waits until it is healthy. */
     public static SentinelGroup start(BenchSetup layout, Site site, Duration downAfter) {
         SentinelGroup group = new SentinelGroup(layout, site);
         try {
@@ -149,12 +150,15 @@ public final class SentinelGroup implements AutoCloseable {
         }
     }
 
-    /** All nodes. */
+    /** Returns all nodes. */
     public List<RedisServer> servers() {
         return servers;
     }
 
-    /** The one node of a shard that calls itself primary and has the shard's replicas; empty while there is none. */
+    /**
+     * Returns the node of a shard that reports itself as the primary with all the shard's replicas; empty if there is
+     * none.
+     */
     public Optional<HostAndPort> primaryOf(int shard) {
         return IntStream.iterate(shard, i -> i < servers.size(), i -> i + layout.shards())
                 .mapToObj(i -> servers.get(i).address())
@@ -167,12 +171,12 @@ public final class SentinelGroup implements AutoCloseable {
             RedisProbe.Role role = probe.role();
             return role.primary() && role.replicas() == layout.replicas();
         } catch (JedisException e) {
-            // Down: not the primary.
+            // A node that is down is not the primary.
             return false;
         }
     }
 
-    /** SIGKILL to one of the Sentinels: none of them leads before there is a failover. */
+    /** Sends SIGKILL to one Sentinel. Any will do, because Sentinels elect a leader only for a failover. */
     public void killSentinel() {
         sentinels.get(0).process.destroyForcibly();
     }
@@ -182,7 +186,7 @@ public final class SentinelGroup implements AutoCloseable {
         sentinels.stream().filter(each -> !each.process.isAlive()).forEach(Sentinel::start);
     }
 
-    /** Waits until every Sentinel sees every shard whole and every replica is in sync. */
+    /** Waits until every Sentinel sees every shard as healthy, and every replica is in sync. */
     public void awaitHealthy() {
         Polls.until(this::missing, "Sentinel", HEAL_TIMEOUT);
     }
@@ -193,9 +197,9 @@ public final class SentinelGroup implements AutoCloseable {
                 return Optional.of("shard " + shard + " has no primary with all its replicas");
             }
             for (Sentinel sentinel : sentinels) {
-                Optional<String> missing = sentinel.missing(shard);
-                if (missing.isPresent()) {
-                    return missing;
+                Optional<String> problem = sentinel.missing(shard);
+                if (problem.isPresent()) {
+                    return problem;
                 }
             }
         }

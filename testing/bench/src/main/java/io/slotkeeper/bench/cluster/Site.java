@@ -10,12 +10,15 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 
 /**
- * Where the parts of a cluster run: node i on host {@code ni}, what watches and decides on {@code w1} to {@code w3}; or all on
- * the loopback address. The nodes of each shard are in zones a and b in turn, if node i is primary of shard i and node i + shards
- * its replica, and so are the primaries. Zone a has {@code w1} too, zone b {@code w2}; {@code w3} is in zone c. Thread-safe.
+ * Places the processes of a cluster on hosts. Node i runs on host {@code ni}, and the coordinators or Sentinels run on
+ * {@code w1} to {@code w3}. Alternatively, everything runs on the loopback address.
+ *
+ * <p>If node i is the primary of shard i and node i + shards is its replica, then the nodes of each shard alternate
+ * between zones a and b, and so do the primaries. Host {@code w1} is in zone a, {@code w2} in zone b, and {@code w3} in
+ * zone c. Thread-safe.
  */
 public final class Site implements Disposable {
-    /** How many hosts there are for what watches and decides. */
+    /** The number of hosts for coordinators or Sentinels. */
     public static final int WATCHERS = 3;
 
     private static final String LOOPBACK = "127.0.0.1";
@@ -30,17 +33,20 @@ public final class Site implements Disposable {
         this.nodes = nodes;
     }
 
-    /** All on the loopback address. */
+    /** Returns a site in which everything runs on the loopback address. */
     public static Site loopback(BenchSetup layout) {
         return loopback(layout.shards(), layout.nodes());
     }
 
-    /** The same for nodes that are no servers. */
+    /** Returns a loopback site for simulated nodes. */
     public static Site loopback(int shards, int nodes) {
         return new Site(Optional.empty(), shards, nodes);
     }
 
-    /** Hosts with networks of their own where there can be such, see {@link #missing()}, else the loopback address. */
+    /**
+     * Returns a site with one network namespace per host, or a loopback site if namespaces are not available; see
+     * {@link #missing()}.
+     */
     public static Site ofHosts(BenchSetup layout) {
         if (missing().isPresent()) {
             return loopback(layout);
@@ -51,22 +57,22 @@ public final class Site implements Disposable {
         return new Site(Optional.of(TestNetwork.create(names)), layout.shards(), layout.nodes());
     }
 
-    /** Why networks cannot be cut here; empty where they can. */
+    /** Returns why network cuts are not available here; empty if they are. */
     public static Optional<String> missing() {
         return TestNetwork.missing();
     }
 
-    /** Zone of a node. */
+    /** Returns the zone of a node. */
     public String zone(int node) {
         return (node + node / shards) % 2 == 0 ? "a" : "b";
     }
 
-    /** Address of a node. */
+    /** Returns the address of a node. */
     public String node(int index) {
         return address("n" + index);
     }
 
-    /** Address of what watches, from 1. */
+    /** Returns the address of a coordinator or Sentinel, counted from 1. */
     public String watcher(int number) {
         return address("w" + number);
     }
@@ -75,12 +81,12 @@ public final class Site implements Disposable {
         return network.map(hosts -> hosts.host(host).address()).orElse(LOOPBACK);
     }
 
-    /** What to put before the command of a node, or of what is beside it. */
+    /** Returns the command prefix that runs a process on a node's host. */
     public List<String> enterNode(int index) {
         return enter("n" + index);
     }
 
-    /** What to put before the command of what watches. */
+    /** Returns the command prefix that runs a process on the host of a coordinator or Sentinel. */
     public List<String> enterWatcher(int number) {
         return enter("w" + number);
     }
@@ -89,15 +95,15 @@ public final class Site implements Disposable {
         return network.map(hosts -> hosts.host(host).enter()).orElse(List.of());
     }
 
-    /** Options of a node that runs there. */
+    /** Returns the options that run a node on its host. */
     RedisServerOptions place(RedisServerOptions options, int index) {
         return network.map(hosts -> options.withHost(hosts.host("n" + index))).orElse(options);
     }
 
     /**
-     * Cuts a node's host off from everybody, silently.
+     * Silently cuts a node's host off from all other hosts.
      *
-     * @return {@link System#nanoTime()} just before
+     * @return {@link System#nanoTime()} just before the cut
      */
     public long cutNode(int index) {
         TestNetwork hosts = network.orElseThrow();
@@ -105,9 +111,9 @@ public final class Site implements Disposable {
     }
 
     /**
-     * Cuts a zone off: its hosts still reach each other.
+     * Partitions a zone from the rest. Its hosts can still reach each other.
      *
-     * @return {@link System#nanoTime()} just before
+     * @return {@link System#nanoTime()} just before the cut
      */
     public long cutZone(String zone) {
         TestNetwork hosts = network.orElseThrow();
@@ -119,7 +125,7 @@ public final class Site implements Disposable {
         return hosts.island(together);
     }
 
-    /** Ends all cuts. */
+    /** Removes all cuts. */
     public void mend() {
         network.ifPresent(TestNetwork::heal);
     }

@@ -8,21 +8,25 @@ import java.util.stream.IntStream;
 import redis.clients.jedis.HostAndPort;
 
 /**
- * Who owns what just now, by the nodes' own word.
+ * The current owner of a slot, according to the nodes themselves.
  *
- * @param primary of the slot asked about
- * @param slots all that it owns
+ * @param primary the primary of the slot
+ * @param slots all slots of that primary
  */
 public record SlotOwner(HostAndPort primary, BitSet slots) {
-    /** A slot in the middle of each shard's part; the parts are equal in all contenders, give or take a slot. */
+    /**
+     * Returns a slot in the middle of a shard's range. The ranges are the same in all systems under test, give or take
+     * a slot.
+     */
     public static int slotOfShard(int index, int shards) {
         return (int) ((2L * index + 1) * NativeCluster.SLOTS / (2L * shards));
     }
 
     /**
-     * Slots for a load, one of each shard in turn, so that a writer comes to every shard within a few writes.
+     * Returns slots for a write load, alternating between the shards, so that a writer reaches every shard within a few
+     * writes.
      *
-     * @param perShard how many of each, evenly over its part
+     * @param perShard the number of slots per shard, spread evenly over its range
      */
     public static List<Integer> interleaved(int shards, int perShard) {
         return IntStream.range(0, perShard * shards)
@@ -36,9 +40,9 @@ public record SlotOwner(HostAndPort primary, BitSet slots) {
     }
 
     /**
-     * Reads it.
+     * Queries the nodes for the owner of a slot.
      *
-     * @throws BenchFailure if nobody calls itself primary of the slot
+     * @throws BenchFailure if no node reports itself as the primary of the slot
      */
     public static SlotOwner of(int slot, List<HostAndPort> nodes) {
         return ClusterView.read(nodes).primaries().stream()

@@ -11,9 +11,9 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import redis.clients.jedis.HostAndPort;
 
-/** A cluster under Slotkeeper, whose control plane runs in JVMs of its own. */
+/** A Slotkeeper cluster whose control plane runs in separate JVMs. */
 public abstract class SlotkeeperContender implements MeasuredCluster {
-    /** Everything listens here. */
+    /** The address on which all processes listen. */
     static final String HOST = "127.0.0.1";
 
     static final Duration HEAL_TIMEOUT = Duration.ofMinutes(2);
@@ -38,7 +38,7 @@ public abstract class SlotkeeperContender implements MeasuredCluster {
         this.health = new ClusterHealth(nodes, shards);
     }
 
-    /** Its REST interface. */
+    /** Returns the client for the REST API. */
     public final CoordinatorClient client() {
         return client;
     }
@@ -53,7 +53,10 @@ public abstract class SlotkeeperContender implements MeasuredCluster {
         return health.nodes();
     }
 
-    /** A refusal is a failure here ({@link io.slotkeeper.admin.ProblemException}): a healthy shard gives no reason. */
+    /**
+     * Does not retry. A healthy shard has no reason to refuse, so a refusal is a failure
+     * ({@link io.slotkeeper.admin.ProblemException}).
+     */
     @Override
     public final int switchOver(int slot) {
         String shard = Json.text(Json.parse(client.get("/v1/slots/" + slot)).path("shard"));
@@ -62,8 +65,8 @@ public abstract class SlotkeeperContender implements MeasuredCluster {
     }
 
     /**
-     * Besides the nodes' own view, every coordinator must know that every replica is in sync and every shard whole: with one of three
-     * still on its way back, the loss of the next would leave no majority.
+     * Waits until the nodes and every coordinator report that all shards are healthy and all replicas in sync. If one
+     * of three coordinators were still recovering, losing another would break the quorum.
      */
     @Override
     public final void awaitHealthy() {
@@ -84,7 +87,7 @@ public abstract class SlotkeeperContender implements MeasuredCluster {
     private static Optional<String> missingAt(CoordinatorClient coordinator) {
         try {
             return Health.complaint(Json.parse(coordinator.get("/v1/status")))
-                    .map(text -> "a coordinator says: " + text);
+                    .map(text -> "a coordinator reports: " + text);
         } catch (CommandFailure e) {
             return Optional.of("a coordinator does not answer: " + e.getMessage());
         }

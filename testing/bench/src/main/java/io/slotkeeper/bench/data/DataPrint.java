@@ -9,11 +9,12 @@ import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.exceptions.JedisDataException;
 
 /**
- * Type, value and remaining time of every key of a data set, to be compared before and after. The value counts as its
- * {@code DEBUG DIGEST-VALUE}, which does not depend on the order in which a server keeps elements.
+ * A fingerprint of a data set: the type, value and expiry of every key, for comparing before and after an operation.
+ * Values are compared by {@code DEBUG DIGEST-VALUE}, which does not depend on the order in which a server stores
+ * elements.
  */
 public final class DataPrint {
-    /** {@code MIGRATE} passes on the time that is left, not the time of the end. */
+    /** The tolerance for expiry times. {@code MIGRATE} transfers the remaining TTL, not the absolute expiry time. */
     private static final long TOLERANCE_MILLIS = 5_000;
 
     private static final int CHUNK = 200;
@@ -32,12 +33,12 @@ public final class DataPrint {
         this.ends = new long[keys];
     }
 
-    /** Reads all keys where they are now. */
+    /** Reads all keys from their current primaries. */
     public static DataPrint of(DataSet data, List<HostAndPort> nodes) {
         return of(data, Pipelines.owners(nodes));
     }
 
-    /** Reads all keys of a server that is in no cluster. */
+    /** Reads all keys from a standalone server. */
     public static DataPrint at(DataSet data, HostAndPort server) {
         return of(data, Pipelines.everywhere(server));
     }
@@ -48,7 +49,7 @@ public final class DataPrint {
         return print;
     }
 
-    /** How many keys the primaries among some nodes hold, whatever they are. */
+    /** Returns the total number of keys on the primaries among these nodes, including keys outside the data set. */
     public static long count(List<HostAndPort> nodes) {
         return ClusterView.read(nodes).primaries().stream()
                 .mapToLong(primary -> {
@@ -59,12 +60,12 @@ public final class DataPrint {
                 .sum();
     }
 
-    /** Writes a data set; fails at a write that is refused, whose key would look lost. */
+    /** Writes a data set. Fails if a write is refused, because its key would later appear to be lost. */
     public static void write(DataSet data, List<HostAndPort> nodes) {
         write(data, Pipelines.owners(nodes));
     }
 
-    /** Writes it to a server that is in no cluster. */
+    /** Writes a data set to a standalone server. */
     public static void writeAt(DataSet data, HostAndPort server) {
         write(data, Pipelines.everywhere(server));
     }
@@ -112,7 +113,7 @@ public final class DataPrint {
         }
     }
 
-    /** How many keys differ, by type, value or time. */
+    /** Returns the number of keys whose type, value or expiry differs. */
     public int differences(DataPrint after) {
         int differences = 0;
         for (int i = 0; i < values.length; i++) {
@@ -125,7 +126,7 @@ public final class DataPrint {
         return differences;
     }
 
-    /** How many keys are missing. */
+    /** Returns the number of missing keys. */
     public int missing() {
         int missing = 0;
         for (long value : values) {

@@ -8,13 +8,13 @@ import java.util.OptionalLong;
 import java.util.SplittableRandom;
 
 /**
- * Keys of all types over all slots, the same for every contender. Half are strings, the others lists, sets, sorted sets, hashes
- * and streams. Values are of 32 bytes to 64 KiB, each size half as frequent as the half of it; every tenth key expires in about
- * a day.
+ * A set of keys of all types, spread over all slots, which is the same for every system under test. Half of the keys
+ * are strings, and the rest are lists, sets, sorted sets, hashes and streams. Values range from 32 bytes to 64 KiB, and
+ * each doubling of the size is half as frequent. Every tenth key expires in about a day.
  *
- * @param keys how many
- * @param seed of the values
- * @param expiryMillis when the first of the keys that expire does, milliseconds since 1970
+ * @param keys the number of keys
+ * @param seed the seed for the values
+ * @param expiryMillis when the first expiring key expires, in milliseconds since 1970
  */
 public record DataSet(int keys, long seed, long expiryMillis) {
     private static final int SMALLEST = 32;
@@ -24,7 +24,7 @@ public record DataSet(int keys, long seed, long expiryMillis) {
     private static final long DAY_MILLIS = 86_400_000;
     private static final byte[] LETTERS = letters();
 
-    /** Those that expire begin to in a day. */
+    /** Creates a data set whose first key expires in a day. */
     public DataSet(int keys) {
         this(keys, 1, System.currentTimeMillis() + DAY_MILLIS);
     }
@@ -41,7 +41,7 @@ public record DataSet(int keys, long seed, long expiryMillis) {
         return index % EXPIRES_EVERY == 0 ? OptionalLong.of(expiryMillis + index) : OptionalLong.empty();
     }
 
-    /** The words of the command that writes a key. */
+    /** Returns the command that writes a key, with its arguments. */
     List<byte[]> command(int index) {
         SplittableRandom random = new SplittableRandom(seed + index);
         int size = SMALLEST << Math.min(DOUBLINGS, Long.numberOfTrailingZeros(random.nextLong()));
@@ -56,7 +56,9 @@ public record DataSet(int keys, long seed, long expiryMillis) {
         };
     }
 
-    /** Names are numbered, so that they differ and can be scores. */
+    /**
+     * Appends the elements of a collection. Field names are numbers, so that they are distinct and can serve as scores.
+     */
     private static List<byte[]> elements(List<byte[]> begin, int size, SplittableRandom random, boolean pairs) {
         List<byte[]> words = new ArrayList<>(begin);
         for (int i = 0; i * ELEMENT < size; i++) {

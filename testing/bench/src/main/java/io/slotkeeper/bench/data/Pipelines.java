@@ -16,22 +16,25 @@ import redis.clients.jedis.Connection;
 import redis.clients.jedis.DefaultJedisClientConfig;
 import redis.clients.jedis.HostAndPort;
 
-/** Works through a data set at all primaries side by side, each with one connection and its own keys in long pipelines. */
+/**
+ * Processes a data set on all primaries in parallel. Each primary gets one connection, and its keys are sent in long
+ * pipelines.
+ */
 final class Pipelines {
     private static final int TIMEOUT_MILLIS = 60_000;
 
     private Pipelines() {}
 
-    /** What is done with some keys of one primary. */
+    /** Processes a chunk of one primary's keys. */
     @FunctionalInterface
     interface Work {
         void run(Connection primary, int[] keys);
     }
 
     /**
-     * Blocks until all is done.
+     * Processes all keys, and blocks until that is done.
      *
-     * @param chunk most keys of one call
+     * @param chunk the maximum number of keys per call
      * @throws BenchFailure if a primary does not answer
      */
     static void run(DataSet data, HostAndPort[] owners, int chunk, Work work) {
@@ -59,7 +62,7 @@ final class Pipelines {
         }
     }
 
-    /** The primary of each slot. */
+    /** Returns the primary of each slot. */
     static HostAndPort[] owners(List<HostAndPort> nodes) {
         HostAndPort[] owners = new HostAndPort[NativeCluster.SLOTS];
         for (ClusterView.Primary primary : ClusterView.read(nodes).primaries()) {
@@ -68,7 +71,7 @@ final class Pipelines {
         return owners;
     }
 
-    /** One server for all. */
+    /** Returns an owner table in which one server owns all slots. */
     static HostAndPort[] everywhere(HostAndPort server) {
         HostAndPort[] owners = new HostAndPort[NativeCluster.SLOTS];
         Arrays.fill(owners, server);
@@ -94,7 +97,7 @@ final class Pipelines {
         }
     }
 
-    /** Sends without waiting for the reply. */
+    /** Sends a command without waiting for the reply. */
     static void send(Connection connection, byte[] command, byte[]... arguments) {
         connection.sendCommand(() -> command, arguments);
     }

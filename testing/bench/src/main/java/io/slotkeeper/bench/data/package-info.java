@@ -1,2 +1,2 @@
-/** Keys of all types, written, read and compared. */
+/** Writes, reads and compares data sets with keys of all types. */
 package io.slotkeeper.bench.data;

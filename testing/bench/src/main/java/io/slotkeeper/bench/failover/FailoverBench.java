@@ -17,16 +17,16 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * Slotkeeper, the floor and native clusters one after the other, never two at a time, under the same load.
+ * Measures the failovers of Slotkeeper, the floor and native clusters under the same load, one cluster at a time.
  *
- * @param rest before Slotkeeper's first kill; the others have no JVM that could get cold
+ * @param rest the idle time before Slotkeeper's first kill; the other systems have no JVM that could go cold
  */
 public record FailoverBench(BenchSetup layout, LoadShape load, Kills kills, Duration rest, Consumer<String> progress) {
-    /** Redis elects only with the votes of a majority of at least three primaries. */
+    /** A Redis Cluster election needs a majority of votes among at least three primaries. */
     private static final int NATIVE_NEEDS_SHARDS = 3;
 
     /**
-     * How often to kill.
+     * The number of kills for each system.
      *
      * @param ours for Slotkeeper and the floor
      * @param natives for native clusters, by node timeout in milliseconds
@@ -36,15 +36,16 @@ public record FailoverBench(BenchSetup layout, LoadShape load, Kills kills, Dura
         private static final int SLOW = 3;
         private static final int FAST = 10;
 
-        /** Copies. */
+        /** Copies the map. */
         public Kills {
             natives = Map.copyOf(natives);
         }
 
         /**
-         * A few for a slow native cluster, because each takes as long as its node timeout and more.
+         * Returns the kill counts. A native cluster with a long node timeout gets few kills, because each one takes at
+         * least that timeout.
          *
-         * @param natively for each of them; 0 for 10 below a timeout of 5 s and 3 above
+         * @param natively the kills for each native cluster; 0 means 10 for a timeout below 5 s, and 3 otherwise
          */
         public static Kills of(int ours, List<Integer> nodeTimeouts, int natively) {
             Map<Integer, Integer> natives = new LinkedHashMap<>();
@@ -55,7 +56,7 @@ public record FailoverBench(BenchSetup layout, LoadShape load, Kills kills, Dura
         }
     }
 
-    /** Runs everything; contenders that fail are part of the result. */
+    /** Measures all systems. A system that fails is reported in the result. */
     public Report run(BenchSession session, Supplier<SlotkeeperContender> slotkeeper) {
         List<String> notes = new ArrayList<>();
         FailoverOutcome ours = measure(session, "slotkeeper", slotkeeper, kills.ours(), rest);

@@ -5,14 +5,14 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What became of one contender.
+ * The result of one system under test.
  *
- * @param name of the contender
- * @param kills how many were wanted
- * @param recoveryNanos from each kill to the first accepted write
- * @param failure why it stopped before the last kill, or what else was wrong
- * @param writes what became of the acknowledged writes; absent after a failure
- * @param evidence of Slotkeeper only
+ * @param name the name of the system
+ * @param kills the planned number of kills
+ * @param recoveryNanos the time from each kill to the first accepted write
+ * @param failure why the run stopped early, or what else went wrong
+ * @param writes the check of the acknowledged writes; empty after a failure
+ * @param evidence what Slotkeeper itself reported; empty for other systems
  */
 record FailoverOutcome(
         String name,
@@ -21,12 +21,12 @@ record FailoverOutcome(
         Optional<String> failure,
         Optional<HistoryChecker.Report> writes,
         Optional<SlotkeeperEvidence> evidence) {
-    /** Copies. */
+    /** Copies the list. */
     FailoverOutcome {
         recoveryNanos = List.copyOf(recoveryNanos);
     }
 
-    /** Whether every kill was recovered from and told of as it must be. */
+    /** Returns whether the system recovered from every kill and published each failover correctly. */
     boolean clean() {
         return failure.isEmpty()
                 && evidence.map(seen -> seen.stream().faults().isEmpty()).orElse(true);

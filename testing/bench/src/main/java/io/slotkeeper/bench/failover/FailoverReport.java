@@ -16,28 +16,28 @@ import java.util.OptionalDouble;
 import java.util.TreeMap;
 
 /**
- * The figures of one run.
+ * The results of one run of the failover benchmark.
  *
  * @param ours Slotkeeper
- * @param floor the bare external trigger
- * @param natives by node timeout in milliseconds
+ * @param floor the promotion that the benchmark triggers directly
+ * @param natives the native clusters, by node timeout in milliseconds
  */
 record FailoverReport(
         FailoverOutcome ours, FailoverOutcome floor, Map<Integer, FailoverOutcome> natives, List<String> notes)
         implements Report {
-    /** Copies, in the order of the timeouts. */
+    /** Copies the collections, and sorts the native clusters by timeout. */
     FailoverReport {
         natives = new TreeMap<>(natives);
         notes = List.copyOf(notes);
     }
 
-    /** Whether every contender recovered from every kill, and Slotkeeper told of each as it must. */
+    /** Returns whether every system recovered from every kill, and Slotkeeper published each failover correctly. */
     @Override
     public boolean clean() {
         return all().stream().allMatch(FailoverOutcome::clean);
     }
 
-    /** Native p50 over ours; empty when one of them has no figure. */
+    /** Returns the native p50 divided by Slotkeeper's; empty if either has no measurement. */
     OptionalDouble ratio(int nodeTimeout) {
         FailoverOutcome theirs = natives.get(nodeTimeout);
         return theirs == null
@@ -48,7 +48,7 @@ record FailoverReport(
                         / Distribution.ofNanos(ours.recoveryNanos()).p50());
     }
 
-    /** Tables and sentences for people; the last line is the ratio. */
+    /** Prints the tables and notes. The last line is the ratio. */
     @Override
     public void print(Terminal terminal) {
         terminal.line("kill -9 of a primary -> first accepted write, milliseconds");
@@ -130,7 +130,7 @@ record FailoverReport(
         return Json.write(document());
     }
 
-    /** For programs. */
+    /** Returns the content of the JSON document. */
     Map<String, Object> document() {
         Map<String, Object> json = new LinkedHashMap<>();
         json.put("variants", all().stream().map(FailoverReport::json).toList());

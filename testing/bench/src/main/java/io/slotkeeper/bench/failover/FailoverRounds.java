@@ -23,29 +23,35 @@ import java.util.function.Consumer;
 import redis.clients.jedis.exceptions.JedisException;
 
 /**
- * Kills primaries of one cluster under load, one shard after the other:
+ * Kills the primaries of one cluster under load, one shard after the other:
  *
  * <ol>
- *   <li>let the load run until it is warm, also in what it does after an error, once;
- *   <li>wait until everything is in sync, then for some writes and a random part of a heartbeat interval;
- *   <li>SIGKILL the shard's primary;
- *   <li>the time ends with the OK of a write to that shard that was <em>sent</em> after the signal and answered by another
- *       node;
- *   <li>start the killed node again; it must come back as a replica in sync.
+ *   <li>Once, warm up the load, including its error handling.
+ *   <li>Wait until all replicas are in sync, then for some writes, and then for a random part of a heartbeat interval.
+ *   <li>Send SIGKILL to the shard's primary.
+ *   <li>Stop the clock at the OK for a write to that shard that was <em>sent</em> after the signal and accepted by
+ *       another node.
+ *   <li>Restart the killed node, which must come back as a replica in sync.
  * </ol>
  *
- * <p>In the end every acknowledged write is read back. Used by one thread.
+ * <p>At the end, every acknowledged write is read back. Not thread-safe.
  */
 final class FailoverRounds {
     private static final Duration RECOVERY_LIMIT = Duration.ofSeconds(45);
     private static final Duration WRITES_LIMIT = Duration.ofSeconds(30);
     private static final int WRITES_BETWEEN = 200;
-    /** By then the JVM that writes has compiled what it does; the time that takes is not the contender's. */
+    /**
+     * After this many writes, the writers' JVM has finished its JIT warm-up, which must not count against the system
+     * under test.
+     */
     private static final int WRITES_BEFORE = 5000;
 
     private static final long MAX_OFFSET_NANOS = TimeUnit.MILLISECONDS.toNanos(300);
 
-    /** The writers keep the time. Looking for it takes a processor from the failover, for 9 ms at the first kill of the first contender. */
+    /**
+     * How long to wait before polling for the result. The writers record the time themselves, and polling takes CPU
+     * time from the failover: 9 ms at the first kill of the first system.
+     */
     private static final long UNWATCHED_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
 
     private final MeasuredCluster cluster;
@@ -61,7 +67,10 @@ final class FailoverRounds {
         this.progress = progress;
     }
 
-    /** Runs all kills, after the healthy cluster was left alone for so long. A cluster that does not recover is an outcome, not an exception. */
+    /**
+     * Leaves the healthy cluster idle for the given time, and then runs all kills. A cluster that does not recover
+     * yields a failed outcome, not an exception.
+     */
     FailoverOutcome run(Duration rest) {
         try {
             cluster.awaitHealthy();
@@ -82,7 +91,7 @@ final class FailoverRounds {
         if (rest.isZero()) {
             return;
         }
-        progress.accept(cluster.name() + ": at rest for " + rest.toSeconds() + " s");
+        progress.accept(cluster.name() + ": idle for " + rest.toSeconds() + " s");
         try {
             Thread.sleep(rest.toMillis());
         } catch (InterruptedException e) {
@@ -113,7 +122,7 @@ final class FailoverRounds {
 
     private void killOnce(int kill, WriteLoad load, KillWitness witness) {
         load.awaitMore(WRITES_BETWEEN, WRITES_LIMIT);
-        // At any moment between two heartbeats.
+        // Kill at a random point between two heartbeats.
         LockSupport.parkNanos(ThreadLocalRandom.current().nextLong(MAX_OFFSET_NANOS));
         SlotOwner target =
                 SlotOwner.of(SlotOwner.slotOfShard(kill % shape.shards(), shape.shards()), cluster.addresses());

@@ -2,9 +2,9 @@ package io.slotkeeper.bench.failover;
 
 import redis.clients.jedis.HostAndPort;
 
-/** Looks at what a contender says about its failovers, beside the time measured from outside. */
+/** Collects what a system reports about its own failovers, in addition to the time measured from outside. */
 interface KillWitness extends AutoCloseable {
-    /** For a contender that says nothing. */
+    /** The observer for a system that reports nothing. */
     KillWitness NONE = new KillWitness() {
         @Override
         public void afterRecovery(long killedAtNanos, HostAndPort killed) {}
@@ -16,10 +16,10 @@ interface KillWitness extends AutoCloseable {
         public void close() {}
     };
 
-    /** The first write was accepted. */
+    /** Called when the first write after a kill has been accepted. */
     void afterRecovery(long killedAtNanos, HostAndPort killed);
 
-    /** The killed node is back and in sync. */
+    /** Called when the killed node is back and in sync. */
     void afterHealing();
 
     @Override

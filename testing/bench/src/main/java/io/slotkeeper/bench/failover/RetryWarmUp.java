@@ -16,8 +16,8 @@ import java.util.stream.Stream;
 import redis.clients.jedis.HostAndPort;
 
 /**
- * Has writers meet a closed port and a node that sends them elsewhere, until this JVM has compiled what they do after a kill. Otherwise
- * the first contender shares the processors with that work, and no other does. Nothing is written. Stateless.
+ * Warms up the JIT for the writers' retry path, by sending them to a closed port and to a node that redirects them.
+ * Otherwise only the first system under test would share the CPUs with that compilation. No key is written. Stateless.
  */
 final class RetryWarmUp {
 
@@ -27,10 +27,10 @@ final class RetryWarmUp {
 
     private RetryWarmUp() {}
 
-    /** Blocks for about a second; the cluster is healthy and has two nodes or more. */
+    /** Runs the warm-up, which takes about a second. The cluster must be healthy and have at least two nodes. */
     static void run(List<HostAndPort> nodes) {
         HostAndPort owner = SlotOwner.of(0, nodes).primary();
-        // Bound, so that nobody else can listen there.
+        // Bind the port without listening, so that no other process can listen on it.
         try (Socket closed = new Socket()) {
             closed.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
             Stream<HostAndPort> other =

@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import redis.clients.jedis.HostAndPort;
 
-/** Reads the slot stream and the history of a cluster under Slotkeeper. Used by one thread. */
+/** Reads the slot stream and the history of a Slotkeeper cluster. Not thread-safe. */
 final class SlotkeeperWitness implements KillWitness {
     private static final Duration FRAME_TIMEOUT = Duration.ofSeconds(10);
     private static final int HISTORY_LIMIT = 1000;
@@ -28,7 +28,7 @@ final class SlotkeeperWitness implements KillWitness {
     private int activations;
     private long estimatedLossBytes;
 
-    /** Subscribes. */
+    /** Subscribes to the slot stream, and skips the existing history. */
     SlotkeeperWitness(CoordinatorClient client) {
         this.client = client;
         this.stream = StreamWatch.start(client);
@@ -62,7 +62,7 @@ final class SlotkeeperWitness implements KillWitness {
         }
     }
 
-    /** What was seen; to be asked after the last kill. */
+    /** Returns the observations. Call this after the last kill. */
     SlotkeeperEvidence evidence() {
         List<String> all = new ArrayList<>(faults);
         all.addAll(stream.faults());
@@ -84,7 +84,7 @@ final class SlotkeeperWitness implements KillWitness {
 
     private void take(JsonNode figures) {
         activations++;
-        // -1: unknown, counts as nothing.
+        // An unknown loss is reported as -1, and counts as 0.
         estimatedLossBytes += Math.max(0, figures.path("estimatedLossBytes").asLong());
         phaseNanos.forEach((phase, values) -> {
             JsonNode micros = figures.path(phase + "Micros");
@@ -94,7 +94,7 @@ final class SlotkeeperWitness implements KillWitness {
         });
     }
 
-    /** Those since the last call. */
+    /** Returns the history events since the last call. */
     private List<JsonNode> newEntries() {
         String query = "/v1/history?limit=" + HISTORY_LIMIT + "&since=" + sequence;
         List<JsonNode> entries =

@@ -13,11 +13,11 @@ import java.util.concurrent.TimeUnit;
 import redis.clients.jedis.HostAndPort;
 
 /**
- * A subscriber of the WebSocket stream on a thread of its own, from {@link #start} to {@link #close}. Checks that the
- * versions grow by one with every frame. Thread-safe.
+ * Subscribes to the WebSocket stream on its own thread, from {@link #start} to {@link #close}. It checks that every
+ * frame increases the version by one. Thread-safe.
  */
 public final class StreamWatch implements AutoCloseable {
-    /** A coordinator with a twentieth of a core may still be warming up. */
+    /** The timeout is long because a coordinator limited to a twentieth of a core may still be warming up. */
     private static final Duration FIRST_FRAME = Duration.ofMinutes(1);
 
     private static final long END_SECONDS = 5;
@@ -58,10 +58,10 @@ public final class StreamWatch implements AutoCloseable {
     }
 
     /**
-     * How long after an instant the first change frame came that names another primary for the shard of a node.
+     * Returns the delay until the first change frame that replaces a node as its shard's primary.
      *
-     * @param sinceNanos as from {@link System#nanoTime()}
-     * @return nanoseconds; empty while none has come
+     * @param sinceNanos the start of the delay, from {@link System#nanoTime()}
+     * @return nanoseconds; empty if no such frame has arrived
      */
     synchronized Optional<Long> changeAfter(long sinceNanos, HostAndPort killed) {
         return frames.stream()
@@ -70,17 +70,17 @@ public final class StreamWatch implements AutoCloseable {
                 .findFirst();
     }
 
-    /** Frames so far, the snapshot included. */
+    /** Returns the number of frames, including the snapshot. */
     public synchronized int count() {
         return frames.size();
     }
 
-    /** The latest version seen. */
+    /** Returns the latest version received. */
     public synchronized long version() {
         return frames.isEmpty() ? -1 : versionOf(frames.get(frames.size() - 1));
     }
 
-    /** Gaps, repetitions, further snapshots and lost connections, one sentence each; none in a good run. */
+    /** Returns one sentence for each gap, duplicate, additional snapshot or lost connection. A clean run has none. */
     public synchronized List<String> faults() {
         return List.copyOf(faults);
     }

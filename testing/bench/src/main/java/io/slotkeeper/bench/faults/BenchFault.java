@@ -2,17 +2,17 @@ package io.slotkeeper.bench.faults;
 
 import java.util.Locale;
 
-/** What is done to a cluster under load. */
+/** A fault that is injected into a cluster under load. */
 public enum BenchFault {
     /** SIGKILL to a primary. */
     CRASH(false),
     /** SIGSTOP to a primary. */
     HANG(false),
-    /** The host of a primary is cut off from everybody, silently. */
+    /** The host of a primary is silently cut off from all other hosts. */
     SILENCE(true),
-    /** A zone that holds half of the primaries or more is cut off, with one of those that watch and decide. */
+    /** A zone with at least half of the primaries is cut off, together with one coordinator or Sentinel. */
     ZONE_LOSS(true),
-    /** SIGKILL to a primary and to the leading coordinator (or to one of the Sentinels) in the same instant. */
+    /** SIGKILL to a primary and, at the same moment, to the leader or to one of the Sentinels. */
     LEADER_AND_PRIMARY(false);
 
     private final boolean network;
@@ -21,12 +21,12 @@ public enum BenchFault {
         this.network = network;
     }
 
-    /** Whether it needs a network that can be cut. */
+    /** Returns whether this fault needs network namespaces. */
     boolean needsNetwork() {
         return network;
     }
 
-    /** For example {@code zone-loss}. */
+    /** Returns the name for options and tables, for example {@code zone-loss}. */
     public String label() {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }

@@ -11,11 +11,11 @@ import java.util.List;
 import redis.clients.jedis.HostAndPort;
 
 /**
- * A Redis Cluster, under Slotkeeper or by itself.
+ * A Redis Cluster, with or without Slotkeeper, as a target for faults.
  *
- * @param cluster that is hit
- * @param servers its processes, in the order of the hosts
- * @param shards how many it has
+ * @param cluster the cluster
+ * @param servers its node processes, in the order of the hosts
+ * @param shards the number of shards
  */
 record ClusterVictims(MeasuredCluster cluster, List<RedisServer> servers, int shards) implements Victims {
     @Override

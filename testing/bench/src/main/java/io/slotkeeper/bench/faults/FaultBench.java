@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** Slotkeeper, native Redis Cluster and Redis Sentinel one after the other, never two at a time, under the same faults. */
+/** Measures Slotkeeper, native Redis Cluster and Redis Sentinel under the same faults, one cluster at a time. */
 public final class FaultBench {
     private final BenchSetup layout;
     private final List<BenchFault> kinds;
@@ -23,15 +23,15 @@ public final class FaultBench {
     private final Consumer<String> progress;
 
     /**
-     * How often each fault is made.
+     * How often each fault is injected.
      *
      * @param ours for Slotkeeper
-     * @param fast for those that are set to one second
-     * @param slow for those with their own default, each of which takes half a minute or more
+     * @param fast for the systems with a 1 s timeout
+     * @param slow for the systems with their default timeout, where each round takes half a minute or more
      */
     public record Rounds(int ours, int fast, int slow) {}
 
-    /** A system that may take part. */
+    /** A system that the benchmark can measure. */
     public enum Contender {
         SLOTKEEPER("slotkeeper"),
         NATIVE_FAST("native 1000 ms"),
@@ -45,13 +45,13 @@ public final class FaultBench {
             this.label = label;
         }
 
-        /** What stands in the table. */
+        /** Returns the name shown in the table. */
         public String label() {
             return label;
         }
     }
 
-    /** Nothing is started yet. */
+    /** Creates the benchmark without starting anything. */
     public FaultBench(BenchSetup layout, List<BenchFault> kinds, Rounds rounds, Consumer<String> progress) {
         this.layout = layout;
         this.kinds = List.copyOf(kinds);
@@ -59,7 +59,7 @@ public final class FaultBench {
         this.progress = progress;
     }
 
-    /** Runs all that was asked for; what fails is part of the report. */
+    /** Measures the given systems. Failures are part of the report. */
     public FaultReport run(BenchSession session, List<Contender> contenders) {
         Map<String, Map<BenchFault, FaultFigures>> figures = new LinkedHashMap<>();
         for (Contender contender : contenders) {
@@ -98,7 +98,7 @@ public final class FaultBench {
     private static Optional<String> notMeasured(Contender contender, BenchFault kind) {
         boolean leaderless = contender == Contender.NATIVE || contender == Contender.NATIVE_FAST;
         if (kind == BenchFault.LEADER_AND_PRIMARY && leaderless) {
-            return Optional.of("no node of a Redis Cluster leads before there is a failover");
+            return Optional.of("Redis Cluster has no leader to kill");
         }
         return kind.needsNetwork() ? Site.missing() : Optional.empty();
     }

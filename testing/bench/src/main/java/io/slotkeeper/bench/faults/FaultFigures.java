@@ -4,12 +4,12 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What became of one contender under one fault.
+ * The result of one system under one kind of fault.
  *
- * @param recoveryNanos from each fault to the first write that another node accepted, in the shard that took longest
- * @param unrecovered how often that did not come before the limit
- * @param failure why it ended before the last round; empty when it did not
- * @param impossible why it was not even tried; empty when it was
+ * @param recoveryNanos the time from each fault to the first write that another node accepted, in the slowest shard
+ * @param unrecovered the number of rounds without such a write before the timeout
+ * @param failure why the run stopped early; empty if it did not
+ * @param impossible why the fault was not measured; empty if it was
  */
 record FaultFigures(List<Long> recoveryNanos, int unrecovered, Optional<String> failure, Optional<String> impossible) {
     FaultFigures {

@@ -17,10 +17,10 @@ import java.util.Map;
 import java.util.OptionalDouble;
 
 /**
- * The figures of one run.
+ * The results of one run of the fault benchmark.
  *
- * @param kinds the faults, in the order of the columns
- * @param figures by contender, in the order of the rows
+ * @param kinds the faults, in column order
+ * @param figures the results by system, in row order
  */
 public record FaultReport(List<BenchFault> kinds, Map<String, Map<BenchFault, FaultFigures>> figures)
         implements Report {
@@ -31,16 +31,16 @@ public record FaultReport(List<BenchFault> kinds, Map<String, Map<BenchFault, Fa
         kinds = List.copyOf(kinds);
     }
 
-    /** Whether Slotkeeper recovered from everything that was measured. */
+    /** Returns whether Slotkeeper recovered from every measured fault. */
     @Override
     public boolean clean() {
         return figures.getOrDefault(OURS, Map.of()).values().stream().allMatch(FaultFigures::clean);
     }
 
     /**
-     * p50 of the fastest of the others over ours; empty when one side has no figure.
+     * Returns the p50 of the fastest other system divided by Slotkeeper's; empty if either side has no measurement.
      *
-     * @param kind of fault
+     * @param kind the fault
      */
     OptionalDouble ratio(BenchFault kind) {
         OptionalDouble ours = p50(OURS, kind);
@@ -55,7 +55,9 @@ public record FaultReport(List<BenchFault> kinds, Map<String, Map<BenchFault, Fa
                 : OptionalDouble.of(best.getAsDouble() / ours.getAsDouble());
     }
 
-    /** Geometric mean over the faults that both sides recovered from; empty when there is none. */
+    /**
+     * Returns the geometric mean of the ratios for the faults that both sides recovered from; empty if there is none.
+     */
     OptionalDouble ratio() {
         double[] logs = kinds.stream()
                 .map(this::ratio)
@@ -74,7 +76,7 @@ public record FaultReport(List<BenchFault> kinds, Map<String, Map<BenchFault, Fa
                 : OptionalDouble.of(Distribution.ofNanos(each.recoveryNanos()).p50());
     }
 
-    /** One table, sentences about what is not in it, and the ratio in the last line. */
+    /** Prints the table, a line for each skipped or failed measurement, and the ratio as the last line. */
     @Override
     public void print(Terminal terminal) {
         terminal.line("fault -> first accepted write in every shard that was hit, milliseconds: p50 (min-max, rounds)");
@@ -110,7 +112,7 @@ public record FaultReport(List<BenchFault> kinds, Map<String, Map<BenchFault, Fa
                 + Distribution.text(values.max()) + ", " + each.recoveryNanos().size() + never + ")");
     }
 
-    /** One JSON document. */
+    /** Returns the results as one JSON document. */
     @Override
     public String json() {
         Map<String, Object> variants = new LinkedHashMap<>();

@@ -22,18 +22,18 @@ import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.exceptions.JedisException;
 
 /**
- * Hits one cluster with one kind of fault, some times. All contenders get the same clients: for each shard some writers that
- * know the shard's nodes, give a request 100 ms, and after any error try the next node half a millisecond later.
+ * Injects one kind of fault into one cluster, for several rounds. All systems get the same clients: each shard has
+ * writers that know its nodes, time out after 100 ms, and try the next node 0.5 ms after any error.
  *
  * <ol>
- *   <li>wait until everything is in sync, start the writers, let them run, and a random part of a heartbeat interval;
- *   <li>make the fault;
- *   <li>the time ends with the OK of a write that was sent after the fault and answered by another node than the shard's
- *       primary before; with several shards, of the last one;
- *   <li>mend everything.
+ *   <li>Wait until all replicas are in sync, warm up the writers, and wait for a random part of a heartbeat interval.
+ *   <li>Inject the fault.
+ *   <li>Stop the clock at the OK for a write that was sent after the fault and accepted by a node other than the old
+ *       primary. If several shards are hit, the slowest counts.
+ *   <li>Undo the fault.
  * </ol>
  *
- * <p>Used by one thread.
+ * <p>Not thread-safe.
  */
 record FaultRun(Victims victims, Site site, int shards, Consumer<String> progress) {
     private static final Duration LIMIT = Duration.ofSeconds(60);
@@ -45,7 +45,7 @@ record FaultRun(Victims victims, Site site, int shards, Consumer<String> progres
     private static final Duration PAUSE = Duration.ofMillis(2);
     private static final long MAX_OFFSET_NANOS = TimeUnit.MILLISECONDS.toNanos(300);
 
-    /** Runs all rounds. A cluster that does not recover is an outcome, not an exception. */
+    /** Runs all rounds. A cluster that does not recover is reported in the result, not by an exception. */
     FaultFigures run(BenchFault kind, int rounds) {
         List<Long> recoveries = new ArrayList<>();
         int unrecovered = 0;
@@ -71,7 +71,7 @@ record FaultRun(Victims victims, Site site, int shards, Consumer<String> progres
                 loads.add(WriteLoad.start(load(shard)));
             }
             loads.forEach(load -> load.awaitMore(WARM_WRITES, WRITES_LIMIT));
-            // At any moment between two heartbeats.
+            // Inject the fault at a random point between two heartbeats.
             LockSupport.parkNanos(ThreadLocalRandom.current().nextLong(MAX_OFFSET_NANOS));
             Hit hit = make(kind, round, primaries);
             Optional<Long> recovery = recovery(hit, primaries, loads);
@@ -87,10 +87,9 @@ record FaultRun(Victims victims, Site site, int shards, Consumer<String> progres
         }
     }
 
-    /** Before anything is mended, while the cause can still be seen. */
+    /** Describes a failed recovery. Call this before the fault is undone, while the cause is still visible. */
     private String unrecovered(List<WriteLoad> loads) {
-        return "not within " + LIMIT.toSeconds() + " s; failed attempts by shard: "
-                + loads.stream().map(load -> load.history().errors()).toList() + ". " + victims.said();
+        return "no recovery within " + LIMIT.toSeconds() + " s; failed attempts by shard: " + loads.stream().map(load -> load.history().errors()).toList() + ". " + victims.said();
     }
 
     private WriteLoadOptions load(int shard) {
@@ -106,10 +105,10 @@ record FaultRun(Victims victims, Site site, int shards, Consumer<String> progres
     }
 
     /**
-     * A fault that was made.
+     * An injected fault.
      *
-     * @param atNanos just before
-     * @param shards whose primaries are hit
+     * @param atNanos the time just before the injection
+     * @param shards the shards whose primaries were hit
      */
     private record Hit(long atNanos, List<Integer> shards) {}
 
@@ -154,7 +153,7 @@ record FaultRun(Victims victims, Site site, int shards, Consumer<String> progres
                 return i;
             }
         }
-        throw new BenchFailure(victims.name() + ": " + address + " is none of its nodes.");
+        throw new BenchFailure(victims.name() + ": " + address + " is not a node of this cluster.");
     }
 
     private static Optional<Long> recovery(Hit hit, List<HostAndPort> primaries, List<WriteLoad> loads) {

@@ -8,11 +8,11 @@ import java.util.stream.IntStream;
 import redis.clients.jedis.HostAndPort;
 
 /**
- * Redis with Sentinels.
+ * Redis with Sentinels, as a target for faults.
  *
- * @param group that is hit
- * @param name in the table
- * @param shards how many there are
+ * @param group the nodes and Sentinels
+ * @param name the name shown in the table
+ * @param shards the number of shards
  */
 record SentinelVictims(SentinelGroup group, String name, int shards) implements Victims {
     @Override

@@ -7,31 +7,31 @@ import java.util.List;
 import redis.clients.jedis.HostAndPort;
 
 /**
- * A running cluster whose parts are hit. Node i runs on host i of the site. Methods block; used by one thread, except
- * {@link #close}.
+ * A running cluster into which faults are injected. Node i runs on host i of the site. Methods block and are not
+ * thread-safe, except {@link #close}.
  */
 interface Victims extends Disposable {
-    /** What stands in the table. */
+    /** Returns the name shown in the table. */
     String name();
 
-    /** The nodes' processes, in the order of the hosts. */
+    /** Returns the node processes, in the order of the hosts. */
     List<RedisServer> servers();
 
-    /** Addresses of the nodes of a shard; all that its clients know. */
+    /** Returns the addresses of a shard's nodes, which are all that its clients know. */
     List<HostAndPort> nodesOf(int shard);
 
-    /** Where the shard's primary is now, while the cluster is healthy. */
+    /** Returns the shard's current primary. The cluster must be healthy. */
     HostAndPort primaryOf(int shard);
 
-    /** Kills what decides; false where nothing does. */
+    /** Kills the leader or one Sentinel. Returns false if the system has neither. */
     boolean killDecider();
 
-    /** Starts what decides again, where it was killed. */
+    /** Restarts the killed coordinator or Sentinel. */
     void reviveDecider();
 
-    /** Waits until all is well, see {@link MeasuredCluster#awaitHealthy()}. */
+    /** Waits until the cluster is healthy; see {@link MeasuredCluster#awaitHealthy()}. */
     void awaitHealthy();
 
-    /** What its own processes said last; may be empty. */
+    /** Returns the end of the output of the cluster's processes; may be empty. */
     String said();
 }

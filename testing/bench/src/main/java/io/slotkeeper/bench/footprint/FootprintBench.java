@@ -18,26 +18,26 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 /**
- * Memory and processor time of an agent and a coordinator, each in its own process, while nothing happens.
+ * Measures the memory and CPU use of idle agents and an idle coordinator, each in its own process.
  *
- * @param rest how long they are left alone first: a young JVM compiles and loads
- * @param window how long to look at the idle processes
+ * @param rest the idle time before the measurement, because a new JVM is still loading and compiling classes
+ * @param window the duration of the measurement
  */
 public record FootprintBench(BenchSetup layout, Duration rest, Duration window, Consumer<String> progress) {
 
     private static final double KIB_PER_MIB = 1024;
 
     /**
-     * One process.
+     * The measurements of one process. The component names are JSON fields.
      *
-     * @param name {@code coordinator}, {@code agent a1}
-     * @param rssMib resident memory at the end
-     * @param privateMib the part of it that no other process shares
-     * @param cpuPercent share of one core over the window
+     * @param name for example {@code coordinator} or {@code agent a1}
+     * @param rssMib the resident memory at the end
+     * @param privateMib the resident memory that no other process shares
+     * @param cpuPercent the CPU use during the measurement, in percent of one core
      */
     record Row(String name, double rssMib, double privateMib, double cpuPercent) {}
 
-    /** The figures. */
+    /** The measurements of all processes. */
     private record Result(List<Row> rows) implements Report {
         @Override
         public void print(Terminal terminal) {
@@ -63,7 +63,7 @@ public record FootprintBench(BenchSetup layout, Duration rest, Duration window, 
         }
     }
 
-    /** Starts a cluster, waits, looks twice. */
+    /** Starts a cluster, waits, and samples the processes at the start and the end of the measurement. */
     public Report run(BenchSession session) {
         progress.accept("starting a coordinator and " + layout.nodes() + " agents, one process each");
         return session.with(() -> ProcessesContender.start(layout), this::measure);
@@ -75,11 +75,11 @@ public record FootprintBench(BenchSetup layout, Duration rest, Duration window, 
         for (int i = 0; i < cluster.agents().size(); i++) {
             pids.put("agent a" + (i + 1), cluster.agents().get(i));
         }
-        progress.accept("resting for " + rest.toSeconds() + " s");
+        progress.accept("idle for " + rest.toSeconds() + " s");
         Polls.pause(rest);
         Map<String, ProcessUse> before = new LinkedHashMap<>();
         pids.forEach((name, pid) -> before.put(name, ProcessUse.of(pid)));
-        progress.accept("looking for " + window.toSeconds() + " s");
+        progress.accept("measuring for " + window.toSeconds() + " s");
         long from = System.nanoTime();
         Polls.pause(window);
         Duration between = Duration.ofNanos(System.nanoTime() - from);

@@ -8,17 +8,17 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * What a process has used so far. Linux only, by proc(5).
+ * The resources that a process uses, read from proc(5). Linux only.
  *
- * @param rssKib resident memory
- * @param privateKib the part of it that no other process shares
- * @param cpu user and system time since its start
+ * @param rssKib the resident memory
+ * @param privateKib the resident memory that no other process shares
+ * @param cpu the user and system time since the process started
  */
 public record ProcessUse(long rssKib, long privateKib, Duration cpu) {
     /**
-     * Reads it.
+     * Reads the current usage of a process.
      *
-     * @throws BenchFailure if there is no such process, or no /proc
+     * @throws BenchFailure if the process or /proc does not exist
      */
     public static ProcessUse of(long pid) {
         Path memory = Path.of("/proc", Long.toString(pid), "smaps_rollup");
@@ -41,7 +41,7 @@ public record ProcessUse(long rssKib, long privateKib, Duration cpu) {
                 .sum();
     }
 
-    /** Share of one core between an earlier reading and this one, in percent. */
+    /** Returns the CPU use since an earlier reading, in percent of one core. */
     public double percentOfCoreSince(ProcessUse earlier, Duration between) {
         return 100.0 * cpu.minus(earlier.cpu()).toNanos() / between.toNanos();
     }

@@ -15,12 +15,12 @@ import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 import redis.clients.jedis.util.JedisClusterCRC16;
 
-/** The slot of a key given as bytes: Slotkeeper's implementation beside those of Jedis and Lettuce. */
+/** Measures computing the slot of a binary key, in Slotkeeper, Jedis and Lettuce. */
 @State(Scope.Thread)
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.NANOSECONDS)
 public class KeySlotBenchmark {
-    // A power of two; many keys, so that branches cannot be learnt by heart.
+    // Must be a power of two. Many keys keep the branch predictor from memorising them.
     private static final int KEYS = 256;
     private static final long SEED = 20_261_122;
 
@@ -28,14 +28,17 @@ public class KeySlotBenchmark {
     @Param({"8", "32", "128", "512"})
     public int length;
 
-    /** {@code none}; {@code tagged}: a hash tag of a quarter of the key, behind an eighth of it. */
+    /**
+     * Either {@code none}, or {@code tagged} for a hash tag that covers a quarter of the key and starts after an eighth
+     * of it.
+     */
     @Param({"none", "tagged"})
     public String tag;
 
     private byte[][] keys;
     private int next;
 
-    /** Writes the keys; the same ones at every run. */
+    /** Generates the keys, which are the same in every run. */
     @Setup
     public void writeKeys() {
         Random random = new Random(SEED);

@@ -22,7 +22,10 @@ import org.openjdk.jmh.annotations.Scope;
 import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 
-/** The slot map after one published change: a promotion (no slot changes hands), and the move of one slot. */
+/**
+ * Measures applying one published change to the slot map: a promotion, which moves no slots, and the migration of one
+ * slot.
+ */
 @State(Scope.Thread)
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.NANOSECONDS)
@@ -30,7 +33,7 @@ public class SlotMapDeltaBenchmark {
     private static final int PORT = 7000;
     private static final int BUS_PORT = 17_000;
 
-    /** How many shards the map has. */
+    /** The number of shards in the map. */
     @Param({"3", "100", "500"})
     public int shards;
 
@@ -82,7 +85,7 @@ public class SlotMapDeltaBenchmark {
         return map.apply(promotion);
     }
 
-    /** One slot goes from one shard to another. */
+    /** One slot moves from one shard to another. */
     @Benchmark
     public SlotMap slotMove() {
         return map.apply(move);

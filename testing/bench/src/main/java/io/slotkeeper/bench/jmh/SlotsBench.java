@@ -22,11 +22,11 @@ import org.openjdk.jmh.runner.options.TimeValue;
 import org.openjdk.jmh.runner.options.VerboseMode;
 
 /**
- * Runs the JMH benchmarks of this package. The figure of a benchmark is its fastest iteration: what else the machine does can
- * only make an iteration slower.
+ * Runs the JMH benchmarks of this package. The result of a benchmark is its fastest iteration, because other load on
+ * the machine can only slow an iteration down.
  *
- * @param forks JVMs per benchmark; 0: in this one, which is quicker and less exact
- * @param iterations of 0.1 s per benchmark and fork
+ * @param forks the number of JVMs per benchmark; 0 runs in this JVM, which is faster but less accurate
+ * @param iterations the number of 0.1 s iterations per benchmark and fork
  */
 public record SlotsBench(int forks, int iterations, Consumer<String> progress) {
     private static final int WARM_UPS = 3;
@@ -34,29 +34,31 @@ public record SlotsBench(int forks, int iterations, Consumer<String> progress) {
     private static final TimeValue TIME = TimeValue.milliseconds(100);
 
     /**
-     * Key slots.
+     * The key slot results for one kind of key.
      *
-     * @param length of the keys in bytes
+     * @param length the key length in bytes
      * @param tag {@code none} or {@code tagged}
-     * @param nanos per call, by implementation
+     * @param nanos the time per call, by implementation
      */
     record KeySlotRow(int length, String tag, Map<String, Double> nanos) {
-        /** The faster of Jedis and Lettuce over ours; above 1: ours is faster. */
+        /**
+         * Returns the time of the faster of Jedis and Lettuce divided by Slotkeeper's. Above 1, Slotkeeper is faster.
+         */
         double ratio() {
             return Math.min(nanos.get("jedis"), nanos.get("lettuce")) / nanos.get("slotkeeper");
         }
     }
 
     /**
-     * Changes of the slot map.
+     * The slot map results for one map size.
      *
-     * @param nanos per call, by kind of change
+     * @param nanos the time per call, by kind of change
      */
     record DeltaRow(int shards, Map<String, Double> nanos) {}
 
-    /** The figures. */
+    /** The results of all benchmarks. */
     public record Result(List<KeySlotRow> keySlots, List<DeltaRow> deltas) {
-        /** Geometric mean over all kinds of keys. */
+        /** Returns the geometric mean of the ratios for all kinds of keys. */
         double ratio() {
             return Math.exp(keySlots.stream()
                     .mapToDouble(row -> Math.log(row.ratio()))
@@ -64,7 +66,7 @@ public record SlotsBench(int forks, int iterations, Consumer<String> progress) {
                     .orElse(0));
         }
 
-        /** Tables; the last line is the ratio. */
+        /** Prints the tables. The last line is the ratio. */
         public void print(Terminal terminal) {
             terminal.line("slot of a key, nanoseconds; ratio: the faster of Jedis and Lettuce over ours");
             Table table = new Table("KEY BYTES>", "HASH TAG", "SLOTKEEPER>", "JEDIS>", "LETTUCE>", "RATIO>");
@@ -87,7 +89,7 @@ public record SlotsBench(int forks, int iterations, Consumer<String> progress) {
             terminal.line("ratio " + Ratio.text(ratio()));
         }
 
-        /** One JSON document. */
+        /** Returns the results as one JSON document. */
         public String json() {
             Map<String, Object> json = new LinkedHashMap<>();
             json.put(
@@ -114,9 +116,9 @@ public record SlotsBench(int forks, int iterations, Consumer<String> progress) {
     }
 
     /**
-     * Runs all.
+     * Runs all benchmarks.
      *
-     * @throws BenchFailure if JMH does
+     * @throws BenchFailure if JMH fails
      */
     public Result run() {
         progress.accept("key slots: 24 benchmarks");

@@ -4,28 +4,30 @@ import io.slotkeeper.bench.cluster.Disposable;
 import java.util.List;
 import redis.clients.jedis.HostAndPort;
 
-/** A cluster that is to get one more shard, whose nodes run already. Used by one thread, except {@link #close()}. */
+/**
+ * A cluster that will get one more shard, whose nodes are already running. Not thread-safe, except {@link #close()}.
+ */
 interface GrowingCluster extends Disposable {
-    /** What stands in the table. */
+    /** Returns the name shown in the table. */
     String name();
 
-    /** Nodes that are in the cluster from the start. */
+    /** Returns the nodes that are in the cluster from the start. */
     List<HostAndPort> addresses();
 
-    /** Nodes of the shard to come. */
+    /** Returns the nodes of the new shard. */
     List<HostAndPort> spares();
 
     /**
-     * Makes the spares a shard without slots; returns when slots may move.
+     * Forms a shard without slots from the spare nodes, and returns when slots can move to it.
      *
-     * @throws io.slotkeeper.bench.cluster.BenchFailure if it does not end well
+     * @throws io.slotkeeper.bench.cluster.BenchFailure if that fails
      */
     void join();
 
     /**
      * Moves an even share of the slots to the new shard.
      *
-     * @throws io.slotkeeper.bench.cluster.BenchFailure if it does not end well
+     * @throws io.slotkeeper.bench.cluster.BenchFailure if that fails
      */
     void grow();
 }

@@ -22,7 +22,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import redis.clients.jedis.HostAndPort;
 
-/** Redis Cluster, and {@code redis-cli --cluster rebalance}. */
+/** A native Redis Cluster that grows with {@code redis-cli --cluster rebalance}. */
 final class NativeGrowth implements GrowingCluster {
     private static final Duration NODE_TIMEOUT = Duration.ofSeconds(15);
     private static final Duration JOIN_TIMEOUT = Duration.ofSeconds(60);
@@ -44,9 +44,9 @@ final class NativeGrowth implements GrowingCluster {
     }
 
     /**
-     * Starts one.
+     * Starts the cluster and the nodes of the new shard.
      *
-     * @param pipeline {@code --cluster-pipeline}; empty for the default of redis-cli
+     * @param pipeline the value of {@code --cluster-pipeline}; empty for the default of redis-cli
      */
     static NativeGrowth start(BenchSetup layout, Path redisCli, OptionalInt pipeline) {
         NativeCluster cluster = NativeCluster.start(
@@ -139,7 +139,7 @@ final class NativeGrowth implements GrowingCluster {
                 process.destroyForcibly();
                 String said = Files.readString(output, StandardCharsets.ISO_8859_1);
                 throw new BenchFailure(
-                        "redis-cli did not end well: " + said.substring(Math.max(0, said.length() - 400)));
+                        "redis-cli failed: " + said.substring(Math.max(0, said.length() - 400)));
             }
         } catch (IOException e) {
             throw new BenchFailure(redisCli + " cannot be run: " + e.getMessage(), e);

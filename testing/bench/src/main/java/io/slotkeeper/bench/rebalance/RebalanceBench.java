@@ -12,14 +12,17 @@ import java.util.OptionalInt;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/** Slotkeeper's growth by a shard, then that of redis-cli, each on a fresh cluster with the same data and clients. */
+/**
+ * Measures adding a shard with Slotkeeper and then with redis-cli, each on a new cluster with the same data and
+ * clients.
+ */
 public record RebalanceBench(BenchSetup layout, int keys, int clients, Duration pause, Consumer<String> progress) {
     private static final int PIPELINE = 100;
 
     /**
-     * Runs all, one after the other.
+     * Measures the systems one after the other.
      *
-     * @param redisCli the native side; empty for none
+     * @param redisCli the redis-cli binary; empty to measure only Slotkeeper
      */
     public RebalanceReport run(BenchSession session, Optional<Path> redisCli) {
         DataSet data = new DataSet(keys);

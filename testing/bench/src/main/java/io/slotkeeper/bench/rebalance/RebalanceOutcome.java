@@ -3,18 +3,18 @@ package io.slotkeeper.bench.rebalance;
 import io.slotkeeper.bench.report.Distribution;
 
 /**
- * What became of one contender.
+ * The result of one system under test.
  *
- * @param name of the contender
- * @param seconds from the request to its end
- * @param moved keys that the new shard holds then
- * @param idle latencies of the clients before
- * @param busy latencies of requests that were sent meanwhile
- * @param errors requests of clients that were refused or not answered, beside redirections
- * @param wrong answers that contradict what was written
- * @param changed keys of the data set whose type, value or time differs afterwards
- * @param strays keys on primaries that do not own their slots
- * @param complaint first of all that is not well; empty when all is
+ * @param name the name of the system
+ * @param seconds the duration of the rebalance
+ * @param moved the number of keys on the new shard afterwards
+ * @param idle the client latencies before the rebalance
+ * @param busy the latencies of requests sent during the rebalance
+ * @param errors the client requests that were refused or not answered, not counting redirections
+ * @param wrong the replies that contradict what was written
+ * @param changed the keys of the data set whose type, value or expiry differs afterwards
+ * @param strays the leftover keys on primaries that do not own their slots
+ * @param complaint the first problem; empty if there is none
  */
 record RebalanceOutcome(
         String name,
@@ -31,7 +31,7 @@ record RebalanceOutcome(
         return moved / seconds;
     }
 
-    /** No key and no answer was wrong. */
+    /** Returns whether all keys and replies were correct, with no errors or leftover keys. */
     boolean clean() {
         return wrong == 0 && changed == 0 && strays == 0 && errors == 0;
     }

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalDouble;
 
-/** The figures of all contenders, ours first, then redis-cli with its default. */
+/** The results of all systems: Slotkeeper first, then redis-cli with its defaults, then any others. */
 public final class RebalanceReport implements Report {
     private final List<RebalanceOutcome> outcomes;
 
@@ -22,13 +22,13 @@ public final class RebalanceReport implements Report {
         this.outcomes = List.copyOf(outcomes);
     }
 
-    /** Whether nobody saw a wrong answer, no key changed, and none of ours an error. */
+    /** Returns whether Slotkeeper's run had no wrong replies, changed keys, leftover keys or errors. */
     @Override
     public boolean clean() {
         return outcomes.get(0).clean();
     }
 
-    /** A table; the last line is the ratio, if there is anything to compare with. */
+    /** Prints the table. The last line is the ratio, if another system was measured. */
     @Override
     public void print(Terminal terminal) {
         terminal.line("rebalance to one more shard under load; latencies of clients in milliseconds, IDLE: p99 before");
@@ -67,7 +67,7 @@ public final class RebalanceReport implements Report {
         ratio().ifPresent(value -> terminal.line("ratio " + Ratio.text(value)));
     }
 
-    /** One JSON document. */
+    /** Returns the results as one JSON document. */
     @Override
     public String json() {
         List<Map<String, Object>> variants = new ArrayList<>();

@@ -17,7 +17,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import redis.clients.jedis.HostAndPort;
 
-/** Fills one cluster, lets it grow under load, and compares. Used by one thread. */
+/** Fills one cluster, adds a shard under load, and compares the data before and after. Not thread-safe. */
 record RebalanceRun(DataSet data, int clients, Duration pause, Consumer<String> progress) {
     private static final int KEYS_PER_CLIENT = 4_000;
     private static final long WARM_ANSWERS = 20_000;
@@ -38,7 +38,7 @@ record RebalanceRun(DataSet data, int clients, Duration pause, Consumer<String> 
                 .start(clients, slots, KEYS_PER_CLIENT, data.seed())) {
             warm(client);
             long idleFrom = System.nanoTime();
-            // What clients get while nothing moves.
+            // Measure the client latencies while no slots move.
             LockSupport.parkNanos(IDLE_NANOS);
             long idleTo = System.nanoTime();
             cluster.join();
@@ -65,7 +65,7 @@ record RebalanceRun(DataSet data, int clients, Duration pause, Consumer<String> 
         }
     }
 
-    /** So that what the client's JVM has to compile is no contender's. */
+    /** Warms up the client's JIT, so that its compilation does not count against any system. */
     private static void warm(CheckingClient client) {
         long begin = System.nanoTime();
         while (client.answers() < WARM_ANSWERS) {
@@ -78,7 +78,7 @@ record RebalanceRun(DataSet data, int clients, Duration pause, Consumer<String> 
 
     private static Distribution distribution(long[] nanos) {
         if (nanos.length == 0) {
-            throw new BenchFailure("No request came while slots moved: use more --clients or a shorter --pause.");
+            throw new BenchFailure("No request was sent while slots moved: use more --clients or a shorter --pause.");
         }
         return Distribution.ofNanos(Arrays.stream(nanos).boxed().toList());
     }

@@ -11,12 +11,15 @@ import java.util.List;
 import java.util.Optional;
 import redis.clients.jedis.HostAndPort;
 
-/** {@code slotkeeper add-shard}, which forms the shard and goes on at once. */
+/**
+ * A Slotkeeper cluster that grows with {@code slotkeeper add-shard}, which forms the shard and then moves slots at
+ * once.
+ */
 final class SlotkeeperGrowth implements GrowingCluster {
     private static final Duration TIMEOUT = Duration.ofMinutes(30);
     private static final Duration JOIN = Duration.ofMinutes(1);
     private static final Duration ANSWER = Duration.ofSeconds(30);
-    /** As the command asks. Each question takes processor time from the clients that are measured. */
+    /** The same interval as the CLI uses. Each poll takes CPU time from the measured clients. */
     private static final Duration POLL = Duration.ofMillis(200);
 
     private final ProcessesContender cluster;
@@ -26,7 +29,7 @@ final class SlotkeeperGrowth implements GrowingCluster {
         this.cluster = cluster;
     }
 
-    /** Starts one. */
+    /** Starts the cluster and the nodes of the new shard. */
     static SlotkeeperGrowth start(BenchSetup layout) {
         return new SlotkeeperGrowth(ProcessesContender.start(layout, 1 + layout.replicas(), layout::debuggable));
     }

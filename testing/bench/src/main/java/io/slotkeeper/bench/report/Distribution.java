@@ -7,15 +7,15 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * Nearest-rank figures of some durations, in milliseconds. With fewer than 100 values the p99 is the largest.
+ * Nearest-rank percentiles of durations, in milliseconds. With fewer than 100 values, the p99 is the maximum.
  *
- * @param count how many values, 1 or more
+ * @param count the number of values, 1 or more
  */
 public record Distribution(int count, double min, double p50, double p99, double max) {
     private static final double LOWEST_RANK = 1e-9;
 
     /**
-     * Of durations in nanoseconds.
+     * Computes the distribution of durations in nanoseconds.
      *
      * @throws IllegalStateException if there are none
      */
@@ -30,13 +30,13 @@ public record Distribution(int count, double min, double p50, double p99, double
                 percentiles.maxMillis());
     }
 
-    /** For people: {@code 7.1}; {@code 0.03} when it is below a tenth; {@code 19421} when it is above a thousand. */
+    /** Formats a value: {@code 7.1} in general, {@code 0.03} below 0.1, and {@code 19421} from 1000 on. */
     public static String text(double millis) {
         String form = millis >= 1000 ? "%.0f" : millis >= 0.1 ? "%.1f" : "%.2f";
         return String.format(Locale.ROOT, form, millis);
     }
 
-    /** For JSON, rounded to microseconds. */
+    /** Returns the JSON fields, rounded to microseconds. */
     public Map<String, Object> json() {
         Map<String, Object> json = new LinkedHashMap<>();
         json.put("count", count);

@@ -2,13 +2,16 @@ package io.slotkeeper.bench.report;
 
 import java.util.Locale;
 
-/** How much better ours is. */
+/** Formats the factor by which Slotkeeper is faster than another system. */
 public final class Ratio {
     private static final int WHOLE_FROM = 100;
 
     private Ratio() {}
 
-    /** For example {@code 1840}, {@code 12.4}, {@code 0.87}; {@code inf} when ours is zero. */
+    /**
+     * Formats a ratio, for example {@code 1840}, {@code 12.4} or {@code 0.87}; {@code inf} if Slotkeeper's time is
+     * zero.
+     */
     public static String text(double ratio) {
         if (Double.isInfinite(ratio) || Double.isNaN(ratio)) {
             return "inf";

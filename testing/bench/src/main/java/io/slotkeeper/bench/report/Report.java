@@ -2,14 +2,14 @@ package io.slotkeeper.bench.report;
 
 import io.slotkeeper.commandline.Terminal;
 
-/** What a measurement has found. */
+/** The results of a benchmark. */
 public interface Report {
-    /** One document, for programs. */
+    /** Returns the results as one JSON document. */
     String json();
 
-    /** Tables, for people. */
+    /** Prints the results as tables. */
     void print(Terminal terminal);
 
-    /** Whether all was as it should be; the exit code says it. */
+    /** Returns whether the run had no problems. This determines the exit code. */
     boolean clean();
 }

@@ -28,8 +28,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Says to the coordinators all that an agent says, in its encodings and rhythms, about a node of a {@link PlayedCluster}; takes leases, and answers
- * every order as done. Used on one event loop.
+ * Simulates the agent of one node of a {@link PlayedCluster}. It sends the coordinators the same messages as a real
+ * agent, with the same encodings and intervals. It accepts leases, and answers every command with DONE. Confined to one
+ * event loop.
  */
 final class PlayedAgent {
 
@@ -50,12 +51,12 @@ final class PlayedAgent {
     private long sequence;
     private long beats;
 
-    /** Hears what a real agent would act on. */
+    /** Receives the events that a real agent would act on. */
     interface Listener {
 
         void promoted(int node);
 
-        /** A lease came when the one before it had run out. */
+        /** A lease arrived after the previous one had expired. */
         void leaseLate();
     }
 
@@ -80,7 +81,7 @@ final class PlayedAgent {
         lines.answer(AddressNames.frames(identity.name()), frame -> Future.succeededFuture(new byte[0]));
     }
 
-    /** To be called ten times a second. */
+    /** Sends a periodic heartbeat. Call this ten times a second. */
     void beat() {
         beats++;
         send(beats % BEATS_PER_SECOND == 0, beats % BEATS_PER_LOAD == 0);

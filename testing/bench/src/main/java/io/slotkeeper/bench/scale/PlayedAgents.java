@@ -22,12 +22,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 
-/** All agents of a {@link PlayedCluster} on one event loop. Thread-safe. */
+/** Runs all simulated agents of a {@link PlayedCluster} on one event loop. Thread-safe. */
 final class PlayedAgents implements Disposable, PlayedAgent.Listener {
 
     private static final long HEARTBEAT_MILLIS = 100;
 
-    /** Their beats are spread over so many moments of a heartbeat. */
+    /** The heartbeats are spread over this many ticks per heartbeat interval. */
     private static final int TURNS = 20;
 
     private static final Duration LIMIT = Duration.ofSeconds(30);
@@ -36,7 +36,7 @@ final class PlayedAgents implements Disposable, PlayedAgent.Listener {
     private final Vertx vertx = Vertx.vertx(new VertxOptions().setEventLoopPoolSize(1));
     private final Context context = vertx.getOrCreateContext();
 
-    /** Of every node. Nothing listens there, should a coordinator look. */
+    /** The port of every node. It is reserved and unused, so a coordinator's probe finds nothing there. */
     private final int port = FreePorts.reserve();
 
     private final PlayedCluster cluster;
@@ -48,13 +48,14 @@ final class PlayedAgents implements Disposable, PlayedAgent.Listener {
     private final long beganNanos = System.nanoTime();
     private long turn;
 
-    /** When a death was reported, and when the order to promote arrived, as from {@link System#nanoTime()}. */
+    /** When a crash was reported, and when the promote command arrived, from {@link System#nanoTime()}. */
     record Failover(long reportedNanos, long orderedNanos) {}
 
     /**
-     * Begins at once.
+     * Starts the agents at once.
      *
-     * @param lines most connections to each coordinator; where there are more agents, they share them
+     * @param lines the maximum number of connections to each coordinator; if there are more agents, they share
+     *     connections
      */
     PlayedAgents(int shards, int lines, Set<SocketAddress> coordinators) {
         cluster = new PlayedCluster(shards);
@@ -82,7 +83,7 @@ final class PlayedAgents implements Disposable, PlayedAgent.Listener {
 
     private void beat() {
         long due = (System.nanoTime() - beganNanos) / (HEARTBEAT_MILLIS * 1_000_000 / TURNS);
-        // Turns that were missed are made up for, but nobody reports twice in a row.
+        // Catch up on missed ticks, but send at most one heartbeat per agent.
         for (turn = Math.max(turn, due - TURNS); turn < due; turn++) {
             for (int node = (int) (turn % TURNS); node < agents.size(); node += TURNS) {
                 agents.get(node).beat();
@@ -91,7 +92,7 @@ final class PlayedAgents implements Disposable, PlayedAgent.Listener {
         }
     }
 
-    /** The primary of a shard, counted from 0, dies. Blocks until its replica is told to take over. */
+    /** Crashes the primary of a shard, counted from 0. Blocks until its replica receives the promote command. */
     Failover crash(int shard) {
         CompletableFuture<Long> reported = new CompletableFuture<>();
         CompletableFuture<Long> ordered = new CompletableFuture<>();
@@ -104,7 +105,7 @@ final class PlayedAgents implements Disposable, PlayedAgent.Listener {
         return Parts.await(reported.thenCombine(ordered, Failover::new), "The successor of a dead primary", LIMIT);
     }
 
-    /** Dead nodes come back as replicas. */
+    /** Brings the crashed nodes back as replicas. */
     void heal() {
         context.runOnContext(now -> cluster.heal());
     }
@@ -120,7 +121,7 @@ final class PlayedAgents implements Disposable, PlayedAgent.Listener {
         lateLeases.incrementAndGet();
     }
 
-    /** So far, to each coordinator; fewer than are due when the machine cannot keep up. */
+    /** Returns the number of heartbeats sent to each coordinator. It falls behind if the machine cannot keep up. */
     long reports() {
         return reports.get();
     }

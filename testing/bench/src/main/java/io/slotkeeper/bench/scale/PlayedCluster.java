@@ -21,8 +21,9 @@ import java.util.Set;
 import java.util.stream.IntStream;
 
 /**
- * What the nodes of a running cluster would say of themselves: shards of two, nodes {@code 2n} and {@code 2n + 1}. All of them notice a death and a
- * promotion at once, so each makes every agent's next report news. Used on one event loop.
+ * Simulates the states that the nodes of a running cluster would report. Shard n consists of the nodes {@code 2n} and
+ * {@code 2n + 1}. All nodes notice a crash or promotion at once, so each such event changes every agent's next report.
+ * Confined to one event loop.
  */
 final class PlayedCluster {
 
@@ -80,14 +81,14 @@ final class PlayedCluster {
         looseEnds = new LooseEnds(List.of(), List.copyOf(dead));
     }
 
-    /** All that are dead come back, in sync. */
+    /** Brings all crashed nodes back, in sync. */
     void heal() {
         dead.forEach(node -> starts[ids.indexOf(node)]++);
         dead.clear();
         looseEnds = LooseEnds.NONE;
     }
 
-    /** Returns whether it was a replica. */
+    /** Promotes a node, and returns whether it was a replica. */
     boolean promote(int node) {
         PlayedShard before = shards.get(node / 2);
         if (before.primary != node) {
@@ -97,7 +98,11 @@ final class PlayedCluster {
         return before.primary != node;
     }
 
-    /** @param offset how much has been written to each shard */
+    /**
+     * Returns the state that a node reports.
+     *
+     * @param offset the replication offset of every shard
+     */
     NodeView view(int node, long offset) {
         PlayedShard shard = shards.get(node / 2);
         boolean primary = shard.primary == node;

@@ -10,16 +10,17 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * How the needs of three coordinators grow with the nodes. Each size is measured with one subscriber of each coordinator, the last one with many, too.
+ * Measures how the resource use of three coordinators grows with the number of nodes. Each size is measured with one
+ * subscriber per coordinator, and the last size also with many subscribers.
  *
- * @param sizes numbers of nodes, even ones
- * @param lines most connections of agents to each coordinator
- * @param window how long to look at the processes while nothing fails
+ * @param sizes the numbers of nodes, all even
+ * @param lines the maximum number of agent connections to each coordinator
+ * @param window the duration of the measurement without failures
  */
 public record ScaleBench(
         List<Integer> sizes, int lines, int subscribers, Duration window, int kills, Consumer<String> progress) {
 
-    /** One size after the other, each with coordinators of its own. */
+    /** Measures the sizes one after the other, each with new coordinators. */
     public Report run(BenchSession session) {
         List<ScaleReport.Row> rows = new ArrayList<>();
         for (int i = 0; i < sizes.size(); i++) {

@@ -9,28 +9,34 @@ import io.slotkeeper.commandline.Terminal;
 import java.util.List;
 import java.util.Map;
 
-/** What the coordinators need, size by size. */
+/**
+ * The resource use of the coordinators for each cluster size. The component names of the nested records are JSON
+ * fields.
+ */
 record ScaleReport(List<Row> rows) implements Report {
 
-    /** Of one process: its share of a core, and its resident memory. */
+    /** The CPU use, in percent of one core, and the resident memory of one process. */
     record Use(double cpuPercent, double rssMib) {}
 
     /**
-     * While nothing fails.
+     * The measurements while nothing fails.
      *
-     * @param follower the busier one
+     * @param follower the busier follower
      */
     record Rest(long reportsPerSecond, Use leader, Use follower) {}
 
     /**
-     * One size. Times begin when an agent reports the death of its primary.
+     * The results for one size. Times start when an agent reports the crash of its primary.
      *
-     * @param order until the replica's agent is told to promote it
-     * @param frame until the last subscriber has the new primary
+     * @param order the time until the replica's agent receives the promote command
+     * @param frame the time until the last subscriber receives the new primary
      */
     record Row(int nodes, int subscribers, Rest rest, Distribution order, Distribution frame, Trouble trouble) {}
 
-    /** What does not happen where the machine is large enough. Only leases may be late without harm: agents endorse each other then. */
+    /**
+     * Problems that do not occur on a large enough machine. Only late leases are harmless, because the agents then use
+     * peer leases.
+     */
     record Trouble(long lateLeases, long falseFailovers, long streamFaults) {}
 
     @Override

@@ -22,12 +22,14 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Supplier;
 
-/** One group of coordinators with one number of agents: takes their cluster over, then is measured. Used by one thread. */
+/**
+ * One coordinator group with a given number of agents. It adopts their cluster and is then measured. Not thread-safe.
+ */
 final class ScaleRun {
 
     private static final Duration LIMIT = Duration.ofMinutes(2);
 
-    /** The status of a large cluster is work for whom it is asked of. */
+    /** The status is polled rarely, because building it for a large cluster loads the coordinator. */
     private static final Duration LOOK_EVERY = Duration.ofMillis(500);
 
     private static final double KIB_PER_MIB = 1024;
@@ -45,14 +47,14 @@ final class ScaleRun {
         this.shards = shards;
     }
 
-    /** Blocks until all coordinators serve, and one leads. */
+    /** Blocks until all coordinators serve requests and a leader is elected. */
     static void awaitLeader(CoordinatorJvms coordinators) {
         for (CoordinatorClient each : new CoordinatorClient(coordinators.addresses()).each()) {
             await(coordinators, () -> status(each).hasNonNull("leader") ? Optional.empty() : Optional.of("no leader"));
         }
     }
 
-    /** It is refused until every agent has presented its node. */
+    /** Adopts the cluster. The request is refused until every agent has reported its node, so it is retried. */
     void adopt() {
         await(coordinators, () -> {
             if (Json.text(status(client).path("phase")).equals("waiting")) {
@@ -86,7 +88,7 @@ final class ScaleRun {
                 LIMIT);
     }
 
-    /** Subscribers of all coordinators alike, who have the map already. */
+    /** Connects subscribers that already have the current map, spread evenly over the coordinators. */
     Subscribers subscribe(int count) {
         return Subscribers.join(coordinators.addresses(), OptionalLong.of(version()), count);
     }
@@ -102,7 +104,7 @@ final class ScaleRun {
         List<Long> orders = new ArrayList<>();
         List<Long> frames = new ArrayList<>();
         for (int kill = 0; kill < kills; kill++) {
-            // One for the election, one for the new primary.
+            // A failover takes two versions: one for the election, and one for the new primary.
             long activated = version() + 2;
             Polls.pause(LOOK_EVERY);
             PlayedAgents.Failover failover = agents.crash(killed++ % shards);

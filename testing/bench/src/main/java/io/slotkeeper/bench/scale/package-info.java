@@ -1,2 +1,2 @@
-/** Real coordinators under the traffic of more agents than a machine could run. */
+/** Measures real coordinators under the traffic of simulated agents, more than one machine could really run. */
 package io.slotkeeper.bench.scale;

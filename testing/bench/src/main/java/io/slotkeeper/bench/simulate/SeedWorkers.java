@@ -8,7 +8,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 
-/** Threads that take seeds one after the other until one violates something, or none is left. */
+/** Threads that run seeds until one violates an invariant or none is left. */
 final class SeedWorkers {
     private static final long REPORT_NANOS = 10_000_000_000L;
     private static final long JOIN_MILLIS = 500;
@@ -29,7 +29,7 @@ final class SeedWorkers {
         this.next = new AtomicLong(from);
     }
 
-    /** Blocks until all are done. Every seed below the lowest violating one has been run then. */
+    /** Blocks until all threads are done. By then, every seed below the lowest violating seed has been run. */
     void run(int threads, Consumer<String> progress) throws InterruptedException {
         List<Thread> workers = new ArrayList<>();
         for (int i = 0; i < threads; i++) {

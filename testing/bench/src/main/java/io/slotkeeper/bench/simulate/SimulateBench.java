@@ -14,19 +14,20 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
 
-/** Runs the seeds of a range until one violates an invariant, or all are run. */
+/** Runs a range of seeds, and stops at the first seed that violates an invariant. */
 public final class SimulateBench {
     private final Simulator simulator;
     private final boolean dataFaults;
     private final Consumer<String> progress;
 
     /**
-     * The figures.
+     * The results of a range of seeds.
      *
-     * @param run how many seeds were run
-     * @param violating the lowest seed that was found to violate something
-     * @param dataFaults whether data sets got old, too
-     * @param explanation the smallest scenario that fails like it, and its trace; empty without one
+     * @param run the number of seeds that were run
+     * @param violating the lowest seed that violated an invariant
+     * @param dataFaults whether data faults were enabled
+     * @param explanation the smallest scenario that fails in the same way, and its trace; empty if there was no
+     *     violation
      */
     public record Result(
             long from,
@@ -36,17 +37,17 @@ public final class SimulateBench {
             OptionalLong violating,
             String explanation,
             boolean dataFaults) {
-        /** Nothing was violated. */
+        /** Returns whether no invariant was violated. */
         public boolean clean() {
             return violating.isEmpty();
         }
 
-        /** How many seeds it took to find the violation; all when there is none. */
+        /** Returns the number of seeds that it took to find the violation; all seeds if there was none. */
         public long needed() {
             return violating.isPresent() ? violating.getAsLong() - from + 1 : run;
         }
 
-        /** A table, and the explanation. */
+        /** Prints the tables and the explanation. */
         public void print(Terminal terminal) {
             Table table =
                     new Table("SEEDS>", "FROM>", "PER SECOND>", "VIRTUAL HOURS>", "PROMOTIONS>", "WRITES>", "LOST>");
@@ -81,7 +82,7 @@ public final class SimulateBench {
             return table;
         }
 
-        /** One JSON document. */
+        /** Returns the results as one JSON document. */
         public String json() {
             Map<String, Object> json = new LinkedHashMap<>();
             json.put("from", from);
@@ -103,11 +104,11 @@ public final class SimulateBench {
     }
 
     /**
-     * Nothing is run yet.
+     * Creates the benchmark without running anything.
      *
-     * @param flaw a deliberate mistake to run with
-     * @param dataFaults whether data sets get old, too
-     * @param progress hears a line now and then
+     * @param flaw a deliberate bug to inject
+     * @param dataFaults whether to add data faults
+     * @param progress receives progress messages
      */
     public SimulateBench(Optional<Flaw> flaw, boolean dataFaults, Consumer<String> progress) {
         this.dataFaults = dataFaults;
@@ -118,7 +119,7 @@ public final class SimulateBench {
     /**
      * Runs the seeds.
      *
-     * @throws InterruptedException if the thread is interrupted; the workers stop
+     * @throws InterruptedException if the thread is interrupted; the workers stop then
      */
     public Result run(long from, long count, int threads) throws InterruptedException {
         long start = System.nanoTime();
@@ -131,7 +132,7 @@ public final class SimulateBench {
                 from, workers.totals().seeds(), seconds, workers.totals(), violating, explanation, dataFaults);
     }
 
-    /** What happens in the run of one seed, line by line. */
+    /** Returns the trace of one seed's run. */
     public String trace(long seed) {
         return simulator.trace(seed);
     }

@@ -4,11 +4,11 @@ import io.slotkeeper.simulation.loss.Exemptions;
 import io.slotkeeper.simulation.scenario.Simulator;
 
 /**
- * What many runs come to.
+ * The sums over many runs.
  *
- * @param millis of virtual time
- * @param lost acknowledged writes that were missing at the end
- * @param exemptions in how many runs each documented limit applied
+ * @param millis the virtual time
+ * @param lost the acknowledged writes that were missing at the end
+ * @param exemptions the number of runs in which each documented limit applied
  */
 public record Totals(long seeds, long millis, long promotions, long acknowledged, long lost, Exemptions exemptions) {
     static final Totals NONE = new Totals(0, 0, 0, 0, 0, Exemptions.NONE);

@@ -6,13 +6,13 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Processes that do nothing but take processor time. They never outlive this JVM. Thread-safe. */
+/** Processes that only consume CPU time. They never outlive this JVM. Thread-safe. */
 final class Burners implements AutoCloseable {
     private final List<Process> processes = new ArrayList<>();
 
     private Burners() {}
 
-    /** Starts so many. */
+    /** Starts this many processes. */
     static Burners start(int count) {
         Burners burners = new Burners();
         try {
@@ -22,7 +22,7 @@ final class Burners implements AutoCloseable {
             return burners;
         } catch (IOException e) {
             burners.close();
-            throw new BenchFailure("No shell to burn processor time with: " + e.getMessage(), e);
+            throw new BenchFailure("Cannot start a shell to load the CPUs: " + e.getMessage(), e);
         }
     }
 
@@ -30,10 +30,10 @@ final class Burners implements AutoCloseable {
         processes.add(process);
     }
 
-    /** Fails when one has ended: the machine was not as busy as it should have been. */
+    /** Fails if a process has exited, because the machine was then less busy than intended. */
     synchronized void requireAlive() {
         if (!processes.stream().allMatch(Process::isAlive)) {
-            throw new BenchFailure("A process that was to keep a core busy has ended; somebody has killed it.");
+            throw new BenchFailure("A process that should keep a core busy was killed from outside.");
         }
     }
 

@@ -11,8 +11,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Holds processes to a share of a core each, as the processor limits of containers do: by a control group for each, of either version.
- * Closing lifts the limits; thread-safe.
+ * Limits each process to a share of a core, like a container's CPU limit. Each process gets its own cgroup, of version
+ * 1 or 2. Closing removes the limits. Thread-safe.
  */
 public final class CpuLimits implements Disposable {
     private static final Path ROOT = Path.of("/sys/fs/cgroup");
@@ -25,23 +25,22 @@ public final class CpuLimits implements Disposable {
 
     private final long quotaMicros;
 
-    /** Nobody is held yet. */
+    /** Creates the limit without applying it to any process. */
     public CpuLimits(double share) {
         this.quotaMicros = Math.max(LEAST_MICROS, Math.round(share * PERIOD_MICROS));
     }
 
     /**
-     * Limits a process from now on.
+     * Applies the limit to a process.
      *
-     * @throws BenchFailure if the system does not let this user do so
+     * @throws BenchFailure if this user may not create cgroups
      */
     public void hold(long pid) {
         try {
             enter(pid);
         } catch (IOException e) {
             throw new BenchFailure(
-                    "No processor limits can be set: " + e
-                            + ". --cpu-limit needs Linux, root, and control groups that may be written to.",
+                    "Cannot set CPU limits: " + e + ". --cpu-limit needs Linux, root and writable cgroups.",
                     e);
         }
     }
@@ -66,7 +65,7 @@ public final class CpuLimits implements Disposable {
         groups.clear();
     }
 
-    /** A group can be removed once nothing runs in it, so its processes go where all began. */
+    /** Removes a cgroup. It must be empty, so its processes first move to the root cgroup. */
     private static void remove(Path group) {
         for (int attempt = 1; Files.exists(group); attempt++) {
             try {

@@ -24,7 +24,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import redis.clients.jedis.HostAndPort;
 
-/** A cluster under load on a machine that has no time to spare: nothing fails, so nothing must be failed over. */
+/** Runs a cluster under load on an overloaded machine. No node fails, so any failover is a false one. */
 public final class SoakBench {
     private static final Duration WRITES_LIMIT = Duration.ofSeconds(60);
     private static final int WRITES_BEFORE = 5000;
@@ -40,9 +40,9 @@ public final class SoakBench {
     private long sequence;
 
     /**
-     * Nothing is started yet.
+     * Creates the benchmark without starting anything.
      *
-     * @param strain how busy the machine is kept, and for how long
+     * @param strain how much CPU load to apply, and for how long
      */
     public SoakBench(LoadShape load, Strain strain, Consumer<String> progress) {
         this.load = load;
@@ -50,7 +50,7 @@ public final class SoakBench {
         this.progress = progress;
     }
 
-    /** Runs it. */
+    /** Runs the benchmark. */
     public SoakOutcome run(BenchSession session, Supplier<SlotkeeperContender> slotkeeper) {
         progress.accept("starting a cluster");
         return session.with(slotkeeper, this::soak);
@@ -119,7 +119,7 @@ public final class SoakBench {
         }
     }
 
-    /** Counts what is new in the history. */
+    /** Counts the new events in the history. */
     private void read(CoordinatorClient client) {
         String query = "/v1/history?limit=" + HISTORY_LIMIT + "&since=" + sequence;
         for (JsonNode entry : Json.parse(client.get(query)).path("history")) {

@@ -16,18 +16,18 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * What happened while the machine was busy.
+ * The results of a soak run.
  *
- * @param seconds how long it lasted
- * @param strain what the machine was put under
- * @param falseFailovers elections, one sentence each: no node had failed
- * @param endedServers nodes whose process is another one than at the beginning
- * @param leases how leases were prolonged and shortened, one sentence each
- * @param notes diagnoses and decisions not to act, by code
- * @param streamFaults gaps of versions and other faults of the slot stream
- * @param errors failed attempts of the writers, by kind
- * @param latencies of writes, from the first attempt to the OK
- * @param writes what became of the acknowledged ones
+ * @param seconds the duration of the CPU load
+ * @param strain the CPU load and limit that were applied
+ * @param falseFailovers one sentence for each election, although no node had failed
+ * @param endedServers the nodes whose run ID changed during the run
+ * @param leases one sentence for each change of the lease duration
+ * @param notes the number of diagnoses and decisions not to act, by reason code
+ * @param streamFaults version gaps and other faults of the slot stream
+ * @param errors the writers' failed attempts, by kind
+ * @param latencies the write latencies, from the first attempt to the OK
+ * @param writes the check of the acknowledged writes
  */
 public record SoakOutcome(
         long seconds,
@@ -43,7 +43,7 @@ public record SoakOutcome(
         implements Report {
     private static final String FENCED = "NOREPLICAS";
 
-    /** Copies. */
+    /** Copies the collections. */
     public SoakOutcome {
         falseFailovers = List.copyOf(falseFailovers);
         endedServers = List.copyOf(endedServers);
@@ -53,7 +53,7 @@ public record SoakOutcome(
         errors = new TreeMap<>(errors);
     }
 
-    /** Nothing was failed over, no server ended, no write was refused, no version was missed, nothing is lost. */
+    /** Returns whether there was no failover, server restart, refused write, missed version or lost write. */
     @Override
     public boolean clean() {
         return falseFailovers.isEmpty()
@@ -63,12 +63,12 @@ public record SoakOutcome(
                 && writes.clean();
     }
 
-    /** Writes that a fenced primary refused. */
+    /** Returns the number of writes that a fenced primary refused. */
     private long refused() {
         return errors.getOrDefault(FENCED, 0L);
     }
 
-    /** A table; what is wrong in sentences; the count of false failovers last. */
+    /** Prints the table and any problems. The last line is the number of false failovers. */
     @Override
     public void print(Terminal terminal) {
         Table table = new Table("WHAT", "FIGURE");
@@ -109,7 +109,7 @@ public record SoakOutcome(
                         .collect(Collectors.joining(", "));
     }
 
-    /** One JSON document. */
+    /** Returns the results as one JSON document. */
     @Override
     public String json() {
         Map<String, Object> json = new LinkedHashMap<>();

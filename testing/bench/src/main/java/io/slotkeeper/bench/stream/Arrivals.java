@@ -6,7 +6,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** When one version reached each subscriber. Thread-safe. */
+/** Records when one map version reached each subscriber. Thread-safe. */
 final class Arrivals {
     private final long[] atNanos;
     private final AtomicInteger count = new AtomicInteger();
@@ -18,30 +18,30 @@ final class Arrivals {
     }
 
     /**
-     * It reached one more.
+     * Records the arrival at one more subscriber.
      *
-     * @param nanos as from {@link System#nanoTime()}
+     * @param nanos a value of {@link System#nanoTime()}
      */
     void add(long nanos) {
         int place = count.getAndIncrement();
-        // More than one for each subscriber is a fault, which the crowd notes.
+        // More arrivals than subscribers is a fault, which Subscribers records.
         if (place < atNanos.length) {
             atNanos[place] = nanos;
             missing.countDown();
         }
     }
 
-    /** Blocks until it has reached all; false when the time is over. */
+    /** Blocks until the version has reached all subscribers. Returns false on timeout. */
     boolean awaitAll(long timeoutMillis) throws InterruptedException {
         return missing.await(timeoutMillis, TimeUnit.MILLISECONDS);
     }
 
-    /** How many it has not reached. */
+    /** Returns the number of subscribers that the version has not reached. */
     long missing() {
         return missing.getCount();
     }
 
-    /** Times of all, the earliest first. Only once it has reached all. */
+    /** Returns all arrival times, earliest first. Valid only after the version has reached all subscribers. */
     List<Long> sorted() {
         return Arrays.stream(atNanos).sorted().boxed().toList();
     }

@@ -11,9 +11,9 @@ import java.net.URI;
 import java.util.List;
 import java.util.OptionalLong;
 
-/** One event loop's share of the crowd. */
+/** Runs one event loop's share of the subscribers. */
 final class CrowdVerticle extends VerticleBase {
-    /** Connections that are being opened; more would overflow the listener's queue. */
+    /** The maximum number of connections that are opened at a time. More would overflow the server's accept queue. */
     private static final int AT_ONCE = 32;
 
     private static final String VERSION = "\"version\":";
@@ -70,7 +70,9 @@ final class CrowdVerticle extends VerticleBase {
         connectNext();
     }
 
-    /** One client. Reads of a frame only what it needs: the machine also runs what is measured. */
+    /**
+     * One subscriber. It parses only the version of each frame, because the system under test runs on the same machine.
+     */
     private final class Member {
         private long version = since.orElse(-1);
 

@@ -1,10 +1,10 @@
 package io.slotkeeper.bench.stream;
 
 /**
- * How one change reached the subscribers, in nanoseconds from the making of its record.
+ * The delivery times of one change, in nanoseconds from the creation of its record.
  *
- * @param first to the first of them
- * @param median to the one in the middle
- * @param last to the last
+ * @param first the time to the first subscriber
+ * @param median the time to the median subscriber
+ * @param last the time to the last subscriber
  */
 record DeliveryTimes(long first, long median, long last) {}

@@ -17,15 +17,15 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * How soon each of many subscribers has a change of the slot map. The clock starts when the leader makes the record, before
- * it is committed, by the history's wall clock, which is that of this machine.
+ * Measures how fast a slot map change reaches each of many subscribers. The clock starts when the leader creates the
+ * record, before it is committed. That time comes from the history, which uses this machine's wall clock.
  */
 public record StreamBench(BenchSetup layout, int subscribers, int changes, Consumer<String> progress) {
     private static final long ARRIVAL_MILLIS = 20_000;
     private static final Duration SWITCH_TIMEOUT = Duration.ofSeconds(20);
     private static final int HISTORY = 100;
 
-    /** Starts a cluster and the subscribers, then switches shards over, one after the other. */
+    /** Starts a cluster and the subscribers, and then switches the shards over, one at a time. */
     public StreamReport run(BenchSession session) {
         progress.accept("starting " + layout.shards() + " shards with " + layout.replicas() + " replica(s) each");
         return session.with(() -> QuickstartContender.start(layout), cluster -> {
@@ -42,8 +42,7 @@ public record StreamBench(BenchSetup layout, int subscribers, int changes, Consu
             cluster.awaitHealthy();
             DeliveryTimes spread = change(cluster.client(), "s" + (i % layout.shards() + 1), crowd);
             spreads.add(spread);
-            progress.accept("change " + (i + 1) + " of " + changes + ": the last of " + subscribers
-                    + " subscribers had it after " + Distribution.text(spread.last() / 1e6) + " ms");
+            progress.accept("change " + (i + 1) + " of " + changes + ": the last of " + subscribers + " subscribers received it after " + Distribution.text(spread.last() / 1e6) + " ms");
         }
         return new StreamReport(subscribers, spreads, crowd.faultCount(), crowd.faults());
     }
@@ -60,7 +59,10 @@ public record StreamBench(BenchSetup layout, int subscribers, int changes, Consu
                 arrivals.get(arrivals.size() - 1) - recorded);
     }
 
-    /** As from {@link System#nanoTime()}; up to a millisecond too early, because the history counts whole ones. */
+    /**
+     * Returns when a version's record was created, as a {@link System#nanoTime()}. It is up to 1 ms too early, because
+     * the history stores whole milliseconds.
+     */
     private static long recordedNanos(CoordinatorClient client, long version) {
         JsonNode history =
                 Json.parse(client.get("/v1/history?limit=" + HISTORY)).path("history");

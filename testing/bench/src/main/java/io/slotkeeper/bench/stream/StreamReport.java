@@ -13,28 +13,28 @@ import java.util.Map;
 import java.util.function.ToLongFunction;
 
 /**
- * The figures.
+ * The results of the stream benchmark.
  *
- * @param subscribers WebSocket clients
- * @param changes one of each change
- * @param faultCount gaps, repetitions and closed connections
- * @param faults the first of them
+ * @param subscribers the number of WebSocket clients
+ * @param changes the delivery times of each change
+ * @param faultCount the number of gaps, duplicates and closed connections
+ * @param faults the first few faults
  */
 public record StreamReport(int subscribers, List<DeliveryTimes> changes, int faultCount, List<String> faults)
         implements Report {
-    /** Copies. */
+    /** Copies the lists. */
     public StreamReport {
         changes = List.copyOf(changes);
         faults = List.copyOf(faults);
     }
 
-    /** Whether every subscriber saw every change once and in order. */
+    /** Returns whether every subscriber received every change once and in order. */
     @Override
     public boolean clean() {
         return faultCount == 0;
     }
 
-    /** A table. */
+    /** Prints the table. */
     @Override
     public void print(Terminal terminal) {
         terminal.line("from the record of a change to its arrival at " + subscribers + " subscribers, milliseconds");
@@ -48,7 +48,7 @@ public record StreamReport(int subscribers, List<DeliveryTimes> changes, int fau
         }
     }
 
-    /** One JSON document. */
+    /** Returns the results as one JSON document. */
     @Override
     public String json() {
         Map<String, Object> json = new LinkedHashMap<>();

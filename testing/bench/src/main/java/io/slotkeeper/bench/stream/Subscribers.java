@@ -18,8 +18,8 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Many WebSocket clients of the coordinators' stream. Each must see every version once and in order; whatever else happens
- * is a fault. Thread-safe.
+ * Many WebSocket clients of the slot stream. Each must receive every version once and in order; anything else is a
+ * fault. Thread-safe.
  */
 public final class Subscribers implements Disposable {
     private static final int EVENT_LOOPS = 2;
@@ -41,10 +41,10 @@ public final class Subscribers implements Disposable {
     }
 
     /**
-     * Connects all of them and waits for their first frames.
+     * Connects all subscribers and waits for their first frames.
      *
-     * @param since the version that they have; without one each gets a snapshot
-     * @throws BenchFailure if one cannot connect
+     * @param since the version that they already have; if empty, each receives a snapshot
+     * @throws BenchFailure if a subscriber cannot connect
      */
     public static Subscribers join(List<URI> coordinators, OptionalLong since, int size) {
         Subscribers crowd = new Subscribers(size);
@@ -72,17 +72,17 @@ public final class Subscribers implements Disposable {
         return size / EVENT_LOOPS + (place < size % EVENT_LOOPS ? 1 : 0);
     }
 
-    /** Counts those who connect, from 0. */
+    /** Returns the index of the next subscriber to connect, from 0. */
     int nextPlace() {
         return connected.getAndIncrement();
     }
 
-    /** A subscriber has it. */
+    /** Records that a subscriber has received a version. */
     void arrived(long version, long nanos) {
         arrivals.computeIfAbsent(version, v -> new Arrivals(size)).add(nanos);
     }
 
-    /** Something that does not happen in a good run. */
+    /** Records a fault. */
     synchronized void fault(String text) {
         if (!closing) {
             faultCount++;
@@ -92,21 +92,21 @@ public final class Subscribers implements Disposable {
         }
     }
 
-    /** The first faults, one sentence each. */
+    /** Returns the first few faults, one sentence each. */
     synchronized List<String> faults() {
         return List.copyOf(faults);
     }
 
-    /** How many there were. */
+    /** Returns the total number of faults. */
     public synchronized int faultCount() {
         return faultCount;
     }
 
     /**
-     * Waits until all have a version.
+     * Waits until all subscribers have received a version.
      *
-     * @return its arrivals, which are forgotten here
-     * @throws BenchFailure when the time is over
+     * @return the arrival times, which this object then discards
+     * @throws BenchFailure on timeout
      */
     Arrivals await(long version, long timeoutMillis) {
         Arrivals wanted = arrivals.computeIfAbsent(version, v -> new Arrivals(size));
@@ -123,7 +123,10 @@ public final class Subscribers implements Disposable {
         return wanted;
     }
 
-    /** When the last of them had a version, as from {@link System#nanoTime()}; waits for that. */
+    /**
+     * Waits until all subscribers have received a version, and returns the {@link System#nanoTime()} of the last
+     * arrival.
+     */
     public long awaitLast(long version, Duration timeout) {
         return await(version, timeout.toMillis()).sorted().get(size - 1);
     }
@@ -140,7 +143,7 @@ public final class Subscribers implements Disposable {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } catch (ExecutionException | TimeoutException e) {
-            // The process is about to end, and its sockets with it.
+            // The process is about to exit, which closes its sockets.
             return;
         }
     }

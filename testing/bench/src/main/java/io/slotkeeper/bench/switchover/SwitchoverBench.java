@@ -22,12 +22,12 @@ import java.util.OptionalDouble;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/** Slotkeeper's switchover, then native {@code CLUSTER FAILOVER}, under the same load. */
+/** Measures Slotkeeper's switchover and then native {@code CLUSTER FAILOVER}, under the same load. */
 public record SwitchoverBench(BenchSetup layout, LoadShape load, int rounds, Consumer<String> progress) {
     /**
-     * Runs both; contenders that fail are part of the result.
+     * Measures both systems. A system that fails is reported in the result.
      *
-     * @param nodeTimeout of the native cluster
+     * @param nodeTimeout the {@code cluster-node-timeout} of the native cluster
      */
     public Result run(BenchSession session, Supplier<SlotkeeperContender> slotkeeper, Duration nodeTimeout) {
         SwitchoverOutcome ours = measure(session, slotkeeper);
@@ -40,9 +40,9 @@ public record SwitchoverBench(BenchSetup layout, LoadShape load, int rounds, Con
         return session.with(start, cluster -> new SwitchoverRounds(cluster, load, rounds, progress).run());
     }
 
-    /** The figures. */
+    /** The results of both systems. */
     public record Result(SwitchoverOutcome ours, SwitchoverOutcome theirs) implements Report {
-        /** Whether both did all rounds and ours lost nothing. */
+        /** Returns whether both systems completed all rounds and Slotkeeper lost no write. */
         @Override
         public boolean clean() {
             return ours.failure().isEmpty()
@@ -50,7 +50,7 @@ public record SwitchoverBench(BenchSetup layout, LoadShape load, int rounds, Con
                     && ours.writes().filter(writes -> writes.clean()).isPresent();
         }
 
-        /** A table; the last line is the ratio. */
+        /** Prints the table. The last line is the ratio. */
         @Override
         public void print(Terminal terminal) {
             terminal.line("switchover under load: longest blocked write of each round, milliseconds");
@@ -67,7 +67,7 @@ public record SwitchoverBench(BenchSetup layout, LoadShape load, int rounds, Con
             ratio().ifPresent(value -> terminal.line("ratio " + Ratio.text(value)));
         }
 
-        /** One JSON document. */
+        /** Returns the results as one JSON document. */
         @Override
         public String json() {
             Map<String, Object> json = new LinkedHashMap<>();

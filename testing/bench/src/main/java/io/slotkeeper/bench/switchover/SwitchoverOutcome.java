@@ -5,13 +5,13 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What became of one contender.
+ * The result of one system under test.
  *
- * @param name of the contender
- * @param blockedNanos per round: how long the write that waited longest was blocked, from its first attempt to its OK
- * @param refused requests that had to be repeated
- * @param failure why it stopped before the last round
- * @param writes what became of the acknowledged writes; absent after a failure
+ * @param name the name of the system
+ * @param blockedNanos for each round, the longest time that a write was blocked, from its first attempt to its OK
+ * @param refused the number of switchover requests that had to be repeated
+ * @param failure why the run stopped early
+ * @param writes the check of the acknowledged writes; empty after a failure
  */
 record SwitchoverOutcome(
         String name,
@@ -19,7 +19,7 @@ record SwitchoverOutcome(
         int refused,
         Optional<String> failure,
         Optional<HistoryChecker.Report> writes) {
-    /** Copies. */
+    /** Copies the list. */
     SwitchoverOutcome {
         blockedNanos = List.copyOf(blockedNanos);
     }

@@ -17,7 +17,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import redis.clients.jedis.exceptions.JedisException;
 
-/** Planned promotions of one cluster under load, one shard after the other. Used by one thread. */
+/** Runs planned promotions in one cluster under load, one shard after the other. Not thread-safe. */
 final class SwitchoverRounds {
     private static final Duration WRITES_LIMIT = Duration.ofSeconds(30);
     private static final int WRITES_BETWEEN = 200;
@@ -36,7 +36,7 @@ final class SwitchoverRounds {
         this.progress = progress;
     }
 
-    /** Runs all rounds. A promotion that fails is an outcome, not an exception. */
+    /** Runs all rounds. A failed promotion yields a failed outcome, not an exception. */
     SwitchoverOutcome run() {
         try {
             HistoryChecker.Report report = measure();
@@ -71,7 +71,7 @@ final class SwitchoverRounds {
         long from = System.nanoTime();
         refused += cluster.switchOver(slot);
         long to = System.nanoTime();
-        // So that the writes that were blocked are in the history, and the next round finds a new replica in sync.
+        // Wait until the blocked writes are in the history, and the new replica is in sync for the next round.
         load.awaitAckSentAfter(to, target.slots()::get, WRITES_LIMIT);
         cluster.awaitHealthy();
         return longestBlocked(load, target, from, to);
@@ -86,6 +86,6 @@ final class SwitchoverRounds {
                 .max()
                 .orElseThrow(
                         () -> new BenchFailure(
-                                "No write came during a switchover: the load is too thin. Use more --writers or a shorter --pause."));
+                                "No write was sent during a switchover, so the load is too light. Use more --writers or a shorter --pause."));
     }
 }

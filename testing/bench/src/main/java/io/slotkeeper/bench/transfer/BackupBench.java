@@ -39,7 +39,10 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
-/** Saves a cluster under load, restores it into one of another size, and compares every key; beside {@code redis-cli --rdb} of each primary. */
+/**
+ * Backs up a cluster under load, restores the backup into a cluster of a different size, and compares every key. The
+ * baseline is {@code redis-cli --rdb} of each primary.
+ */
 public final class BackupBench {
     static final NodeAccess OPEN = new NodeAccess(RedisAccess.none(), Optional.empty(), false);
     private static final int CLIENTS = 2;
@@ -55,9 +58,9 @@ public final class BackupBench {
     private DataPrint before;
 
     /**
-     * Starts nothing yet.
+     * Creates the benchmark without starting anything.
      *
-     * @param restoredShards of the cluster that gets the backup
+     * @param restoredShards the number of shards in the cluster that the backup is restored into
      */
     public BackupBench(BenchSetup layout, int restoredShards, int keys, Consumer<String> progress) {
         this.layout = layout;
@@ -66,7 +69,7 @@ public final class BackupBench {
         this.progress = progress;
     }
 
-    /** Runs all; the native side only with a redis-cli. */
+    /** Runs the benchmark. The baseline is measured only if a redis-cli is given. */
     public TransferReport run(BenchSession session, Optional<Path> redisCli) {
         try (BenchDirectory directory = BenchDirectory.create()) {
             Path backup = directory.path().resolve("backup");
@@ -92,7 +95,7 @@ public final class BackupBench {
                 LockSupport.parkNanos(10_000_000);
             }
             long idleFrom = System.nanoTime();
-            // What clients get while nothing is saved.
+            // Measure the client latencies while no backup runs.
             LockSupport.parkNanos(IDLE_NANOS);
             Distribution idle = distribution(client.latencies(idleFrom, System.nanoTime()));
             long keys = DataPrint.count(cluster.addresses());
@@ -126,7 +129,7 @@ public final class BackupBench {
 
     private static Distribution distribution(long[] nanos) {
         if (nanos.length == 0) {
-            throw new BenchFailure("No request of the clients came meanwhile: use more --keys.");
+            throw new BenchFailure("No client request was sent during the measurement: use more --keys.");
         }
         return Distribution.ofNanos(Arrays.stream(nanos).boxed().toList());
     }
@@ -150,7 +153,7 @@ public final class BackupBench {
             }
             for (Process dump : dumps) {
                 if (!dump.waitFor(DUMP_MINUTES, TimeUnit.MINUTES) || dump.exitValue() != 0) {
-                    throw new BenchFailure("redis-cli --rdb did not end well.");
+                    throw new BenchFailure("redis-cli --rdb failed.");
                 }
             }
         } catch (IOException e) {

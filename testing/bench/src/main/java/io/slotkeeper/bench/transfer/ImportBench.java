@@ -29,7 +29,10 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import redis.clients.jedis.HostAndPort;
 
-/** Takes over a single server that is written to, and compares every key; beside a loop of {@code SCAN} and {@code MIGRATE COPY}, which follows nothing. */
+/**
+ * Imports a standalone server under write load, and compares every key. The baseline is a loop of {@code SCAN} and
+ * {@code MIGRATE COPY}, which misses later writes.
+ */
 public final class ImportBench {
     private static final int CLIENTS = 2;
     private static final long IDLE_NANOS = 3_000_000_000L;
@@ -40,7 +43,7 @@ public final class ImportBench {
     private final DataSet data;
     private final Consumer<String> progress;
 
-    /** Starts nothing yet. */
+    /** Creates the benchmark without starting anything. */
     public ImportBench(BenchSetup layout, int keys, boolean withNative, Consumer<String> progress) {
         this.layout = layout;
         this.withNative = withNative;
@@ -48,7 +51,7 @@ public final class ImportBench {
         this.progress = progress;
     }
 
-    /** Runs all. */
+    /** Runs the benchmark. */
     public TransferReport run(BenchSession session) {
         return session.with(() -> ProcessesContender.start(layout, 0, layout::debuggable), this::measure);
     }
@@ -116,13 +119,13 @@ public final class ImportBench {
                     load.latencies(from, to),
                     missing + differ);
         } catch (IOException e) {
-            throw new BenchFailure("The cluster cannot be filled: " + e.getMessage(), e);
+            throw new BenchFailure("The import failed: " + e.getMessage(), e);
         }
     }
 
     private static Distribution idle(SourceLoad load) {
         long from = System.nanoTime();
-        // What clients get while nothing is copied.
+        // Measure the client latencies while no import runs.
         LockSupport.parkNanos(IDLE_NANOS);
         return load.latencies(from, System.nanoTime());
     }

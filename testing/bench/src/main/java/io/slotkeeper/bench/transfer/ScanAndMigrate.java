@@ -11,7 +11,10 @@ import java.util.List;
 import java.util.Map;
 import redis.clients.jedis.HostAndPort;
 
-/** What people write for themselves: lists the keys of a server, and has it copy them to their owners, 100 at a time. */
+/**
+ * The usual home-made import: it scans a server's keys, and copies them to their owners with {@code MIGRATE}, 100 at a
+ * time.
+ */
 final class ScanAndMigrate {
     private static final int BATCH = 100;
     private static final String TIMEOUT_MILLIS = "60000";
@@ -63,7 +66,7 @@ final class ScanAndMigrate {
         words.addAll(waiting.remove(owner));
         Object answer = probe.command(words.toArray(String[]::new));
         if (!"OK".equals(answer) && !"NOKEY".equals(answer)) {
-            throw new BenchFailure("MIGRATE did not end well: " + answer);
+            throw new BenchFailure("MIGRATE failed: " + answer);
         }
     }
 }

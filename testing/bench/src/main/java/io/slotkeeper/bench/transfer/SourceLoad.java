@@ -11,13 +11,16 @@ import redis.clients.jedis.Jedis;
 import redis.clients.jedis.RedisClusterClient;
 import redis.clients.jedis.exceptions.JedisException;
 
-/** Clients of a single server: each writes keys of its own, a millisecond after each answer, until it is refused or stopped. */
+/**
+ * A write load on a standalone server. Each client writes its own keys with a 1 ms pause after each reply, until a
+ * write is refused or the load is stopped.
+ */
 final class SourceLoad implements AutoCloseable {
     private static final long PAUSE_NANOS = 1_000_000;
 
     private final List<Writer> writers = new ArrayList<>();
 
-    /** Starts them. */
+    /** Starts the clients. */
     SourceLoad(HostAndPort server, String prefix, int clients) {
         for (int i = 0; i < clients; i++) {
             Writer writer = new Writer(server, prefix + i + ":");
@@ -48,11 +51,11 @@ final class SourceLoad implements AutoCloseable {
                     synchronized (this) {
                         answers.add(new long[] {sent, System.nanoTime() - sent});
                     }
-                    // The pace of the load.
+                    // This sleep paces the load.
                     LockSupport.parkNanos(PAUSE_NANOS);
                 }
             } catch (JedisException e) {
-                // Refused: the cut-over.
+                // The source refuses writes from the cutover on.
                 stopped = true;
             }
         }
@@ -62,7 +65,7 @@ final class SourceLoad implements AutoCloseable {
         }
     }
 
-    /** Latencies of requests that were sent between two instants. */
+    /** Returns the latencies of the requests that were sent in a period. */
     Distribution latencies(long from, long to) {
         List<Long> nanos = writers.stream()
                 .flatMap(writer -> writer.answers().stream())
@@ -70,12 +73,12 @@ final class SourceLoad implements AutoCloseable {
                 .map(answer -> answer[1])
                 .toList();
         if (nanos.isEmpty()) {
-            throw new BenchFailure("No request of the clients came meanwhile: use more --keys.");
+            throw new BenchFailure("No client request was sent during the measurement: use more --keys.");
         }
         return Distribution.ofNanos(nanos);
     }
 
-    /** Stops them and counts the acknowledged keys that a cluster does not have. */
+    /** Stops the clients, and returns the number of acknowledged keys that a cluster lacks. */
     long missingAt(List<HostAndPort> nodes) {
         stop();
         long missing = 0;
@@ -94,7 +97,7 @@ final class SourceLoad implements AutoCloseable {
         return writers.stream().mapToLong(writer -> writer.answers().size()).sum();
     }
 
-    /** Waits for the last answers. */
+    /** Stops the clients and waits for their last replies. */
     void stop() {
         writers.forEach(writer -> writer.stopped = true);
         for (Writer writer : writers) {

@@ -12,7 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The figures of all variants, ours first, then the native one. */
+/** The results of all variants: Slotkeeper first, then the baseline. */
 public final class TransferReport implements Report {
     private final String title;
     private final List<Variant> variants;
@@ -24,13 +24,13 @@ public final class TransferReport implements Report {
         this.notes = List.copyOf(notes);
     }
 
-    /** Whether no key of ours is missing or different. */
+    /** Returns whether Slotkeeper transferred every key unchanged. */
     @Override
     public boolean clean() {
         return variants.get(0).wrong() == 0;
     }
 
-    /** A table; the last line is the ratio, if there is anything to compare with. */
+    /** Prints the table. The last line is the ratio, if a baseline was measured. */
     @Override
     public void print(Terminal terminal) {
         terminal.line(title + "; latencies of clients in milliseconds, IDLE: p99 before");
@@ -58,7 +58,7 @@ public final class TransferReport implements Report {
         return variants.get(0).keysPerSecond() / variants.get(1).keysPerSecond();
     }
 
-    /** One JSON document. */
+    /** Returns the results as one JSON document. */
     @Override
     public String json() {
         List<Map<String, Object>> all = new ArrayList<>();

@@ -3,14 +3,14 @@ package io.slotkeeper.bench.transfer;
 import io.slotkeeper.bench.report.Distribution;
 
 /**
- * What became of one way to bring keys somewhere.
+ * The result of one method of transferring keys.
  *
- * @param name of it
- * @param seconds from its beginning to its end
- * @param keys that were brought
- * @param idle latencies of the clients before
- * @param busy latencies of requests that were sent meanwhile
- * @param wrong keys that are missing or different afterwards
+ * @param name the name of the method
+ * @param seconds the duration of the transfer
+ * @param keys the number of transferred keys
+ * @param idle the client latencies before the transfer
+ * @param busy the latencies of requests sent during the transfer
+ * @param wrong the number of keys that are missing or different afterwards
  */
 record Variant(String name, double seconds, long keys, Distribution idle, Distribution busy, long wrong) {
     double keysPerSecond() {

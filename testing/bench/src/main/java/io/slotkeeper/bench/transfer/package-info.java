@@ -1,2 +1,2 @@
-/** {@code bench backup} and {@code bench import}: data that leave a cluster, and data that come into one. */
+/** The benchmarks {@code bench backup} and {@code bench import}, which transfer data out of and into a cluster. */
 package io.slotkeeper.bench.transfer;

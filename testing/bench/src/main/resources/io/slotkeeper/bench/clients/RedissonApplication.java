@@ -10,11 +10,11 @@ import org.redisson.client.codec.StringCodec;
 import org.redisson.config.Config;
 
 /**
- * An application with Redisson, as {@code slotkeeper bench clients} runs it from this file:
- * {@code java -cp REDISSON RedissonApplication.java NAME HOST PORT WRITERS READERS PAUSE_MILLIS}.
+ * A Redisson application, which {@code slotkeeper bench clients} runs from this source file: {@code java -cp REDISSON
+ * RedissonApplication.java NAME HOST PORT WRITERS READERS PAUSE_MILLIS}.
  *
- * <p>Standard input has the keys, one a line, up to an empty line; when it ends, so does this program. After each operation it says
- * THREAD NANOS and "ok" or the error. Writers come first.
+ * <p>Standard input provides the keys, one per line, up to an empty line. The program exits when its input is closed.
+ * After each operation it prints THREAD NANOS and "ok" or the error. The writers are the first threads.
  */
 public class RedissonApplication {
     public static void main(String[] args) throws IOException {
@@ -33,7 +33,7 @@ public class RedissonApplication {
             new Thread(() -> repeat(redis, keys, thread, thread < writers, Long.parseLong(args[5]))).start();
         }
         while (in.readLine() != null) {
-            // Nothing more is said: only the end counts.
+            // No further input is expected. End of input is the signal to exit.
         }
         System.exit(0);
     }
@@ -48,15 +48,15 @@ public class RedissonApplication {
                 } else {
                     bucket.get();
                 }
-                say(thread, "ok");
+                report(thread, "ok");
                 Thread.sleep(pauseMillis);
             } catch (Exception e) {
-                say(thread, e.toString());
+                report(thread, e.toString());
             }
         }
     }
 
-    private static void say(int thread, String text) {
+    private static void report(int thread, String text) {
         System.out.println(thread + " " + System.nanoTime() + " " + text.replaceAll("\\s+", " "));
     }
 }

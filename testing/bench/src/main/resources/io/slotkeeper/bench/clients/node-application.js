@@ -1,9 +1,11 @@
-// An application with a client for Node.js, as `slotkeeper bench clients` runs it:
+// A Node.js application, which `slotkeeper bench clients` runs as:
 //
 //   node node-application.js CLIENT HOST PORT WRITERS READERS PAUSE_MILLIS
 //
-// Standard input has the keys, one a line, up to an empty line; when it ends, so does this program. After each operation it says THREAD NANOS and "ok" or the error.
-// Threads are loops that wait for each answer, writers first. The clock is the monotonic one of the system, which the JVM reads too.
+// Standard input provides the keys, one per line, up to an empty line. The program exits when its input is closed.
+// After each operation it prints THREAD NANOS and "ok" or the error.
+// Each "thread" is a loop that waits for every reply; the writers come first. NANOS is on the system's monotonic
+// clock, which the JVM also reads.
 'use strict';
 
 const { createInterface } = require('readline');
@@ -26,7 +28,7 @@ const clients = {
     },
 };
 
-function say(thread, text) {
+function report(thread, text) {
     process.stdout.write(`${thread} ${process.hrtime.bigint()} ${text.replace(/\s+/g, ' ')}\n`);
 }
 
@@ -34,11 +36,11 @@ async function repeat(thread, keys, operation) {
     for (let number = 0; ; number++) {
         try {
             await operation(keys[number % keys.length], number);
-            say(thread, 'ok');
+            report(thread, 'ok');
             await new Promise(done => setTimeout(done, Number(pauseMillis)));
         } catch (problem) {
-            say(thread, `${problem.name}: ${problem.message}`);
-            // Errors that come at once must not keep the client from reading its sockets.
+            report(thread, `${problem.name}: ${problem.message}`);
+            // Yield to the event loop, so that immediate errors do not stop the client from reading its sockets.
             await new Promise(done => setImmediate(done));
         }
     }
