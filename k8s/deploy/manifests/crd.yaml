@@ -41,35 +41,37 @@ spec:
     name: "v1alpha1"
     schema:
       openAPIV3Schema:
-        description: "A sharded Redis with its coordinators."
+        description: "A sharded Redis cluster and its Slotkeeper coordinators."
         properties:
           spec:
-            description: "What the cluster is to be."
+            description: "Desired state of the cluster."
             properties:
               agent:
                 default: {}
-                description: "The sidecar of every Redis pod."
+                description: "The agent, which runs as a sidecar in every Redis pod."
                 properties:
                   image:
-                    description: "Image; without it that of the operator's installation."
+                    description: "Container image of the agent. Default: the agent\
+                      \ image that the Kubernetes operator was installed with."
                     maxLength: 512
                     minLength: 1
                     type: "string"
                   resources:
-                    description: "What the container gets. Without it: 100m of a processor,\
-                      \ 128Mi of memory and 384Mi at most."
+                    description: "Resource requests and limits of the agent container.\
+                      \ Default: requests of 100m CPU and 128Mi memory, and a memory\
+                      \ limit of 384Mi."
                     properties:
                       claims:
-                        description: "Devices that the container uses, of the pod's\
-                          \ resource claims. Without any: none."
+                        description: "Resource claims of the pod that this container\
+                          \ uses. Default: none."
                         items:
                           properties:
                             name:
                               description: "Name of the resource claim."
                               type: "string"
                             request:
-                              description: "One request of the claim. Without it:\
-                                \ all of them."
+                              description: "Name of one request in the claim. Default:\
+                                \ all requests."
                               type: "string"
                           type: "object"
                         type: "array"
@@ -80,8 +82,8 @@ spec:
                           - type: "string"
                           pattern: "^[+-]?([0-9]+(\\.[0-9]*)?|\\.[0-9]+)([KMGTPE]i|[numkMGTPE]|[eE][+-]?[0-9]+)?$"
                           x-kubernetes-int-or-string: true
-                        description: "The most that it may use, such as memory: 2Gi.\
-                          \ Without any: no limit."
+                        description: "Resource limits, such as memory: 2Gi. Default:\
+                          \ no limits."
                         type: "object"
                       requests:
                         additionalProperties:
@@ -90,17 +92,19 @@ spec:
                           - type: "string"
                           pattern: "^[+-]?([0-9]+(\\.[0-9]*)?|\\.[0-9]+)([KMGTPE]i|[numkMGTPE]|[eE][+-]?[0-9]+)?$"
                           x-kubernetes-int-or-string: true
-                        description: "What its machine sets aside for it, such as\
-                          \ cpu: 500m. Without any: as much as the limits."
+                        description: "Resource requests, such as cpu: 500m. Default:\
+                          \ the same as the limits."
                         type: "object"
                     type: "object"
                 type: "object"
               auth:
-                description: "Password of Redis. Without it there is none."
+                description: "Password of the Redis servers. Cannot be added or removed\
+                  \ later. Default: no password."
                 properties:
                   secretName:
-                    description: "Secret with the key password and, while a password\
-                      \ is being changed, also-accepted."
+                    description: "Name of a Secret whose key password holds the Redis\
+                      \ password. During a password rotation, the optional key also-accepted\
+                      \ holds a second valid password."
                     maxLength: 253
                     minLength: 1
                     type: "string"
@@ -108,19 +112,18 @@ spec:
                 - "secretName"
                 type: "object"
               backup:
-                description: "Backups that are made by themselves. Without it there\
-                  \ are none."
+                description: "Scheduled backups. Default: no backups."
                 properties:
                   keep:
                     default: 7
-                    description: "How many backups stay; older ones are deleted. Default:\
-                      \ 7."
+                    description: "Number of backups to keep. Older backups are deleted.\
+                      \ Default: 7."
                     maximum: 10000.0
                     minimum: 1.0
                     type: "integer"
                   s3:
-                    description: "S3-compatible storage for the backups. Without it:\
-                      \ volumeClaim is required."
+                    description: "S3-compatible storage for the backups. Set either\
+                      \ volumeClaim or s3. Default: none."
                     properties:
                       bucket:
                         description: "Name of an existing bucket."
@@ -129,41 +132,41 @@ spec:
                         pattern: "^[a-z0-9][a-z0-9._-]*[a-z0-9]$"
                         type: "string"
                       caSecretName:
-                        description: "Secret whose key ca.crt holds the CA of the\
-                          \ endpoint in PEM format. Without it: the public CAs."
+                        description: "Name of a Secret whose key ca.crt holds the\
+                          \ CA of the endpoint in PEM format. Default: the public\
+                          \ CAs."
                         maxLength: 253
                         minLength: 1
                         type: "string"
                       endpoint:
                         description: "URL of the server, such as https://minio.storage.svc:9000.\
-                          \ Without it: Amazon S3."
+                          \ Default: Amazon S3."
                         maxLength: 512
                         pattern: "^https?://[^/@?#$ ]+(/[^@?#$ ]*)?$"
                         type: "string"
                       prefix:
                         description: "Key prefix, such as redis/prod. Backups are\
-                          \ stored under PREFIX/NAMESPACE/CLUSTER. Without it: under\
-                          \ NAMESPACE/CLUSTER."
+                          \ stored under PREFIX/NAMESPACE/CLUSTER. Default: no prefix."
                         maxLength: 512
                         pattern: "^[A-Za-z0-9_=-][A-Za-z0-9_.=-]*(/[A-Za-z0-9_=-][A-Za-z0-9_.=-]*)*$"
                         type: "string"
                       region:
-                        description: "Region of the bucket. Without it: the default\
+                        description: "Region of the bucket. Default: the default region\
                           \ of slotkeeper backup."
                         maxLength: 64
                         pattern: "^[A-Za-z0-9_-]+$"
                         type: "string"
                       secretName:
-                        description: "Secret with the keys AWS_ACCESS_KEY_ID, AWS_SECRET_ACCESS_KEY\
-                          \ and, optionally, AWS_SESSION_TOKEN. Without it: the credentials\
-                          \ of serviceAccountName."
+                        description: "Name of a Secret with the keys AWS_ACCESS_KEY_ID,\
+                          \ AWS_SECRET_ACCESS_KEY and, optionally, AWS_SESSION_TOKEN.\
+                          \ Default: the credentials of serviceAccountName are used."
                         maxLength: 253
                         minLength: 1
                         type: "string"
                       serviceAccountName:
                         description: "Service account of the backup pods, for web\
-                          \ identity or container credentials. Without it: the account\
-                          \ of the other pods, which has no permissions."
+                          \ identity or container credentials. Default: the service\
+                          \ account of the other pods, which has no permissions."
                         maxLength: 253
                         minLength: 1
                         type: "string"
@@ -176,29 +179,29 @@ spec:
                       reason: "FieldValueRequired"
                       rule: "has(self.secretName) || has(self.serviceAccountName)"
                   schedule:
-                    description: "When, in UTC: minute, hour, day, month and weekday\
-                      \ as in a crontab, for example 15 2 * * *."
+                    description: "Cron expression in UTC (minute, hour, day of month,\
+                      \ month, day of week), for example 15 2 * * *."
                     maxLength: 100
                     minLength: 1
                     type: "string"
                     x-kubernetes-validations:
-                    - message: "a schedule has five fields as in a crontab: minute,\
-                        \ hour, day, month and weekday, for example 15 2 * * * for\
-                        \ every night"
+                    - message: "the schedule must be a cron expression with five fields\
+                        \ (minute, hour, day of month, month, day of week), for example\
+                        \ 15 2 * * * for every night"
                       reason: "FieldValueInvalid"
                       rule: "self.matches('^(@[a-z]+|[^ @]+( +[^ ]+){4})$')"
                   throttle:
                     default: "0"
-                    description: "Bytes in a second from all servers together, for\
-                      \ example 50M; 0: no limit. Default: 0."
+                    description: "Rate limit in bytes per second across all servers,\
+                      \ for example 50M. 0 means no limit. Default: 0."
                     maxLength: 10
                     pattern: "^[0-9]{1,9}[KMG]?$"
                     type: "string"
                   volumeClaim:
-                    description: "PersistentVolumeClaim of the same namespace that\
-                      \ they are written to, into a directory with the name of the\
-                      \ cluster. It is yours: it stays when the cluster goes. Without\
-                      \ it: s3 is required."
+                    description: "Name of an existing PersistentVolumeClaim in the\
+                      \ same namespace. Backups are written to a directory named after\
+                      \ the cluster. The claim is not deleted with the cluster. Set\
+                      \ either volumeClaim or s3. Default: none."
                     maxLength: 253
                     minLength: 1
                     type: "string"
@@ -215,53 +218,59 @@ spec:
                   count: 3
                   storageSize: "1Gi"
                   bridgePort: 0
-                description: "Who decides failovers, switchovers and moves."
+                description: "The coordinators, which control failovers, switchovers\
+                  \ and slot migrations."
                 properties:
                   bridgePort:
                     default: 0
-                    description: "Port of the event bus' TCP bridge; 0 for none. Default:\
-                      \ 0."
+                    description: "Port of the event bus TCP bridge. 0 disables the\
+                      \ bridge. Default: 0."
                     type: "integer"
                     x-kubernetes-validations:
-                    - message: "give 0, or a port from 1024 to 65535 other than 5701,\
+                    - message: "the port must be 0, or from 1024 to 65535 except 5701,\
                         \ 6701 and 8080"
                       reason: "FieldValueInvalid"
                       rule: "self == 0 || (self >= 1024 && self <= 65535 && !(self\
                         \ in [5701, 6701, 8080]))"
                   count:
                     default: 3
-                    description: "1, 3 or 5: three survive the loss of one, five that\
-                      \ of two. Default: 3."
+                    description: "Number of coordinators: 1, 3 or 5. Three tolerate\
+                      \ the loss of one, and five tolerate the loss of two. Cannot\
+                      \ be changed later. Default: 3."
                     type: "integer"
                     x-kubernetes-validations:
-                    - message: "coordinators are 1, 3 or 5: an even number survives\
-                        \ no more than one less"
+                    - message: "the number of coordinators must be 1, 3 or 5: an even\
+                        \ number tolerates no more failures than the odd number below\
+                        \ it"
                       reason: "FieldValueInvalid"
                       rule: "self in [1, 3, 5]"
                     - message: "the number of coordinators cannot be changed: the\
-                        \ group's members are in its log"
+                        \ members of the group are recorded in the Raft log"
                       reason: "FieldValueForbidden"
                       rule: "self == oldSelf"
                   image:
-                    description: "Image; without it that of the operator's installation."
+                    description: "Container image of the coordinators. Default: the\
+                      \ coordinator image that the Kubernetes operator was installed\
+                      \ with."
                     maxLength: 512
                     minLength: 1
                     type: "string"
                   resources:
-                    description: "What the container gets. Without it: 250m of a processor,\
-                      \ 512Mi of memory and 1280Mi at most."
+                    description: "Resource requests and limits of the coordinator\
+                      \ container. Default: requests of 250m CPU and 512Mi memory,\
+                      \ and a memory limit of 1280Mi."
                     properties:
                       claims:
-                        description: "Devices that the container uses, of the pod's\
-                          \ resource claims. Without any: none."
+                        description: "Resource claims of the pod that this container\
+                          \ uses. Default: none."
                         items:
                           properties:
                             name:
                               description: "Name of the resource claim."
                               type: "string"
                             request:
-                              description: "One request of the claim. Without it:\
-                                \ all of them."
+                              description: "Name of one request in the claim. Default:\
+                                \ all requests."
                               type: "string"
                           type: "object"
                         type: "array"
@@ -272,8 +281,8 @@ spec:
                           - type: "string"
                           pattern: "^[+-]?([0-9]+(\\.[0-9]*)?|\\.[0-9]+)([KMGTPE]i|[numkMGTPE]|[eE][+-]?[0-9]+)?$"
                           x-kubernetes-int-or-string: true
-                        description: "The most that it may use, such as memory: 2Gi.\
-                          \ Without any: no limit."
+                        description: "Resource limits, such as memory: 2Gi. Default:\
+                          \ no limits."
                         type: "object"
                       requests:
                         additionalProperties:
@@ -282,12 +291,14 @@ spec:
                           - type: "string"
                           pattern: "^[+-]?([0-9]+(\\.[0-9]*)?|\\.[0-9]+)([KMGTPE]i|[numkMGTPE]|[eE][+-]?[0-9]+)?$"
                           x-kubernetes-int-or-string: true
-                        description: "What its machine sets aside for it, such as\
-                          \ cpu: 500m. Without any: as much as the limits."
+                        description: "Resource requests, such as cpu: 500m. Default:\
+                          \ the same as the limits."
                         type: "object"
                     type: "object"
                   storageClassName:
-                    description: "Storage class; without it the default one."
+                    description: "Storage class of the coordinators' volumes. Cannot\
+                      \ be changed later. Default: the default storage class of the\
+                      \ Kubernetes cluster."
                     maxLength: 253
                     type: "string"
                     x-kubernetes-validations:
@@ -296,12 +307,13 @@ spec:
                       rule: "self == oldSelf"
                   storageSize:
                     default: "1Gi"
-                    description: "Size of the volume for the Raft log. Default: 1Gi."
+                    description: "Size of each coordinator's volume for the Raft log.\
+                      \ Cannot be changed later. Default: 1Gi."
                     maxLength: 20
                     pattern: "^[1-9][0-9]*(Mi|Gi|Ti)$"
                     type: "string"
                     x-kubernetes-validations:
-                    - message: "the coordinators' volumes cannot be changed"
+                    - message: "the size of the coordinators' volumes cannot be changed"
                       reason: "FieldValueForbidden"
                       rule: "self == oldSelf"
                 type: "object"
@@ -316,39 +328,42 @@ spec:
                   minIntervalMillis: 1000
                   promotePartitioned: false
                   writeSafety: "Lease"
-                description: "When a silent primary is replaced."
+                description: "Settings for failure detection and failover."
                 properties:
                   leaseMillis:
                     default: 1000
-                    description: "How long a primary may accept writes without a renewal,\
-                      \ in milliseconds. Default: 1000."
+                    description: "How long a primary may accept writes without a lease\
+                      \ renewal, in milliseconds. Default: 1000."
                     maximum: 60000.0
                     minimum: 500.0
                     type: "integer"
                   minIntervalMillis:
                     default: 1000
-                    description: "Shortest time between two failovers of one shard,\
+                    description: "Minimum time between two failovers of the same shard,\
                       \ in milliseconds. Default: 1000."
                     maximum: 3600000.0
                     minimum: 0.0
                     type: "integer"
                   promotePartitioned:
                     default: false
-                    description: "Also replace a primary that nobody but a replica\
-                      \ still reaches. Default: false."
+                    description: "Whether to fail over a primary that the coordinators\
+                      \ cannot reach although one of its replicas still can. Default:\
+                      \ false."
                     type: "boolean"
                   writeSafety:
                     default: "Lease"
-                    description: "What stops a primary that is cut off: its agent\
-                      \ (Lease), or the server itself too (Strict). Default: Lease."
+                    description: "How writes are stopped on a primary that is cut\
+                      \ off by a network partition. Lease: its agent fences it when\
+                      \ the lease expires. Strict: the server also rejects writes\
+                      \ by itself when it loses its replicas. Default: Lease."
                     enum:
                     - "Lease"
                     - "Strict"
                     type: "string"
                 type: "object"
               imagePullSecrets:
-                description: "Secrets of the same namespace by which images are pulled.\
-                  \ Without any: registries are asked as anybody."
+                description: "Secrets in the same namespace that are used to pull\
+                  \ the images of all pods. Default: none."
                 items:
                   properties:
                     name:
@@ -358,11 +373,13 @@ spec:
                 maxItems: 16
                 type: "array"
               maintenanceWindows:
-                description: "When changes may be rolled out. Without any: always."
+                description: "Periods in which running pods may be restarted for an\
+                  \ update. Default: any time."
                 items:
                   properties:
                     days:
-                      description: "Days on which it begins; without any: every day."
+                      description: "Days of the week on which the window opens. Default:\
+                        \ every day."
                       items:
                         enum:
                         - "Fri"
@@ -376,12 +393,12 @@ spec:
                       maxItems: 7
                       type: "array"
                     minutes:
-                      description: "How many minutes it lasts."
+                      description: "Length of the window in minutes."
                       maximum: 1440.0
                       minimum: 1.0
                       type: "integer"
                     start:
-                      description: "When it begins, in UTC, as HH:MM."
+                      description: "Time at which the window opens, in UTC, as HH:MM."
                       maxLength: 5
                       pattern: "^([01][0-9]|2[0-3]):[0-5][0-9]$"
                       type: "string"
@@ -396,19 +413,21 @@ spec:
                   keysPerSecond: 0
                   bigKeys: "Last"
                   bigKeyBytes: 16777216
-                description: "How slots move when the number of shards changes."
+                description: "Settings for the slot migrations that follow a change\
+                  \ in the number of shards."
                 properties:
                   bigKeyBytes:
                     default: 16777216
-                    description: "A key that takes more memory than this is big. Default:\
-                      \ 16777216."
+                    description: "Memory usage in bytes above which a key counts as\
+                      \ big. Default: 16777216."
                     maximum: 2.147483647E9
                     minimum: 1024.0
                     type: "integer"
                   bigKeys:
                     default: "Last"
-                    description: "Slots with a big key move last (Last), stay (Skip),\
-                      \ or end the operation (Abort). Default: Last."
+                    description: "How to handle slots that hold a big key. Last: migrate\
+                      \ them last. Skip: leave them where they are. Abort: abort the\
+                      \ operation. Default: Last."
                     enum:
                     - "Abort"
                     - "Last"
@@ -416,8 +435,8 @@ spec:
                     type: "string"
                   keysPerSecond:
                     default: 0
-                    description: "Most keys to move in a second; 0: as many as possible.\
-                      \ Default: 0."
+                    description: "Maximum number of keys to migrate per second. 0\
+                      \ means no limit. Default: 0."
                     maximum: 2.147483647E9
                     minimum: 0.0
                     type: "integer"
@@ -427,50 +446,52 @@ spec:
                   serviceMonitor: false
                   serviceMonitorLabels: {}
                   dashboard: false
-                description: "What Prometheus and Grafana get."
+                description: "Optional resources for Prometheus and Grafana."
                 properties:
                   dashboard:
                     default: false
-                    description: "A ConfigMap with a Grafana dashboard, labelled grafana_dashboard.\
-                      \ Default: false."
+                    description: "Whether to create a ConfigMap with a Grafana dashboard,\
+                      \ labelled grafana_dashboard. Default: false."
                     type: "boolean"
                   serviceMonitor:
                     default: false
-                    description: "A ServiceMonitor; needs the CRDs of the Prometheus\
-                      \ operator. Default: false."
+                    description: "Whether to create a ServiceMonitor. Requires the\
+                      \ CRDs of the Prometheus operator. Default: false."
                     type: "boolean"
                   serviceMonitorLabels:
                     additionalProperties:
                       type: "string"
-                    description: "Labels by which a Prometheus finds the ServiceMonitor,\
-                      \ such as release: prometheus. Without any: only those of the\
-                      \ cluster."
+                    description: "Additional labels by which Prometheus selects the\
+                      \ ServiceMonitor, such as release: prometheus. Default: only\
+                      \ the standard labels of the cluster."
                     maxProperties: 16
                     type: "object"
                 type: "object"
               network:
                 default:
                   policies: true
-                description: "Who may connect."
+                description: "Network policies, and addresses for clients outside\
+                  \ Kubernetes."
                 properties:
                   outside:
-                    description: "Where clients outside Kubernetes reach each Redis\
-                      \ pod: HOST:PORT, in which $(POD_NAME) and $(HOST_IP) stand\
-                      \ for the pod's name and its machine's address. Without it clients\
-                      \ use the pods' own addresses."
+                    description: "Address at which clients outside Kubernetes reach\
+                      \ each Redis pod, as HOST:PORT. $(POD_NAME) expands to the pod's\
+                      \ name, and $(HOST_IP) to the IP address of its Kubernetes node.\
+                      \ Default: clients use the pod IP addresses."
                     maxLength: 300
                     pattern: "^[^\\s:]+:[1-9][0-9]{0,4}$"
                     type: "string"
                   policies:
                     default: true
-                    description: "Close all ports but Redis and the coordinators'\
-                      \ HTTP to others. Default: true."
+                    description: "Whether to create NetworkPolicies that admit other\
+                      \ pods only to the Redis, metrics, REST, topology and bridge\
+                      \ ports. Default: true."
                     type: "boolean"
                 type: "object"
               paused:
                 default: false
-                description: "The operator changes nothing and only reports. Default:\
-                  \ false."
+                description: "If true, the Kubernetes operator stops applying this\
+                  \ spec and only reports the status. Default: false."
                 type: "boolean"
               placement:
                 default:
@@ -479,12 +500,14 @@ spec:
                   hosts: "Preferred"
                   nodeSelector: {}
                   tolerations: []
-                description: "Where pods may run."
+                description: "Scheduling constraints of the pods."
                 properties:
                   hosts:
                     default: "Preferred"
                     description: "How strictly the pods of a shard, and the coordinators,\
-                      \ are spread over machines. Default: Preferred."
+                      \ are spread over Kubernetes nodes. Preferred: best effort.\
+                      \ Required: a pod stays Pending rather than share a node. Default:\
+                      \ Preferred."
                     enum:
                     - "Preferred"
                     - "Required"
@@ -492,45 +515,47 @@ spec:
                   nodeSelector:
                     additionalProperties:
                       type: "string"
-                    description: "Labels that the machines must have. Without any:\
-                      \ all machines will do."
+                    description: "Labels that a Kubernetes node must have to run the\
+                      \ pods. Default: any node."
                     type: "object"
                   tolerations:
-                    description: "Taints that the pods put up with. Without any: none."
+                    description: "Tolerations of the pods. Default: none."
                     items:
                       properties:
                         effect:
                           description: "NoSchedule, PreferNoSchedule or NoExecute.\
-                            \ Without it: all of them."
+                            \ Default: all effects."
                           type: "string"
                         key:
-                          description: "Key of the taint. Without it, and with the\
-                            \ operator Exists: every taint."
+                          description: "Key of the taint. Default: empty, which with\
+                            \ Exists matches every taint."
                           type: "string"
                         operator:
-                          description: "Equal: the taint has the value. Exists: it\
-                            \ may have any. Without it: Equal."
+                          description: "Equal matches a taint with the given value,\
+                            \ and Exists matches any value. Default: Equal."
                           type: "string"
                         tolerationSeconds:
-                          description: "How long a pod stays on a machine that gets\
-                            \ a taint with the effect NoExecute. Without it: for ever."
+                          description: "How long a pod stays on a Kubernetes node\
+                            \ that gets a NoExecute taint. Default: forever."
                           type: "integer"
                         value:
-                          description: "Value of the taint. Without it: an empty one."
+                          description: "Value of the taint. Default: empty."
                           type: "string"
                       type: "object"
                     maxItems: 32
                     type: "array"
                   zoneLabel:
                     default: "topology.kubernetes.io/zone"
-                    description: "Label of the machines whose value is the failure\
-                      \ domain. Default: topology.kubernetes.io/zone."
+                    description: "Kubernetes node label whose value is the failure\
+                      \ domain (zone). Default: topology.kubernetes.io/zone."
                     maxLength: 317
                     type: "string"
                   zones:
                     default: "Preferred"
                     description: "How strictly the pods of a shard, and the coordinators,\
-                      \ are spread over zones. Default: Preferred."
+                      \ are spread over zones. Preferred: best effort. Required: a\
+                      \ pod stays Pending if it would make the spread uneven. Default:\
+                      \ Preferred."
                     enum:
                     - "Preferred"
                     - "Required"
@@ -540,14 +565,15 @@ spec:
                 default:
                   image: "redis:7.2"
                   config: {}
-                description: "The Redis servers."
+                description: "Image, configuration and resources of the Redis servers."
                 properties:
                   config:
-                    description: "Directives of redis.conf, for example maxmemory-policy:\
-                      \ allkeys-lru. Each has its arguments in one line, as text,\
-                      \ number, yes or no. Without one: the server's own default;\
-                      \ but appendonly is yes where there is storage, and save is\
-                      \ off. Changes that servers take while they run restart nothing."
+                    description: "redis.conf directives, for example maxmemory-policy:\
+                      \ allkeys-lru. Each value is a single-line string, a number,\
+                      \ yes or no. Directives that Redis can change at runtime are\
+                      \ applied without a restart. Default: the server's own defaults,\
+                      \ except that save is off and appendonly is yes if the cluster\
+                      \ has storage."
                     maxProperties: 100
                     properties:
                       aclfile:
@@ -869,26 +895,26 @@ spec:
                     x-kubernetes-preserve-unknown-fields: true
                   image:
                     default: "redis:7.2"
-                    description: "Redis 6.2, 7 or 8, or Valkey with its redis-* names.\
-                      \ Default: redis:7.2."
+                    description: "Container image of Redis 6.2, 7 or 8, or a Valkey\
+                      \ image that provides redis-server and redis-cli. Default: redis:7.2."
                     maxLength: 512
                     minLength: 1
                     type: "string"
                   resources:
-                    description: "What the Redis container gets. Without it: 250m\
-                      \ of a processor, and no limit."
+                    description: "Resource requests and limits of the Redis container.\
+                      \ Default: a request of 250m CPU, and no limits."
                     properties:
                       claims:
-                        description: "Devices that the container uses, of the pod's\
-                          \ resource claims. Without any: none."
+                        description: "Resource claims of the pod that this container\
+                          \ uses. Default: none."
                         items:
                           properties:
                             name:
                               description: "Name of the resource claim."
                               type: "string"
                             request:
-                              description: "One request of the claim. Without it:\
-                                \ all of them."
+                              description: "Name of one request in the claim. Default:\
+                                \ all requests."
                               type: "string"
                           type: "object"
                         type: "array"
@@ -899,8 +925,8 @@ spec:
                           - type: "string"
                           pattern: "^[+-]?([0-9]+(\\.[0-9]*)?|\\.[0-9]+)([KMGTPE]i|[numkMGTPE]|[eE][+-]?[0-9]+)?$"
                           x-kubernetes-int-or-string: true
-                        description: "The most that it may use, such as memory: 2Gi.\
-                          \ Without any: no limit."
+                        description: "Resource limits, such as memory: 2Gi. Default:\
+                          \ no limits."
                         type: "object"
                       requests:
                         additionalProperties:
@@ -909,32 +935,33 @@ spec:
                           - type: "string"
                           pattern: "^[+-]?([0-9]+(\\.[0-9]*)?|\\.[0-9]+)([KMGTPE]i|[numkMGTPE]|[eE][+-]?[0-9]+)?$"
                           x-kubernetes-int-or-string: true
-                        description: "What its machine sets aside for it, such as\
-                          \ cpu: 500m. Without any: as much as the limits."
+                        description: "Resource requests, such as cpu: 500m. Default:\
+                          \ the same as the limits."
                         type: "object"
                     type: "object"
                 type: "object"
               replicasPerShard:
                 default: 1
-                description: "Replicas of every shard. 0: a shard is away while its\
-                  \ pod is. Default: 1."
+                description: "Number of replicas of each shard. With 0, a shard is\
+                  \ unavailable while its pod is down. Default: 1."
                 maximum: 5.0
                 minimum: 0.0
                 type: "integer"
               shards:
                 default: 3
-                description: "Shards, each the owner of a part of the slots. Default:\
-                  \ 3."
+                description: "Number of shards. Each shard owns a share of the hash\
+                  \ slots. Default: 3."
                 maximum: 500.0
                 minimum: 1.0
                 type: "integer"
               storage:
-                description: "Volume of every Redis pod. Without it a pod's data goes\
-                  \ with the pod."
+                description: "Persistent volume of each Redis pod. Cannot be added\
+                  \ or removed later. Default: none, so a pod's data is lost with\
+                  \ the pod."
                 properties:
                   size:
-                    description: "Size of every volume, for example 10Gi; it can grow\
-                      \ where the storage class allows it."
+                    description: "Size of each volume, for example 10Gi. Can be increased\
+                      \ if the storage class allows volume expansion."
                     maxLength: 20
                     pattern: "^[1-9][0-9]*(Mi|Gi|Ti)$"
                     type: "string"
@@ -944,7 +971,9 @@ spec:
                       reason: "FieldValueInvalid"
                       rule: "quantity(self).compareTo(quantity(oldSelf)) >= 0"
                   storageClassName:
-                    description: "Storage class; without it the default one."
+                    description: "Storage class of the volumes. Cannot be changed\
+                      \ later. Default: the default storage class of the Kubernetes\
+                      \ cluster."
                     maxLength: 253
                     type: "string"
                     x-kubernetes-validations:
@@ -960,12 +989,12 @@ spec:
                   reason: "FieldValueForbidden"
                   rule: "has(self.storageClassName) == has(oldSelf.storageClassName)"
               tls:
-                description: "TLS of the Redis servers. Without it they speak in the\
-                  \ clear."
+                description: "TLS for the Redis servers. Cannot be added or removed\
+                  \ later. Default: connections are not encrypted."
                 properties:
                   secretName:
-                    description: "Secret with tls.crt, tls.key and ca.crt, as cert-manager\
-                      \ makes them."
+                    description: "Name of a Secret with the keys tls.crt, tls.key\
+                      \ and ca.crt, such as cert-manager creates."
                     maxLength: 253
                     minLength: 1
                     type: "string"
@@ -977,49 +1006,51 @@ spec:
                   maxShards: 1
                   stepTimeoutSeconds: 600
                   allowDowntime: false
-                description: "How changes are rolled out."
+                description: "Settings for rolling updates."
                 properties:
                   allowDowntime:
                     default: false
-                    description: "Restart a primary that has no replica, although\
-                      \ its shard is away meanwhile. Default: false."
+                    description: "Whether to restart a primary that has no replica.\
+                      \ Its shard is unavailable during the restart. Default: false."
                     type: "boolean"
                   maxShards:
                     default: 1
-                    description: "Shards that are worked on at a time, one pod of\
-                      \ each. Default: 1."
+                    description: "Maximum number of shards that are updated in parallel,\
+                      \ one pod in each. Default: 1."
                     maximum: 50.0
                     minimum: 1.0
                     type: "integer"
                   stepTimeoutSeconds:
                     default: 600
-                    description: "How long a replaced pod may take to be back in sync\
-                      \ before the roll stops. Default: 600."
+                    description: "How long a replaced pod may take to get back in\
+                      \ sync before the rolling update stops, in seconds. Default:\
+                      \ 600."
                     maximum: 86400.0
                     minimum: 10.0
                     type: "integer"
                 type: "object"
               users:
-                description: "ACL users that all nodes have alike. Without any: default\
-                  \ alone. Changes restart nothing."
+                description: "ACL users that are kept identical on all nodes. Changes\
+                  \ do not restart any pod. Default: only the user named default."
                 items:
                   properties:
                     name:
-                      description: "Its name; not default, by which the agents log\
-                        \ in."
+                      description: "User name. Must not be default, because the agents\
+                        \ authenticate as that user."
                       maxLength: 64
                       minLength: 1
                       pattern: "^[A-Za-z0-9_.@:-]+$"
                       type: "string"
                     rules:
-                      description: "Its rights as ACL SETUSER takes them, for example\
-                        \ ~app:* +@all -@admin."
+                      description: "Rules in ACL SETUSER syntax, without passwords,\
+                        \ for example ~app:* +@all -@admin."
                       maxLength: 7000
                       minLength: 1
                       type: "string"
                     secretName:
-                      description: "Secret with the key password and, while a password\
-                        \ is being changed, also-accepted."
+                      description: "Name of a Secret whose key password holds the\
+                        \ user's password. During a password rotation, the optional\
+                        \ key also-accepted holds a second valid password."
                       maxLength: 253
                       minLength: 1
                       type: "string"
@@ -1032,8 +1063,8 @@ spec:
                 type: "array"
               whenDeleted:
                 default: "Retain"
-                description: "What becomes of the volumes when this resource is deleted.\
-                  \ Default: Retain."
+                description: "Whether the volumes are kept (Retain) or deleted (Delete)\
+                  \ when this resource is deleted. Default: Retain."
                 enum:
                 - "Delete"
                 - "Retain"
@@ -1041,39 +1072,40 @@ spec:
             type: "object"
             x-kubernetes-validations:
             - fieldPath: ".storage"
-              message: "storage cannot be added to or taken from a cluster: create\
-                \ another RedisCluster and move the data"
+              message: "storage cannot be added to or removed from an existing cluster:\
+                \ create another RedisCluster and migrate the data"
               reason: "FieldValueForbidden"
               rule: "has(self.storage) == has(oldSelf.storage)"
             - fieldPath: ".auth"
-              message: "a password cannot be added to or taken from a running cluster;\
-                \ to change one see docs/kubernetes.md"
+              message: "a password cannot be added to or removed from an existing\
+                \ cluster; to rotate the password, see docs/kubernetes.md"
               reason: "FieldValueForbidden"
               rule: "has(self.auth) == has(oldSelf.auth)"
             - fieldPath: ".tls"
-              message: "TLS cannot be added to or taken from a running cluster: create\
-                \ another RedisCluster and move the data"
+              message: "TLS cannot be added to or removed from an existing cluster:\
+                \ create another RedisCluster and migrate the data"
               reason: "FieldValueForbidden"
               rule: "has(self.tls) == has(oldSelf.tls)"
           status:
-            description: "What the operator last saw and did."
+            description: "Observed state of the cluster, as of the last reconciliation."
             properties:
               conditions:
-                description: "Ready, Progressing, Degraded, ScalingBlocked, UpdateBlocked,\
-                  \ BackupFailed."
+                description: "The conditions Ready, Progressing, Degraded, ScalingBlocked,\
+                  \ UpdateBlocked and BackupFailed."
                 items:
                   properties:
                     lastTransitionTime:
-                      description: "When the status last changed, in UTC."
+                      description: "Time at which the status last changed, in UTC."
                       type: "string"
                     message:
-                      description: "What it is about, for people."
+                      description: "Human-readable details."
                       type: "string"
                     observedGeneration:
-                      description: "Generation of the spec that this is about."
+                      description: "Generation of the spec that this condition describes."
                       type: "integer"
                     reason:
-                      description: "Why, in one word; docs/kubernetes.md lists them."
+                      description: "Machine-readable reason; docs/kubernetes.md lists\
+                        \ the values."
                       type: "string"
                     status:
                       description: "True or False."
@@ -1091,7 +1123,7 @@ spec:
                 - "type"
                 x-kubernetes-list-type: "map"
               lastBackup:
-                description: "When the last scheduled backup that is whole was done,\
+                description: "Completion time of the last successful scheduled backup,\
                   \ in UTC."
                 type: "string"
               leader:
@@ -1101,61 +1133,65 @@ spec:
                 description: "Version of the slot map."
                 type: "integer"
               observedGeneration:
-                description: "Generation of the spec that this is about."
+                description: "Generation of the spec that this status describes."
                 type: "integer"
               operation:
-                description: "The operation of the coordinators that is under way."
+                description: "The operation that the coordinators are running, if\
+                  \ any."
                 properties:
                   id:
-                    description: "Its number, as in slotkeeper operations."
+                    description: "Operation ID, as listed by slotkeeper operations."
                     type: "integer"
                   kind:
-                    description: "What kind it is, such as add-shard."
+                    description: "Kind of operation, such as add-shard."
                     type: "string"
                   progress:
-                    description: "How far it is."
+                    description: "Progress, such as 512 of 4096 slots."
                     type: "string"
                   state:
-                    description: "queued, running, paused or aborting."
+                    description: "State of the operation: queued, running, paused\
+                      \ or aborting."
                     type: "string"
                   text:
-                    description: "What it is to do."
+                    description: "Description of the operation."
                     type: "string"
                 type: "object"
               replicas:
-                description: "Shards of the slot map."
+                description: "Number of shards in the slot map, for the scale subresource."
                 type: "integer"
               selector:
-                description: "Labels of the Redis pods."
+                description: "Label selector of the Redis pods."
                 type: "string"
               shards:
-                description: "The shards of the slot map."
+                description: "The shards in the slot map."
                 items:
                   properties:
                     id:
-                      description: "Id that the coordinators gave it, such as s1."
+                      description: "Shard ID that the coordinators assigned, such\
+                        \ as s1."
                       type: "string"
                     primary:
-                      description: "Pod of its primary."
+                      description: "Name of the primary's pod."
                       type: "string"
                     slots:
-                      description: "How many slots it owns."
+                      description: "Number of slots that the shard owns."
                       type: "integer"
                     state:
-                      description: "As in the slot map: forming, active, failing-over,\
+                      description: "State of the shard: forming, active, failing-over,\
                         \ switching-over or lost."
                       type: "string"
                   type: "object"
                 type: "array"
               update:
-                description: "The steps of a rolling change that are under way."
+                description: "Pods that a rolling update has replaced and that are\
+                  \ not yet back in sync."
                 items:
                   properties:
                     pod:
                       description: "Name of the pod."
                       type: "string"
                     since:
-                      description: "When it was deleted, in UTC."
+                      description: "Time at which the pod was deleted, in UTC."
                       type: "string"
                     uid:
                       description: "UID of the pod that was deleted."
@@ -1163,7 +1199,7 @@ spec:
                   type: "object"
                 type: "array"
               users:
-                description: "ACL users that are declared since the spec has them."
+                description: "ACL users that are managed through spec.users."
                 items:
                   type: "string"
                 type: "array"
@@ -1172,9 +1208,9 @@ spec:
         - "spec"
         type: "object"
         x-kubernetes-validations:
-        - message: "a RedisCluster is named with at most 40 lower-case letters, digits\
-            \ and dashes, beginning with a letter, so that Services and pods can have\
-            \ its name: choose another one"
+        - message: "the name of a RedisCluster must have at most 40 lower-case letters,\
+            \ digits and dashes, beginning with a letter, so that Services and pods\
+            \ can have its name: choose another name"
           reason: "FieldValueInvalid"
           rule: "has(self.status) || self.metadata.name.matches('^[a-z]([-a-z0-9]{0,38}[a-z0-9])?$')"
     served: true

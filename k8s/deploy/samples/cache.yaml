@@ -1,4 +1,5 @@
-# A cache: Redis has no volumes, so a pod's data goes with the pod; its replica takes over first. The coordinator keeps its log on one.
+# A cache. The Redis pods have no volumes, so a pod's data is lost with the pod; a primary is switched over
+# to its replica before it stops. Only the coordinator has a volume, for its Raft log.
 apiVersion: slotkeeper.io/v1alpha1
 kind: RedisCluster
 metadata:

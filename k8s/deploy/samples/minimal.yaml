@@ -1,4 +1,4 @@
-# Three shards with one replica each and three coordinators, on volumes of the default storage class.
+# Three shards with one replica each, and three coordinators. All volumes use the default storage class.
 apiVersion: slotkeeper.io/v1alpha1
 kind: RedisCluster
 metadata:

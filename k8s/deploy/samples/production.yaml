@@ -1,4 +1,5 @@
-# Six shards with two replicas each, spread over three zones; a password; changes at night only, and a backup before them.
+# Six shards with two replicas each, spread over three zones and protected by a password.
+# Pods are restarted only in a nightly maintenance window, which opens after the nightly backup has started.
 apiVersion: v1
 kind: Secret
 metadata:

@@ -20,6 +20,6 @@ spec:
     s3:
       bucket: backups
       prefix: redis
-      endpoint: https://minio.storage.svc:9000 # leave it out for Amazon S3
+      endpoint: https://minio.storage.svc:9000 # omit for Amazon S3
       region: us-east-1
       secretName: sessions-s3

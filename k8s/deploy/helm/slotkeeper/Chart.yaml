@@ -1,6 +1,6 @@
 apiVersion: v2
 name: slotkeeper
-description: The operator of Slotkeeper, the control plane for sharded Redis.
+description: The Kubernetes operator for Slotkeeper, a control plane for sharded Redis and Valkey.
 type: application
 version: 0.3.0
 appVersion: "0.3.0"

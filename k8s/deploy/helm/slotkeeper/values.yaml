@@ -1,13 +1,13 @@
-# Images of the operator, and of the coordinators and agents of clusters whose spec names none.
+# The image of the Kubernetes operator, and the default images for clusters whose spec names none.
 images:
   operator: ghcr.io/slotkeeper/operator:0.3.0
   coordinator: ghcr.io/slotkeeper/coordinator:0.3.0
   agent: ghcr.io/slotkeeper/agent:0.3.0
 
-# Secrets by which the operator's image is pulled: [{name: …}]. Those of clusters are in their spec.
+# Pull secrets for the operator's image, as [{name: …}]. Each RedisCluster lists its own in its spec.
 imagePullSecrets: []
 
-# Of the operator.
+# Resources and tolerations of the operator's pods.
 resources:
   requests: {cpu: 100m, memory: 256Mi}
   limits: {memory: 512Mi}

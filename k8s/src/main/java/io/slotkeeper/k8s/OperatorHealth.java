@@ -7,21 +7,24 @@ import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.function.BooleanSupplier;
 
-/** {@code /health/live}: the process works. {@code /health/ready}: its watches do. */
+/**
+ * Serves the health endpoints of the Kubernetes operator. {@code /health/live} succeeds while the process runs.
+ * {@code /health/ready} succeeds while all its watches of the API server are healthy.
+ */
 final class OperatorHealth implements AutoCloseable {
     private final HttpServer server;
 
     /**
-     * Nothing is answered yet.
+     * Binds the port. Requests are not answered until {@link #start} is called.
      *
-     * @throws IllegalStateException if the port is taken
+     * @throws IllegalStateException if the port is in use
      */
     OperatorHealth(int port, BooleanSupplier ready) {
         try {
             server = HttpServer.create(new InetSocketAddress(port), 0);
         } catch (IOException e) {
             throw new IllegalStateException(
-                    "the HTTP port " + port + " cannot be used (" + e.getMessage() + "); give another --http-port", e);
+                    "cannot listen on HTTP port " + port + " (" + e.getMessage() + "); choose another port with --http-port", e);
         }
         server.createContext("/health/live", exchange -> answer(exchange, true));
         server.createContext("/health/ready", exchange -> answer(exchange, ready.getAsBoolean()));
@@ -32,7 +35,7 @@ final class OperatorHealth implements AutoCloseable {
     }
 
     private static void answer(HttpExchange exchange, boolean well) throws IOException {
-        byte[] body = (well ? "ok\n" : "a watch of the API server has not begun, or is broken\n")
+        byte[] body = (well ? "ok\n" : "a watch of the API server has not started or has failed\n")
                 .getBytes(StandardCharsets.UTF_8);
         try (exchange) {
             exchange.sendResponseHeaders(well ? 200 : 503, body.length);

@@ -5,12 +5,12 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * What an operator is to be.
+ * The settings of the Kubernetes operator.
  *
- * @param namespaces to look after; none: all
- * @param images of parts whose spec names none
- * @param leaseNamespace where operators elect a leader; absent: no election
- * @param httpPort of health; 0 for none
+ * @param namespaces the namespaces to watch; empty for all
+ * @param images the default images, for clusters whose spec names none
+ * @param leaseNamespace the namespace of the Lease for leader election; empty to run without an election
+ * @param httpPort the port of the health endpoints; 0 to disable them
  */
 public record OperatorOptions(Set<String> namespaces, Images images, Optional<String> leaseNamespace, int httpPort) {
     public OperatorOptions {

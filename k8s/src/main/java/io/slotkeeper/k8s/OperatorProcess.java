@@ -22,8 +22,10 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * A running operator: JOSDK with one reconciler, leader election, health. {@link #start} blocks, {@link #close} too; both may
- * be called from any thread.
+ * A running Kubernetes operator: the Java Operator SDK (JOSDK) with one reconciler, leader election and the health
+ * endpoints.
+ *
+ * <p>{@link #start} and {@link #close} block, and may be called from any thread.
  */
 public final class OperatorProcess implements AutoCloseable {
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(10);
@@ -32,7 +34,7 @@ public final class OperatorProcess implements AutoCloseable {
     private final Optional<OperatorHealth> health;
     private final CompletableFuture<Void> lost = new CompletableFuture<>();
 
-    /** Nothing runs yet. Owns the client. */
+    /** Creates the operator without starting it. The operator takes ownership of the client and closes it. */
     public OperatorProcess(KubernetesClient client, OperatorOptions options) {
         this(client, options, ClusterReconciler.Pace.USUAL);
     }
@@ -73,7 +75,7 @@ public final class OperatorProcess implements AutoCloseable {
                                 .build()));
     }
 
-    /** In a pod: its name. */
+    /** Returns the host name. In a pod, this is the name of the pod. */
     static String host() {
         String named = System.getenv("HOSTNAME");
         if (named != null && !named.isBlank()) {
@@ -96,28 +98,33 @@ public final class OperatorProcess implements AutoCloseable {
     }
 
     /**
-     * Runs from now on, or waits to be elected; returns when the watches have begun.
+     * Starts the operator and returns when its watches are running. With leader election, reconciliation begins only
+     * after this instance has been elected.
      *
-     * @throws RuntimeException if the API server cannot be reached, the CRD is missing, or rights are
+     * @throws RuntimeException if the API server is unreachable, the CRD is not installed, or RBAC permissions are
+     *     missing
      */
     public void start() {
         health.ifPresent(OperatorHealth::start);
         operator.start();
     }
 
-    /** Completes when another operator may have become the leader: this one must end. */
+    /**
+     * Returns a future that completes when this instance loses the leadership. The process must then exit, because
+     * another instance may already be the leader.
+     */
     public CompletableFuture<Void> lost() {
         return lost;
     }
 
-    /** Stops reconciling, gives the lease back, closes the client. */
+    /** Stops reconciling, releases the Lease and closes the client. */
     @Override
     public void close() {
         operator.stop();
         health.ifPresent(OperatorHealth::close);
     }
 
-    /** What is at the bottom of a failure. */
+    /** Returns the message of the root cause of a failure. */
     public static String rootText(Throwable failure) {
         Throwable root = failure;
         while (root.getCause() != null && root.getCause() != root) {

@@ -1,6 +1,13 @@
 /**
- * The Kubernetes operator. {@code api} is what users write, {@code render} turns it into resources, {@code roll} decides which
- * pod is replaced next, {@code coordinators} is the port to the cluster's brain, {@code redis} that to its servers, {@code reconcile}
- * does what they say.
+ * The Kubernetes operator. In this module, "the operator" means this program, and a person is "the user".
+ *
+ * <ul>
+ *   <li>{@code api} is the model of the {@code RedisCluster} resource that users write.
+ *   <li>{@code render} turns a spec into Kubernetes resources.
+ *   <li>{@code roll} decides which pod a rolling update replaces next.
+ *   <li>{@code scale} decides the next scaling step.
+ *   <li>{@code coordinators} and {@code redis} are the clients for the coordinators and for the Redis servers.
+ *   <li>{@code reconcile} carries out the decisions and writes the status.
+ * </ul>
  */
 package io.slotkeeper.k8s;

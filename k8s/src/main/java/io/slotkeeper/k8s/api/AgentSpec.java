@@ -6,16 +6,18 @@ import io.fabric8.generator.annotation.Size;
 import io.fabric8.kubernetes.api.model.ResourceRequirements;
 
 /**
- * The sidecars.
+ * The agent sidecar of the Redis pods.
  *
- * @param image absent: what the operator was installed with
- * @param resources of the container
+ * @param image the container image; null for the image that the Kubernetes operator was installed with
+ * @param resources the container's requests and limits; null for the defaults
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record AgentSpec(
-        @JsonPropertyDescription("Image; without it that of the operator's installation.") @Size(min = 1, max = 512)
+        @JsonPropertyDescription("Container image of the agent. Default: the agent image"
+                + " that the Kubernetes operator was installed with.") @Size(min = 1, max = 512)
         String image,
 
         @JsonPropertyDescription(
-                "What the container gets. Without it: 100m of a processor, 128Mi of memory and 384Mi at most.")
+                "Resource requests and limits of the agent container. Default:"
+                        + " requests of 100m CPU and 128Mi memory, and a memory limit of 384Mi.")
         ResourceRequirements resources) {}

@@ -6,14 +6,15 @@ import io.fabric8.generator.annotation.Required;
 import io.fabric8.generator.annotation.Size;
 
 /**
- * The password of Redis.
+ * The password of the Redis servers.
  *
- * @param secretName a Secret of the same namespace with the key {@code password} and, while a password is being changed,
- *     {@code also-accepted}
+ * @param secretName a Secret in the same namespace with the key {@code password} and, during a password rotation, the
+ *     key {@code also-accepted}
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record AuthSpec(
-        @JsonPropertyDescription("Secret with the key password and, while a password is being changed, also-accepted.")
+        @JsonPropertyDescription("Name of a Secret whose key password holds the Redis password. During a password"
+                + " rotation, the optional key also-accepted holds a second valid password.")
         @Required
         @Size(min = 1, max = 253)
         String secretName) {}

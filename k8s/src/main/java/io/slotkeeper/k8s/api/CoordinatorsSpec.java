@@ -10,14 +10,14 @@ import io.fabric8.kubernetes.api.model.ResourceRequirements;
 import java.util.Objects;
 
 /**
- * The coordinators.
+ * The coordinators of a cluster.
  *
- * @param count 1, 3 or 5
- * @param image absent: what the operator was installed with
- * @param resources of the container
- * @param storageSize of the Raft log's volume; fixed
- * @param storageClassName absent: the cluster's default; fixed
- * @param bridgePort TCP bridge of the event bus; 0 for none
+ * @param count the number of coordinators: 1, 3 or 5
+ * @param image the container image; null for the image that the Kubernetes operator was installed with
+ * @param resources the container's requests and limits; null for the defaults
+ * @param storageSize the size of the volume for the Raft log; cannot be changed
+ * @param storageClassName the storage class; null for the default class; cannot be changed
+ * @param bridgePort the port of the event bus TCP bridge; 0 to disable the bridge
  */
 @ValidationRule(
         value = "has(self.storageClassName) == has(oldSelf.storageClassName)",
@@ -26,36 +26,42 @@ import java.util.Objects;
         reason = "FieldValueForbidden")
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record CoordinatorsSpec(
-        @JsonPropertyDescription("1, 3 or 5: three survive the loss of one, five that of two.")
+        @JsonPropertyDescription("Number of coordinators: 1, 3 or 5. Three tolerate the loss of"
+                + " one, and five tolerate the loss of two. Cannot be changed later.")
         @Default("3")
         @ValidationRule(
                 value = "self in [1, 3, 5]",
-                message = "coordinators are 1, 3 or 5: an even number survives no more than one less",
+                message = "the number of coordinators must be 1, 3 or 5: an even number"
+                        + " tolerates no more failures than the odd number below it",
                 reason = "FieldValueInvalid")
         @ValidationRule(
                 value = "self == oldSelf",
-                message = "the number of coordinators cannot be changed: the group's members are in its log",
+                message = "the number of coordinators cannot be changed: the"
+                        + " members of the group are recorded in the Raft log",
                 reason = "FieldValueForbidden")
         Integer count,
 
-        @JsonPropertyDescription("Image; without it that of the operator's installation.") @Size(min = 1, max = 512)
+        @JsonPropertyDescription("Container image of the coordinators. Default: the coordinator"
+                + " image that the Kubernetes operator was installed with.") @Size(min = 1, max = 512)
         String image,
 
         @JsonPropertyDescription(
-                "What the container gets. Without it: 250m of a processor, 512Mi of memory and 1280Mi at most.")
+                "Resource requests and limits of the coordinator container. Default:"
+                        + " requests of 250m CPU and 512Mi memory, and a memory limit of 1280Mi.")
         ResourceRequirements resources,
 
-        @JsonPropertyDescription("Size of the volume for the Raft log.")
+        @JsonPropertyDescription("Size of each coordinator's volume for the Raft log. Cannot be changed later.")
         @Default("1Gi")
         @Size(max = 20)
         @Pattern("^[1-9][0-9]*(Mi|Gi|Ti)$")
         @ValidationRule(
                 value = "self == oldSelf",
-                message = "the coordinators' volumes cannot be changed",
+                message = "the size of the coordinators' volumes cannot be changed",
                 reason = "FieldValueForbidden")
         String storageSize,
 
-        @JsonPropertyDescription("Storage class; without it the default one.")
+        @JsonPropertyDescription("Storage class of the coordinators' volumes. Cannot be changed later."
+                + " Default: the default storage class of the Kubernetes cluster.")
         @Size(max = 253)
         @ValidationRule(
                 value = "self == oldSelf",
@@ -63,11 +69,11 @@ public record CoordinatorsSpec(
                 reason = "FieldValueForbidden")
         String storageClassName,
 
-        @JsonPropertyDescription("Port of the event bus' TCP bridge; 0 for none.")
+        @JsonPropertyDescription("Port of the event bus TCP bridge. 0 disables the bridge.")
         @Default("0")
         @ValidationRule(
                 value = "self == 0 || (self >= 1024 && self <= 65535 && !(self in [5701, 6701, 8080]))",
-                message = "give 0, or a port from 1024 to 65535 other than 5701, 6701 and 8080",
+                message = "the port must be 0, or from 1024 to 65535 except 5701, 6701 and 8080",
                 reason = "FieldValueInvalid")
         Integer bridgePort) {
     public CoordinatorsSpec {

@@ -6,18 +6,21 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 
-/** The CRD of {@link RedisCluster}, generated from the types and held against them by a test. */
+/**
+ * Loads the CRD of {@link RedisCluster}. The file is generated from the Java types, and a test checks that it is up to
+ * date.
+ */
 public final class CrdManifest {
-    /** Where it is among the resources. */
+    /** The name of the class path resource. */
     static final String FILE = "redisclusters.slotkeeper.io.yaml";
 
     private CrdManifest() {}
 
-    /** A new copy of it. */
+    /** Returns a new copy of the CRD. */
     public static CustomResourceDefinition load() {
         try (InputStream in = CrdManifest.class.getResourceAsStream(FILE)) {
             if (in == null) {
-                throw new IllegalStateException(FILE + " is missing in this program");
+                throw new IllegalStateException(FILE + " is missing from the class path");
             }
             return Serialization.unmarshal(in, CustomResourceDefinition.class);
         } catch (IOException e) {

@@ -8,39 +8,42 @@ import io.fabric8.generator.annotation.Min;
 import java.util.Objects;
 
 /**
- * When a silent primary is replaced.
+ * The settings for failure detection and failover.
  *
- * @param leaseMillis how long a primary may accept writes without a renewal, 500 to 60000
- * @param minIntervalMillis shortest time between two failovers of one shard, 0 to 3600000
- * @param promotePartitioned whether a primary that a replica still reaches is replaced too
- * @param writeSafety what stops a primary that is cut off
+ * @param leaseMillis how long a primary may accept writes without a lease renewal, 500 to 60000
+ * @param minIntervalMillis the minimum time between two failovers of the same shard, 0 to 3600000
+ * @param promotePartitioned whether to fail over an unreachable primary although one of its replicas still reaches it
+ * @param writeSafety how writes are stopped on a primary that is cut off by a network partition
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record FailoverSpec(
-        @JsonPropertyDescription("How long a primary may accept writes without a renewal, in milliseconds.")
+        @JsonPropertyDescription("How long a primary may accept writes without a lease renewal, in milliseconds.")
         @Min(500)
         @Max(60_000)
         @Default("1000")
         Integer leaseMillis,
 
-        @JsonPropertyDescription("Shortest time between two failovers of one shard, in milliseconds.")
+        @JsonPropertyDescription("Minimum time between two failovers of the same shard, in milliseconds.")
         @Min(0)
         @Max(3_600_000)
         @Default("1000")
         Integer minIntervalMillis,
 
-        @JsonPropertyDescription("Also replace a primary that nobody but a replica still reaches.") @Default("false")
+        @JsonPropertyDescription("Whether to fail over a primary that the coordinators"
+                + " cannot reach although one of its replicas still can.") @Default("false")
         Boolean promotePartitioned,
 
         @JsonPropertyDescription(
-                "What stops a primary that is cut off: its agent (Lease), or the server itself too (Strict).")
+                "How writes are stopped on a primary that is cut off by a network"
+                        + " partition. Lease: its agent fences it when the lease expires. Strict:"
+                        + " the server also rejects writes by itself when it loses its replicas.")
         @Default("Lease")
         WriteSafety writeSafety) {
-    /** What stops a primary that is cut off. */
+    /** How writes are stopped on a primary that is cut off by a network partition. */
     public enum WriteSafety {
-        /** Its agent. */
+        /** The agent fences the primary when its lease expires. */
         Lease,
-        /** The server itself too, some seconds after it last heard a replica. */
+        /** In addition, the server rejects writes by itself a few seconds after its last contact with a replica. */
         Strict
     }
 

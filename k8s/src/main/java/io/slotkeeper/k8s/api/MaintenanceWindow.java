@@ -10,24 +10,24 @@ import io.fabric8.generator.annotation.Size;
 import java.util.List;
 
 /**
- * A time of the week, in UTC.
+ * A weekly period, in UTC, in which pods may be restarted.
  *
- * @param days when it begins; none: every day
- * @param start {@code HH:MM}
- * @param minutes how long it lasts, 1 to 1440
+ * @param days the days on which the window opens; empty for every day
+ * @param start the time at which the window opens, as {@code HH:MM}
+ * @param minutes the length of the window, 1 to 1440
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record MaintenanceWindow(
-        @JsonPropertyDescription("Days on which it begins; without any: every day.") @Size(max = 7)
+        @JsonPropertyDescription("Days of the week on which the window opens. Default: every day.") @Size(max = 7)
         List<Day> days,
 
-        @JsonPropertyDescription("When it begins, in UTC, as HH:MM.")
+        @JsonPropertyDescription("Time at which the window opens, in UTC, as HH:MM.")
         @Required
         @Size(max = 5)
         @Pattern("^([01][0-9]|2[0-3]):[0-5][0-9]$")
         String start,
 
-        @JsonPropertyDescription("How many minutes it lasts.") @Required @Min(1) @Max(1440)
+        @JsonPropertyDescription("Length of the window in minutes.") @Required @Min(1) @Max(1440)
         Integer minutes) {
     /** Days of the week. */
     public enum Day {

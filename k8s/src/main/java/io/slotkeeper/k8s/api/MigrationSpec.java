@@ -8,36 +8,37 @@ import io.fabric8.generator.annotation.Min;
 import java.util.Objects;
 
 /**
- * How slots move when the number of shards changes.
+ * The settings for the slot migrations that follow a change in the number of shards.
  *
- * @param keysPerSecond at most, of all shards together, up to 2^31-1; 0: as many as possible
- * @param bigKeys what is done about slots that hold a big key
- * @param bigKeyBytes a key that takes more memory than this is big, 1024 to 2^31-1
+ * @param keysPerSecond the rate limit across all shards, up to 2^31-1; 0 for no limit
+ * @param bigKeys how to handle slots that hold a big key
+ * @param bigKeyBytes the memory usage above which a key counts as big, 1024 to 2^31-1
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record MigrationSpec(
-        @JsonPropertyDescription("Most keys to move in a second; 0: as many as possible.")
+        @JsonPropertyDescription("Maximum number of keys to migrate per second. 0 means no limit.")
         @Min(0)
         @Max(Integer.MAX_VALUE)
         @Default("0")
         Integer keysPerSecond,
 
-        @JsonPropertyDescription("Slots with a big key move last (Last), stay (Skip), or end the operation (Abort).")
+        @JsonPropertyDescription("How to handle slots that hold a big key. Last: migrate them last."
+                + " Skip: leave them where they are. Abort: abort the operation.")
         @Default("Last")
         BigKeys bigKeys,
 
-        @JsonPropertyDescription("A key that takes more memory than this is big.")
+        @JsonPropertyDescription("Memory usage in bytes above which a key counts as big.")
         @Min(1024)
         @Max(Integer.MAX_VALUE)
         @Default("16777216")
         Integer bigKeyBytes) {
-    /** What is done about slots that hold a big key. */
+    /** How to handle slots that hold a big key. */
     public enum BigKeys {
-        /** They move last and alone. */
+        /** The slots are migrated last, one at a time. */
         Last,
-        /** They stay where they are. */
+        /** The slots are not migrated. */
         Skip,
-        /** The operation ends. */
+        /** The operation is aborted. */
         Abort
     }
 

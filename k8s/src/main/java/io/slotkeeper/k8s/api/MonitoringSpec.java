@@ -10,24 +10,25 @@ import java.util.Objects;
 import java.util.TreeMap;
 
 /**
- * What Prometheus and Grafana get.
+ * The optional resources for Prometheus and Grafana.
  *
- * @param serviceMonitor a ServiceMonitor for the Prometheus operator, whose CRDs must be installed
- * @param serviceMonitorLabels by which a Prometheus finds it, for example {@code release: prometheus}
- * @param dashboard a ConfigMap that Grafana's sidecar loads as a dashboard
+ * @param serviceMonitor whether to create a ServiceMonitor; requires the CRDs of the Prometheus operator
+ * @param serviceMonitorLabels the labels by which Prometheus selects the ServiceMonitor, for example {@code release:
+ *     prometheus}
+ * @param dashboard whether to create a ConfigMap that Grafana's sidecar loads as a dashboard
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record MonitoringSpec(
-        @JsonPropertyDescription("A ServiceMonitor; needs the CRDs of the Prometheus operator.") @Default("false")
+        @JsonPropertyDescription("Whether to create a ServiceMonitor. Requires the CRDs of the Prometheus operator.") @Default("false")
         Boolean serviceMonitor,
 
         @JsonPropertyDescription(
-                "Labels by which a Prometheus finds the ServiceMonitor, such as release: prometheus. Without any: only"
-                        + " those of the cluster.")
+                "Additional labels by which Prometheus selects the ServiceMonitor, such as"
+                        + " release: prometheus. Default: only the standard labels of the cluster.")
         @Size(max = 16)
         Map<String, String> serviceMonitorLabels,
 
-        @JsonPropertyDescription("A ConfigMap with a Grafana dashboard, labelled grafana_dashboard.") @Default("false")
+        @JsonPropertyDescription("Whether to create a ConfigMap with a Grafana dashboard, labelled grafana_dashboard.") @Default("false")
         Boolean dashboard) {
     public MonitoringSpec {
         serviceMonitor = Objects.requireNonNullElse(serviceMonitor, false);

@@ -8,19 +8,22 @@ import io.fabric8.generator.annotation.Size;
 import java.util.Objects;
 
 /**
- * Who may connect, and where.
+ * The network policies and the external addresses of a cluster.
  *
- * @param policies whether everything but Redis and the coordinators' HTTP and topology ports is closed to others
- * @param outside {@code host:port} at which clients outside Kubernetes reach a pod; absent when there are none
+ * @param policies whether to create NetworkPolicies that admit other pods only to the client, REST and metrics ports
+ * @param outside the {@code host:port} at which clients outside Kubernetes reach a pod; null if there are no such
+ *     clients
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record NetworkSpec(
-        @JsonPropertyDescription("Close all ports but Redis and the coordinators' HTTP to others.") @Default("true")
+        @JsonPropertyDescription("Whether to create NetworkPolicies that admit other pods only"
+                + " to the Redis, metrics, REST, topology and bridge ports.") @Default("true")
         Boolean policies,
 
         @JsonPropertyDescription(
-                "Where clients outside Kubernetes reach each Redis pod: HOST:PORT, in which $(POD_NAME) and $(HOST_IP) stand for"
-                        + " the pod's name and its machine's address. Without it clients use the pods' own addresses.")
+                "Address at which clients outside Kubernetes reach each Redis pod, as"
+                        + " HOST:PORT. $(POD_NAME) expands to the pod's name, and $(HOST_IP) to the"
+                        + " IP address of its Kubernetes node. Default: clients use the pod IP addresses.")
         @Size(max = 300)
         @Pattern("^[^\\s:]+:[1-9][0-9]{0,4}$")
         String outside) {

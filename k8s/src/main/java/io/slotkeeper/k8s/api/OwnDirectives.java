@@ -4,9 +4,9 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Directives of {@code redis.conf} that Slotkeeper sets, or that would stop it: users leave them out. */
+/** The {@code redis.conf} directives that users must not set, because Slotkeeper sets them or they would break it. */
 public final class OwnDirectives {
-    /** All directives with these beginnings are ours, also those of later servers. */
+    /** Every directive with one of these prefixes is reserved, including those that future server versions add. */
     private static final List<String> PREFIXES = List.of("cluster-", "tls-");
 
     private static final List<String> OTHERS = words("""
@@ -14,7 +14,7 @@ public final class OwnDirectives {
             min-slaves-to-write port protected-mode repl-diskless-sync repl-diskless-sync-delay replicaof requirepass
             slaveof unixsocket user""");
 
-    /** Those with the prefixes that Redis 8 and Valkey 9 know. */
+    /** The directives with a reserved prefix that exist in Redis 8 and Valkey 9. */
     private static final List<String> PREFIXED = words("""
             cluster-allow-pubsubshard-when-down cluster-allow-reads-when-down cluster-allow-replica-migration
             cluster-announce-bus-port cluster-announce-client-ipv4 cluster-announce-client-ipv6 cluster-announce-hostname
@@ -34,12 +34,15 @@ public final class OwnDirectives {
         return Arrays.asList(text.split("\\s+"));
     }
 
-    /** Whether users leave it out. */
+    /** Returns whether a directive is reserved. */
     public static boolean contain(String directive) {
         return OTHERS.contains(directive) || PREFIXES.stream().anyMatch(directive::startsWith);
     }
 
-    /** Those whose names are known now, for a schema, which cannot refuse by prefix. */
+    /**
+     * Returns the reserved directives that are known by name. The CRD schema needs this list because it cannot reject
+     * by prefix.
+     */
     static List<String> known() {
         return Stream.concat(OTHERS.stream(), PREFIXED.stream()).sorted().toList();
     }

@@ -12,42 +12,44 @@ import java.util.Objects;
 import java.util.TreeMap;
 
 /**
- * Where pods may run.
+ * The scheduling constraints of the pods.
  *
- * @param zoneLabel label of the machines whose value is the failure domain
+ * @param zoneLabel the Kubernetes node label whose value is the failure domain
  * @param zones how strictly the pods of a shard are spread over zones
- * @param hosts how strictly the pods of a shard are spread over machines
- * @param nodeSelector labels that the machines must have
- * @param tolerations taints that the pods put up with
+ * @param hosts how strictly the pods of a shard are spread over Kubernetes nodes
+ * @param nodeSelector the labels that a Kubernetes node must have
+ * @param tolerations the tolerations of the pods
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record PlacementSpec(
-        @JsonPropertyDescription("Label of the machines whose value is the failure domain.")
+        @JsonPropertyDescription("Kubernetes node label whose value is the failure domain (zone).")
         @Default(PlacementSpec.ZONE_LABEL)
         @Size(max = 317)
         String zoneLabel,
 
-        @JsonPropertyDescription("How strictly the pods of a shard, and the coordinators, are spread over zones.")
+        @JsonPropertyDescription("How strictly the pods of a shard, and the coordinators, are spread over zones. Preferred:"
+                + " best effort. Required: a pod stays Pending if it would make the spread uneven.")
         @Default("Preferred")
         Spread zones,
 
-        @JsonPropertyDescription("How strictly the pods of a shard, and the coordinators, are spread over machines.")
+        @JsonPropertyDescription("How strictly the pods of a shard, and the coordinators, are spread over Kubernetes"
+                + " nodes. Preferred: best effort. Required: a pod stays Pending rather than share a node.")
         @Default("Preferred")
         Spread hosts,
 
-        @JsonPropertyDescription("Labels that the machines must have. Without any: all machines will do.")
+        @JsonPropertyDescription("Labels that a Kubernetes node must have to run the pods. Default: any node.")
         Map<String, String> nodeSelector,
 
-        @JsonPropertyDescription("Taints that the pods put up with. Without any: none.") @Size(max = 32)
+        @JsonPropertyDescription("Tolerations of the pods. Default: none.") @Size(max = 32)
         List<Toleration> tolerations) {
-    /** The label that Kubernetes and its providers set. */
+    /** The standard zone label, which Kubernetes and the cloud providers set. */
     static final String ZONE_LABEL = "topology.kubernetes.io/zone";
 
-    /** How strictly. */
+    /** How strictly pods are spread. */
     public enum Spread {
-        /** As far as possible. */
+        /** The scheduler spreads the pods as far as it can. */
         Preferred,
-        /** A pod waits rather than share. */
+        /** A pod stays {@code Pending} until the scheduler can satisfy the constraint. */
         Required
     }
 

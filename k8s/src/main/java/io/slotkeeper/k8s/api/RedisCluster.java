@@ -7,7 +7,7 @@ import io.fabric8.kubernetes.model.annotation.Group;
 import io.fabric8.kubernetes.model.annotation.ShortNames;
 import io.fabric8.kubernetes.model.annotation.Version;
 
-/** A sharded Redis with its coordinators, as a user asks for it. */
+/** The custom resource that describes a sharded Redis cluster and its coordinators. */
 @Group(RedisCluster.GROUP)
 @Version(RedisCluster.VERSION)
 @ShortNames("rdc")
@@ -34,14 +34,14 @@ import io.fabric8.kubernetes.model.annotation.Version;
         type = AdditionalPrinterColumn.Type.DATE,
         jsonPath = ".metadata.creationTimestamp")
 public class RedisCluster extends CustomResource<RedisClusterSpec, RedisClusterStatus> implements Namespaced {
-    /** API group. */
+    /** The API group. */
     public static final String GROUP = "slotkeeper.io";
-    /** API version. */
+    /** The API version. */
     public static final String VERSION = "v1alpha1";
 
     private static final long serialVersionUID = 1L;
 
-    /** Without a name, spec or status. */
+    /** Creates a resource without a name, spec or status. */
     public RedisCluster() {
         super();
     }

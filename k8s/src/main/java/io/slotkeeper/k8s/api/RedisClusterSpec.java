@@ -13,119 +13,125 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * What a user asks for. What is left out has the default of the schema, here as well as on the API server.
+ * The desired state of a cluster. Omitted fields get the same defaults here as from the CRD schema on the API server.
  *
- * @param shards 1 to 500
- * @param replicasPerShard 0 to 5
- * @param redis the servers
- * @param storage absent: a cache that loses a pod's data with the pod
- * @param placement where pods may run
- * @param imagePullSecrets by which the images of all pods are pulled
- * @param auth absent: no password
- * @param users ACL users that all nodes have alike
- * @param coordinators who decides
- * @param agent the sidecars
- * @param failover when a silent primary is replaced
- * @param migration how slots move
- * @param backup absent: none is made by itself
- * @param tls absent: Redis speaks in the clear
- * @param update how changes are rolled out
- * @param maintenanceWindows when changes may be rolled out; none: always
- * @param monitoring what Prometheus and Grafana get
- * @param network who may connect
- * @param whenDeleted what becomes of the volumes
- * @param paused the operator changes nothing and only reports
+ * @param shards the number of shards, 1 to 500
+ * @param replicasPerShard the number of replicas of each shard, 0 to 5
+ * @param redis the Redis servers
+ * @param storage the volume of each Redis pod; null for a cache, where a pod's data is lost with the pod
+ * @param placement the scheduling constraints
+ * @param imagePullSecrets the image pull secrets of all pods
+ * @param auth the Redis password; null for none
+ * @param users the ACL users that are managed on all nodes
+ * @param coordinators the coordinators
+ * @param agent the agent sidecar
+ * @param failover the settings for failure detection and failover
+ * @param migration the settings for slot migrations
+ * @param backup the scheduled backups; null for none
+ * @param tls TLS for the Redis servers; null for unencrypted connections
+ * @param update the settings for rolling updates
+ * @param maintenanceWindows the periods in which pods may be restarted; empty for any time
+ * @param monitoring the resources for Prometheus and Grafana
+ * @param network the network policies and external addresses
+ * @param whenDeleted whether the volumes are deleted together with this resource
+ * @param paused whether the Kubernetes operator stops making changes and only reports the status
  */
 @ValidationRule(
         value = "has(self.storage) == has(oldSelf.storage)",
-        message = "storage cannot be added to or taken from a cluster: create another RedisCluster and move the data",
+        message = "storage cannot be added to or removed from an existing"
+                + " cluster: create another RedisCluster and migrate the data",
         fieldPath = ".storage",
         reason = "FieldValueForbidden")
 @ValidationRule(
         value = "has(self.auth) == has(oldSelf.auth)",
-        message = "a password cannot be added to or taken from a running cluster; to change one see docs/kubernetes.md",
+        message = "a password cannot be added to or removed from an existing"
+                + " cluster; to rotate the password, see docs/kubernetes.md",
         fieldPath = ".auth",
         reason = "FieldValueForbidden")
 @ValidationRule(
         value = "has(self.tls) == has(oldSelf.tls)",
         message =
-                "TLS cannot be added to or taken from a running cluster: create another RedisCluster and move the data",
+                "TLS cannot be added to or removed from an existing"
+                        + " cluster: create another RedisCluster and migrate the data",
         fieldPath = ".tls",
         reason = "FieldValueForbidden")
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record RedisClusterSpec(
-        @JsonPropertyDescription("Shards, each the owner of a part of the slots.")
+        @JsonPropertyDescription("Number of shards. Each shard owns a share of the hash slots.")
         @SpecReplicas
         @Min(1)
         @Max(500)
         @Default("3")
         Integer shards,
 
-        @JsonPropertyDescription("Replicas of every shard. 0: a shard is away while its pod is.")
+        @JsonPropertyDescription("Number of replicas of each shard. With 0, a shard is unavailable while its pod is down.")
         @Min(0)
         @Max(5)
         @Default("1")
         Integer replicasPerShard,
 
-        @JsonPropertyDescription("The Redis servers.") @Default("{}")
+        @JsonPropertyDescription("Image, configuration and resources of the Redis servers.") @Default("{}")
         RedisSpec redis,
 
-        @JsonPropertyDescription("Volume of every Redis pod. Without it a pod's data goes with the pod.")
+        @JsonPropertyDescription("Persistent volume of each Redis pod. Cannot be added or removed"
+                + " later. Default: none, so a pod's data is lost with the pod.")
         StorageSpec storage,
 
-        @JsonPropertyDescription("Where pods may run.") @Default("{}")
+        @JsonPropertyDescription("Scheduling constraints of the pods.") @Default("{}")
         PlacementSpec placement,
 
         @JsonPropertyDescription(
-                "Secrets of the same namespace by which images are pulled. Without any: registries are asked as anybody.")
+                "Secrets in the same namespace that are used to pull the images of all pods. Default: none.")
         @Size(max = 16)
         List<LocalObjectReference> imagePullSecrets,
 
-        @JsonPropertyDescription("Password of Redis. Without it there is none.")
+        @JsonPropertyDescription("Password of the Redis servers. Cannot be added or removed later. Default: no password.")
         AuthSpec auth,
 
         @JsonPropertyDescription(
-                "ACL users that all nodes have alike. Without any: default alone. Changes restart nothing.")
+                "ACL users that are kept identical on all nodes. Changes do"
+                        + " not restart any pod. Default: only the user named default.")
         @Size(max = 100)
         List<UserSpec> users,
 
-        @JsonPropertyDescription("Who decides failovers, switchovers and moves.") @Default("{}")
+        @JsonPropertyDescription("The coordinators, which control failovers, switchovers and slot migrations.") @Default("{}")
         CoordinatorsSpec coordinators,
 
-        @JsonPropertyDescription("The sidecar of every Redis pod.") @Default("{}")
+        @JsonPropertyDescription("The agent, which runs as a sidecar in every Redis pod.") @Default("{}")
         AgentSpec agent,
 
-        @JsonPropertyDescription("When a silent primary is replaced.") @Default("{}")
+        @JsonPropertyDescription("Settings for failure detection and failover.") @Default("{}")
         FailoverSpec failover,
 
-        @JsonPropertyDescription("How slots move when the number of shards changes.") @Default("{}")
+        @JsonPropertyDescription("Settings for the slot migrations that follow a change in the number of shards.") @Default("{}")
         MigrationSpec migration,
 
-        @JsonPropertyDescription("Backups that are made by themselves. Without it there are none.")
+        @JsonPropertyDescription("Scheduled backups. Default: no backups.")
         BackupSpec backup,
 
-        @JsonPropertyDescription("TLS of the Redis servers. Without it they speak in the clear.")
+        @JsonPropertyDescription("TLS for the Redis servers. Cannot be added or removed"
+                + " later. Default: connections are not encrypted.")
         TlsSpec tls,
 
-        @JsonPropertyDescription("How changes are rolled out.") @Default("{}")
+        @JsonPropertyDescription("Settings for rolling updates.") @Default("{}")
         UpdateSpec update,
 
-        @JsonPropertyDescription("When changes may be rolled out. Without any: always.") @Size(max = 16)
+        @JsonPropertyDescription("Periods in which running pods may be restarted for an update. Default: any time.") @Size(max = 16)
         List<MaintenanceWindow> maintenanceWindows,
 
-        @JsonPropertyDescription("What Prometheus and Grafana get.") @Default("{}")
+        @JsonPropertyDescription("Optional resources for Prometheus and Grafana.") @Default("{}")
         MonitoringSpec monitoring,
 
-        @JsonPropertyDescription("Who may connect.") @Default("{}")
+        @JsonPropertyDescription("Network policies, and addresses for clients outside Kubernetes.") @Default("{}")
         NetworkSpec network,
 
-        @JsonPropertyDescription("What becomes of the volumes when this resource is deleted.") @Default("Retain")
+        @JsonPropertyDescription("Whether the volumes are kept (Retain) or deleted (Delete) when this resource is deleted.") @Default("Retain")
         VolumePolicy whenDeleted,
 
-        @JsonPropertyDescription("The operator changes nothing and only reports.") @Default("false")
+        @JsonPropertyDescription("If true, the Kubernetes operator stops applying this spec and only reports the status.") @Default("false")
         Boolean paused) {
 
-    /** Puts the defaults of the schema in the place of what is left out. */
+    /** Replaces omitted fields with the defaults of the CRD schema. */
     public RedisClusterSpec {
         shards = Objects.requireNonNullElse(shards, 3);
         replicasPerShard = Objects.requireNonNullElse(replicasPerShard, 1);
@@ -146,7 +152,7 @@ public record RedisClusterSpec(
         paused = Objects.requireNonNullElse(paused, false);
     }
 
-    /** Redis pods of every shard. */
+    /** Returns the number of Redis pods in each shard: the primary and its replicas. */
     public int podsPerShard() {
         return replicasPerShard + 1;
     }

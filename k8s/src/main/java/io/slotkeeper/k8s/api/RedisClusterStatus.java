@@ -8,50 +8,51 @@ import io.fabric8.kubernetes.model.annotation.StatusReplicas;
 import java.util.List;
 
 /**
- * What the operator last saw and did.
+ * The observed state of a cluster, as of the last reconciliation.
  *
- * @param observedGeneration generation of the spec that this is about
- * @param replicas shards that the coordinators' map has; the name is that of the scale subresource
- * @param selector labels of the Redis pods
- * @param mapVersion version of the slot map; absent while no coordinator answered yet
- * @param leader the leading coordinator; absent while there is none
- * @param shards the shards of the map
- * @param update the step of a rolling change that is under way
- * @param operation what the coordinators are doing; absent when it is nothing
- * @param users ACL users that were declared since the spec has them; those that it has no more are removed
- * @param lastBackup when the last scheduled backup that is whole was done, in UTC; absent when there is none
+ * @param observedGeneration the generation of the spec that this status describes
+ * @param replicas the number of shards in the slot map; the scale subresource dictates the field name
+ * @param selector the label selector of the Redis pods
+ * @param mapVersion the version of the slot map; null until a coordinator has answered
+ * @param leader the leading coordinator; null while there is none
+ * @param shards the shards in the slot map
+ * @param update the steps of a rolling update that are in progress
+ * @param operation the operation that the coordinators are running; null if there is none
+ * @param users the ACL users that are managed because the spec listed them; those that the spec no longer lists are
+ *     removed
+ * @param lastBackup the completion time of the last successful scheduled backup, in UTC; null if there is none
  * @param conditions Ready, Progressing, Degraded, ScalingBlocked, UpdateBlocked and BackupFailed
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record RedisClusterStatus(
-        @JsonPropertyDescription("Generation of the spec that this is about.")
+        @JsonPropertyDescription("Generation of the spec that this status describes.")
         Long observedGeneration,
 
-        @JsonPropertyDescription("Shards of the slot map.") @StatusReplicas
+        @JsonPropertyDescription("Number of shards in the slot map, for the scale subresource.") @StatusReplicas
         Integer replicas,
 
-        @JsonPropertyDescription("Labels of the Redis pods.") @LabelSelector
+        @JsonPropertyDescription("Label selector of the Redis pods.") @LabelSelector
         String selector,
 
         @JsonPropertyDescription("Version of the slot map.") Long mapVersion,
         @JsonPropertyDescription("The leading coordinator.") String leader,
 
-        @JsonPropertyDescription("The shards of the slot map.")
+        @JsonPropertyDescription("The shards in the slot map.")
         List<ShardSummary> shards,
 
-        @JsonPropertyDescription("The steps of a rolling change that are under way.")
+        @JsonPropertyDescription("Pods that a rolling update has replaced and that are not yet back in sync.")
         List<UpdateStep> update,
 
-        @JsonPropertyDescription("The operation of the coordinators that is under way.")
+        @JsonPropertyDescription("The operation that the coordinators are running, if any.")
         OperationSummary operation,
 
-        @JsonPropertyDescription("ACL users that are declared since the spec has them.")
+        @JsonPropertyDescription("ACL users that are managed through spec.users.")
         List<String> users,
 
-        @JsonPropertyDescription("When the last scheduled backup that is whole was done, in UTC.")
+        @JsonPropertyDescription("Completion time of the last successful scheduled backup, in UTC.")
         String lastBackup,
 
-        @JsonPropertyDescription("Ready, Progressing, Degraded, ScalingBlocked, UpdateBlocked, BackupFailed.")
+        @JsonPropertyDescription("The conditions Ready, Progressing, Degraded, ScalingBlocked, UpdateBlocked and BackupFailed.")
         List<Condition> conditions) {
     public RedisClusterStatus {
         shards = shards == null ? List.of() : List.copyOf(shards);
@@ -60,12 +61,12 @@ public record RedisClusterStatus(
         conditions = conditions == null ? List.of() : List.copyOf(conditions);
     }
 
-    /** Nothing is known yet. */
+    /** Returns the status of a cluster that has not been reconciled yet. */
     public static RedisClusterStatus empty() {
         return new RedisClusterStatus(null, null, null, null, null, null, null, null, null, null, null);
     }
 
-    /** The same with other users. */
+    /** Returns a copy with a different list of users. */
     public RedisClusterStatus withUsers(List<String> others) {
         return new RedisClusterStatus(
                 observedGeneration,
@@ -82,32 +83,32 @@ public record RedisClusterStatus(
     }
 
     /**
-     * A shard of the map.
+     * A shard in the slot map.
      *
-     * @param id of the coordinators, for example {@code s1}
-     * @param state as in the slot map
-     * @param primary pod of the primary
-     * @param slots how many it owns
+     * @param id the shard ID that the coordinators assigned, for example {@code s1}
+     * @param state the state in the slot map
+     * @param primary the name of the primary's pod
+     * @param slots the number of slots that the shard owns
      */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public record ShardSummary(
-            @JsonPropertyDescription("Id that the coordinators gave it, such as s1.")
+            @JsonPropertyDescription("Shard ID that the coordinators assigned, such as s1.")
             String id,
 
-            @JsonPropertyDescription("As in the slot map: forming, active, failing-over, switching-over or lost.")
+            @JsonPropertyDescription("State of the shard: forming, active, failing-over, switching-over or lost.")
             String state,
 
-            @JsonPropertyDescription("Pod of its primary.") String primary,
+            @JsonPropertyDescription("Name of the primary's pod.") String primary,
 
-            @JsonPropertyDescription("How many slots it owns.")
+            @JsonPropertyDescription("Number of slots that the shard owns.")
             Integer slots) {}
 
     /**
-     * A pod that was deleted so that it comes back changed.
+     * A pod that a rolling update has deleted so that its StatefulSet recreates it from the new template.
      *
-     * @param pod its name
-     * @param uid of the pod that was deleted
-     * @param since when, in UTC
+     * @param pod the name of the pod
+     * @param uid the UID of the deleted pod
+     * @param since the time of the deletion, in UTC
      */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public record UpdateStep(
@@ -116,29 +117,29 @@ public record RedisClusterStatus(
             @JsonPropertyDescription("UID of the pod that was deleted.")
             String uid,
 
-            @JsonPropertyDescription("When it was deleted, in UTC.")
+            @JsonPropertyDescription("Time at which the pod was deleted, in UTC.")
             String since) {}
 
     /**
-     * A piece of work of the coordinators.
+     * A long-running operation of the coordinators.
      *
-     * @param id its number
+     * @param id the operation ID
      * @param kind for example {@code add-shard}
-     * @param state {@code queued, running, paused} or {@code aborting}
+     * @param state {@code queued}, {@code running}, {@code paused} or {@code aborting}
      * @param progress for example {@code 512 of 4096 slots}
-     * @param text what it is to do
+     * @param text a description of the operation
      */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public record OperationSummary(
-            @JsonPropertyDescription("Its number, as in slotkeeper operations.")
+            @JsonPropertyDescription("Operation ID, as listed by slotkeeper operations.")
             Long id,
 
-            @JsonPropertyDescription("What kind it is, such as add-shard.")
+            @JsonPropertyDescription("Kind of operation, such as add-shard.")
             String kind,
 
-            @JsonPropertyDescription("queued, running, paused or aborting.")
+            @JsonPropertyDescription("State of the operation: queued, running, paused or aborting.")
             String state,
 
-            @JsonPropertyDescription("How far it is.") String progress,
-            @JsonPropertyDescription("What it is to do.") String text) {}
+            @JsonPropertyDescription("Progress, such as 512 of 4096 slots.") String progress,
+            @JsonPropertyDescription("Description of the operation.") String text) {}
 }

@@ -15,50 +15,59 @@ import java.util.TreeMap;
 /**
  * The Redis servers.
  *
- * @param image Redis 6.2, 7 or 8, or Valkey; with {@code redis-server}, {@code redis-cli}, {@code sh} and {@code sha1sum}
- * @param config directives of {@code redis.conf}, without {@link OwnDirectives}; of any type, since an unquoted {@code yes} is
- *     no text in YAML
- * @param resources of the Redis container
+ * @param image an image of Redis 6.2, 7 or 8, or of Valkey; it must contain {@code redis-server}, {@code redis-cli},
+ *     {@code sh} and {@code sha1sum}
+ * @param config {@code redis.conf} directives other than the {@link OwnDirectives}; values may have any type, because
+ *     YAML parses an unquoted {@code yes} as a boolean
+ * @param resources the Redis container's requests and limits; null for the defaults
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record RedisSpec(
-        @JsonPropertyDescription("Redis 6.2, 7 or 8, or Valkey with its redis-* names.")
+        @JsonPropertyDescription("Container image of Redis 6.2, 7 or 8, or a Valkey"
+                + " image that provides redis-server and redis-cli.")
         @Default(RedisSpec.IMAGE)
         @Size(min = 1, max = 512)
         String image,
 
         @JsonPropertyDescription(
-                "Directives of redis.conf, for example maxmemory-policy: allkeys-lru. Each has its arguments in"
-                        + " one line, as text, number, yes or no. Without one: the server's own default; but appendonly is yes"
-                        + " where there is storage, and save is off. Changes that servers take while they run restart nothing.")
+                "redis.conf directives, for example maxmemory-policy: allkeys-lru. Each value"
+                        + " is a single-line string, a number, yes or no. Directives that Redis can change"
+                        + " at runtime are applied without a restart. Default: the server's own defaults,"
+                        + " except that save is off and appendonly is yes if the cluster has storage.")
         @Size(max = 100)
         Map<String, JsonNode> config,
 
-        @JsonPropertyDescription("What the Redis container gets. Without it: 250m of a processor, and no limit.")
+        @JsonPropertyDescription("Resource requests and limits of the Redis container."
+                + " Default: a request of 250m CPU, and no limits.")
         ResourceRequirements resources) {
     /** The default image. */
     static final String IMAGE = "redis:7.2";
 
-    /** Sorts the directives, so that their order never changes a pod. */
+    /** Sorts the directives, so that reordering them in the spec does not restart any pod. */
     public RedisSpec {
         image = Objects.requireNonNullElse(image, IMAGE);
         config = new TreeMap<>(Objects.requireNonNullElse(config, Map.of()));
     }
 
-    /** Directives in the order of their names, as {@code redis.conf} has them; without those whose value it cannot have. */
+    /**
+     * Returns the directives in {@code redis.conf} syntax, sorted by name. Omits those whose value has no such form.
+     */
     public SortedMap<String, String> directives() {
         SortedMap<String, String> directives = new TreeMap<>();
         config.forEach((name, value) -> argument(value).ifPresent(text -> directives.put(name, text)));
         return directives;
     }
 
-    /** What a directive has in {@code redis.conf} for a value of the resource; absent when that is no text, number, yes or no. */
+    /**
+     * Converts a value from the spec to {@code redis.conf} syntax. Returns empty unless the value is a string, a number
+     * or a boolean.
+     */
     public static Optional<String> argument(JsonNode value) {
         if (value.isBoolean()) {
             return Optional.of(value.booleanValue() ? "yes" : "no");
         }
         if (value.isNumber()) {
-            // Redis reads no exponents.
+            // Redis does not accept scientific notation.
             return Optional.of(value.decimalValue().toPlainString());
         }
         return Optional.ofNullable(value.textValue());

@@ -9,11 +9,16 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * Directives of {@code redis.conf} that a running server takes by {@code CONFIG SET}: Redis 6.2, 7 and 8, and Valkey. Pods are replaced for
- * all others, so one that is missing here costs a rolling update and nothing else. Pure.
+ * The {@code redis.conf} directives that Redis 6.2, 7 and 8 and Valkey can change at runtime with {@code CONFIG SET}.
+ *
+ * <p>A change to any other directive replaces the pods. So a directive that is missing from this list only costs a
+ * rolling update.
  */
 public final class RuntimeDirectives {
-    /** With what a server has where none is written, the same in all of them; without it where they differ, or agents set another. */
+    /**
+     * Maps each directive to its server default. The default is left empty if it differs between servers, or if the
+     * agents set another value.
+     */
     private static final Map<String, String> USUAL = table("""
             acllog-max-len 128
             active-expire-effort 1
@@ -72,7 +77,7 @@ public final class RuntimeDirectives {
             zset-max-ziplist-entries 128
             zset-max-ziplist-value 64""");
 
-    /** A server changes only those classes of clients that it is told. */
+    /** For this directive, {@code CONFIG SET} changes only the client classes that the value lists. */
     private static final String BY_CLASS = "client-output-buffer-limit";
 
     private static final Pattern PLAIN = Pattern.compile("\"([^\"\\\\]*)\"|'([^'\\\\]*)'|([^\"'\\\\]*)");
@@ -85,21 +90,22 @@ public final class RuntimeDirectives {
                 .collect(Collectors.toMap(words -> words[0], words -> words[1].strip()));
     }
 
-    /** Whether servers take it while they run. */
+    /** Returns whether a directive can be changed at runtime. */
     public static boolean contain(String directive) {
         return USUAL.containsKey(directive);
     }
 
-    /** All of them. */
+    /** Returns the names of all directives that can be changed at runtime. */
     static Set<String> all() {
         return USUAL.keySet();
     }
 
     /**
-     * What {@code CONFIG SET} gets, so that a running server is as if it had started with this line.
+     * Returns the value for {@code CONFIG SET} that has the same effect as a restart with the given {@code redis.conf}
+     * line.
      *
-     * @param argument as in {@code redis.conf}; absent: the line is not there
-     * @return absent when only a new start does that for certain
+     * @param argument the argument in {@code redis.conf} syntax; empty if the line has been removed
+     * @return empty if only a restart is certain to have that effect
      */
     public static Optional<String> value(String directive, Optional<String> argument) {
         String usual = USUAL.getOrDefault(directive, "");
@@ -109,7 +115,10 @@ public final class RuntimeDirectives {
         return unquoted(argument.get()).map(text -> directive.equals(BY_CLASS) ? usual + " " + text : text);
     }
 
-    /** Where quotes stand around the whole only; servers have more rules for others. */
+    /**
+     * Removes the quotes around a whole argument. Returns empty for any other quoting, for which the servers have more
+     * complex rules.
+     */
     private static Optional<String> unquoted(String argument) {
         Matcher plain = PLAIN.matcher(argument.strip());
         if (!plain.matches()) {

@@ -29,39 +29,42 @@ public record S3Spec(
         String bucket,
 
         @JsonPropertyDescription(
-                "Key prefix, such as redis/prod. Backups are stored under PREFIX/NAMESPACE/CLUSTER. Without it: under"
-                        + " NAMESPACE/CLUSTER.")
+                "Key prefix, such as redis/prod. Backups are stored"
+                        + " under PREFIX/NAMESPACE/CLUSTER. Default: no prefix.")
         @Size(max = 512)
         @Pattern("^[A-Za-z0-9_=-][A-Za-z0-9_.=-]*(/[A-Za-z0-9_=-][A-Za-z0-9_.=-]*)*$")
         String prefix,
 
-        @JsonPropertyDescription("URL of the server, such as https://minio.storage.svc:9000. Without it: Amazon S3.")
+        @JsonPropertyDescription("URL of the server, such as https://minio.storage.svc:9000. Default: Amazon S3.")
         @Size(max = 512)
         @Pattern("^https?://[^/@?#$ ]+(/[^@?#$ ]*)?$")
         String endpoint,
 
-        @JsonPropertyDescription("Region of the bucket. Without it: the default of slotkeeper backup.")
+        @JsonPropertyDescription("Region of the bucket. Default: the default region of slotkeeper backup.")
         @Size(max = 64)
         @Pattern("^[A-Za-z0-9_-]+$")
         String region,
 
         @JsonPropertyDescription(
-                "Secret with the keys AWS_ACCESS_KEY_ID, AWS_SECRET_ACCESS_KEY and, optionally, AWS_SESSION_TOKEN."
-                        + " Without it: the credentials of serviceAccountName.")
+                "Name of a Secret with the keys AWS_ACCESS_KEY_ID, AWS_SECRET_ACCESS_KEY and,"
+                        + " optionally, AWS_SESSION_TOKEN. Default: the credentials of serviceAccountName are used.")
         @Size(min = 1, max = 253)
         String secretName,
 
         @JsonPropertyDescription(
-                "Service account of the backup pods, for web identity or container credentials. Without it: the account"
-                        + " of the other pods, which has no permissions.")
+                "Service account of the backup pods, for web identity or container credentials."
+                        + " Default: the service account of the other pods, which has no permissions.")
         @Size(min = 1, max = 253)
         String serviceAccountName,
 
         @JsonPropertyDescription(
-                "Secret whose key ca.crt holds the CA of the endpoint in PEM format. Without it: the public CAs.")
+                "Name of a Secret whose key ca.crt holds the CA of"
+                        + " the endpoint in PEM format. Default: the public CAs.")
         @Size(min = 1, max = 253)
         String caSecretName) {
-    /** The message of the schema and of the operator when no credentials are configured. */
+    /**
+     * The validation message for a spec without credentials. The CRD schema and the Kubernetes operator both use it.
+     */
     public static final String NEEDS_CREDENTIALS =
             "S3 storage needs credentials: set secretName, or serviceAccountName for a workload identity";
 }

@@ -8,10 +8,10 @@ import io.fabric8.generator.annotation.Size;
 import io.fabric8.generator.annotation.ValidationRule;
 
 /**
- * A volume for every pod.
+ * The persistent volume of each Redis pod.
  *
- * @param size for example {@code 10Gi}
- * @param storageClassName absent: the cluster's default
+ * @param size the size of each volume, for example {@code 10Gi}
+ * @param storageClassName the storage class; null for the default class
  */
 @ValidationRule(
         value = "has(self.storageClassName) == has(oldSelf.storageClassName)",
@@ -21,7 +21,7 @@ import io.fabric8.generator.annotation.ValidationRule;
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record StorageSpec(
         @JsonPropertyDescription(
-                "Size of every volume, for example 10Gi; it can grow where the storage class allows it.")
+                "Size of each volume, for example 10Gi. Can be increased if the storage class allows volume expansion.")
         @Required
         @Size(max = 20)
         @Pattern("^[1-9][0-9]*(Mi|Gi|Ti)$")
@@ -31,7 +31,8 @@ public record StorageSpec(
                 reason = "FieldValueInvalid")
         String size,
 
-        @JsonPropertyDescription("Storage class; without it the default one.")
+        @JsonPropertyDescription("Storage class of the volumes. Cannot be changed later."
+                + " Default: the default storage class of the Kubernetes cluster.")
         @Size(max = 253)
         @ValidationRule(
                 value = "self == oldSelf",

@@ -5,12 +5,12 @@ import io.fabric8.generator.annotation.Required;
 import io.fabric8.generator.annotation.Size;
 
 /**
- * TLS of the Redis servers: for clients, between servers, and for agents.
+ * TLS for all connections to the Redis servers: from clients, from other servers and from agents.
  *
- * @param secretName a Secret of the same namespace with {@code tls.crt}, {@code tls.key} and {@code ca.crt}
+ * @param secretName a Secret in the same namespace with the keys {@code tls.crt}, {@code tls.key} and {@code ca.crt}
  */
 public record TlsSpec(
-        @JsonPropertyDescription("Secret with tls.crt, tls.key and ca.crt, as cert-manager makes them.")
+        @JsonPropertyDescription("Name of a Secret with the keys tls.crt, tls.key and ca.crt, such as cert-manager creates.")
         @Required
         @Size(min = 1, max = 253)
         String secretName) {}

@@ -5,21 +5,24 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * Directives of {@code redis.conf} that users may set, but not to a value that undoes what docs/safety.md promises. Agents correct most of
- * them, a moment after the server has started with them. Pure.
+ * Detects values of {@code redis.conf} directives that would break the guarantees in docs/safety.md. Users may set
+ * these directives to other values.
+ *
+ * <p>The agents correct most unsafe values, but only a moment after the server has started with them.
  */
 public final class UnsafeValues {
     private static final Rule NO_LAG_LIMIT = new Rule(
             "0+",
-            "with 0 a primary that is to refuse writes goes on accepting them, also when another one has taken over");
+            "with 0, a fenced primary keeps accepting writes, even after another node has been promoted");
     private static final Rule EVICTING_REPLICAS =
-            new Rule("no", "with no a replica evicts keys by itself, and lacks them when it takes over");
+            new Rule("no", "with no, a replica evicts keys on its own, and those keys are missing if it is promoted");
 
     private static final Map<String, Rule> RULES = Map.of(
             "repl-diskless-sync-max-replicas",
             new Rule(
                     ".*[1-9].*",
-                    "above 0 replicas copy a primary that has restarted without its data, and their own is gone"),
+                    "with a value above 0, replicas do a full sync from a"
+                            + " primary that has restarted empty, and lose their data"),
             "replica-ignore-maxmemory",
             EVICTING_REPLICAS,
             "slave-ignore-maxmemory",
@@ -32,9 +35,10 @@ public final class UnsafeValues {
             new Rule(
                     "\"?(asking|auth|client|cluster|command|config|dbsize|del|dump|exec|flushall|function|hello|info|memory|migrate"
                             + "|module|multi|ping|psync|pttl|readonly|replconf|restore-asking|select|unlink|wait)\\b.*",
-                    "agents need this command by its name; ACL rules can keep it from others"));
+                    "the agents need this command under its original"
+                            + " name; use ACL rules to restrict it for other users"));
 
-    /** Values that are refused, in whatever case, and the reason. */
+    /** A case-insensitive pattern of the rejected values, and the reason for rejecting them. */
     private record Rule(Pattern unsafe, String why) {
         Rule(String unsafe, String why) {
             this(Pattern.compile(unsafe, Pattern.CASE_INSENSITIVE), why);
@@ -43,7 +47,7 @@ public final class UnsafeValues {
 
     private UnsafeValues() {}
 
-    /** Why a directive must not have this value; absent when it may. */
+    /** Returns the reason why a directive must not have this value, or empty if the value is safe. */
     public static Optional<String> why(String directive, String value) {
         return Optional.ofNullable(RULES.get(directive))
                 .filter(rule -> rule.unsafe.matcher(value.strip()).matches())

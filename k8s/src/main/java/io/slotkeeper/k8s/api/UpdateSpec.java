@@ -8,24 +8,26 @@ import io.fabric8.generator.annotation.Min;
 import java.util.Objects;
 
 /**
- * How changes are rolled out.
+ * The settings for rolling updates.
  *
- * @param maxShards shards that are worked on at a time, one pod of each, 1 to 50
- * @param stepTimeoutSeconds how long a replaced pod may take to be back in sync, 10 to 86400
- * @param allowDowntime whether a primary without a replica is restarted
+ * @param maxShards the number of shards that are updated in parallel, one pod in each, 1 to 50
+ * @param stepTimeoutSeconds how long a replaced pod may take to get back in sync, 10 to 86400
+ * @param allowDowntime whether to restart a primary that has no replica
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record UpdateSpec(
-        @JsonPropertyDescription("Shards that are worked on at a time, one pod of each.") @Min(1) @Max(50) @Default("1")
+        @JsonPropertyDescription("Maximum number of shards that are updated in parallel, one pod in each.") @Min(1) @Max(50) @Default("1")
         Integer maxShards,
 
-        @JsonPropertyDescription("How long a replaced pod may take to be back in sync before the roll stops.")
+        @JsonPropertyDescription("How long a replaced pod may take to get back in"
+                + " sync before the rolling update stops, in seconds.")
         @Min(10)
         @Max(86_400)
         @Default("600")
         Integer stepTimeoutSeconds,
 
-        @JsonPropertyDescription("Restart a primary that has no replica, although its shard is away meanwhile.")
+        @JsonPropertyDescription("Whether to restart a primary that has no replica."
+                + " Its shard is unavailable during the restart.")
         @Default("false")
         Boolean allowDowntime) {
     public UpdateSpec {

@@ -7,27 +7,28 @@ import io.fabric8.generator.annotation.Required;
 import io.fabric8.generator.annotation.Size;
 
 /**
- * An ACL user of Redis that all nodes have alike.
+ * A Redis ACL user that is managed on all nodes.
  *
- * @param name not {@code default}, by which the agents log in
- * @param rules as {@code ACL SETUSER} takes them, without passwords
- * @param secretName a Secret of the same namespace with the key {@code password} and, while a password is being changed,
- *     {@code also-accepted}
+ * @param name the user name; must not be {@code default}, which the agents use
+ * @param rules the rules in {@code ACL SETUSER} syntax, without passwords
+ * @param secretName a Secret in the same namespace with the key {@code password} and, during a password rotation, the
+ *     key {@code also-accepted}
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record UserSpec(
-        @JsonPropertyDescription("Its name; not default, by which the agents log in.")
+        @JsonPropertyDescription("User name. Must not be default, because the agents authenticate as that user.")
         @Required
         @Size(min = 1, max = 64)
         @Pattern("^[A-Za-z0-9_.@:-]+$")
         String name,
 
-        @JsonPropertyDescription("Its rights as ACL SETUSER takes them, for example ~app:* +@all -@admin.")
+        @JsonPropertyDescription("Rules in ACL SETUSER syntax, without passwords, for example ~app:* +@all -@admin.")
         @Required
         @Size(min = 1, max = 7000)
         String rules,
 
-        @JsonPropertyDescription("Secret with the key password and, while a password is being changed, also-accepted.")
+        @JsonPropertyDescription("Name of a Secret whose key password holds the user's password. During a password"
+                + " rotation, the optional key also-accepted holds a second valid password.")
         @Required
         @Size(min = 1, max = 253)
         String secretName) {}

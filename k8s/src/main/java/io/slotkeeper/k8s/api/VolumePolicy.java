@@ -1,9 +1,11 @@
 package io.slotkeeper.k8s.api;
 
-/** What becomes of volumes whose pods are gone for good. The names are those of Kubernetes. */
+/**
+ * The retention policy for volumes whose StatefulSet is deleted. The constants have the same names as in Kubernetes.
+ */
 public enum VolumePolicy {
-    /** They stay, and a pod of the same name finds its data again. */
+    /** The volumes are kept, and a new pod with the same name finds its data again. */
     Retain,
-    /** They are deleted. */
+    /** The volumes are deleted. */
     Delete
 }

@@ -1,2 +1,2 @@
-/** The resource {@code RedisCluster} as Java types; the schema of the CRD is generated from them. Values, no behaviour. */
+/** The Java model of the {@code RedisCluster} custom resource. The CRD schema is generated from these value types. */
 package io.slotkeeper.k8s.api;

@@ -26,21 +26,26 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
 /**
- * {@code slotkeeper leave}: what a pod does before it ends. A {@code drain} of its node that is repeated, since a replica may be
- * catching up or a leader be elected, and that ends in time however it goes.
+ * Implements {@code slotkeeper leave}, the preStop hook of a Redis pod.
+ *
+ * <p>The command drains the pod's node. It retries, because a replica may still be catching up or the coordinators may
+ * be electing a leader. It gives up after the timeout.
  */
 @Command(
         name = "leave",
         mixinStandardHelpOptions = true,
         sortOptions = false,
         description =
-                "Drains a node before it is stopped, as the hook of a pod: tries again until the timeout. Ends with code 1"
-                        + " when the node may still lead a shard.")
+                "Drains a node before it is stopped, and retries until the timeout. Intended as"
+                        + " the preStop hook of a pod. Exits with code 1 if the node may still be a primary.")
 final class LeaveCommand implements Callable<Integer> {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(300);
     private static final int UNKNOWN = 404;
-    /** No coordinator answers for so long: they end too, or nothing could be done in time anyway. */
+    /**
+     * The command gives up if no coordinator answers for this long. The coordinators are then stopping too, or could
+     * not complete a switchover in time.
+     */
     private static final Duration SILENCE = Duration.ofSeconds(5);
 
     private static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(10);
@@ -52,7 +57,7 @@ final class LeaveCommand implements Callable<Integer> {
             names = "--name",
             paramLabel = "NAME",
             required = true,
-            description = "Name of the node's agent, or its id.")
+            description = "Agent name or node ID of the node.")
     String name;
 
     @Option(
@@ -60,13 +65,14 @@ final class LeaveCommand implements Callable<Integer> {
             paramLabel = "URL",
             split = ",",
             required = true,
-            description = "Coordinator to ask; repeatable, or a comma list: the next is tried when one is down.")
+            description = "URL of a coordinator. Repeat the flag or give a"
+                    + " comma-separated list; if one is down, the next is tried.")
     List<URI> coordinators;
 
     @Option(
             names = "--api-token-file",
             paramLabel = "FILE",
-            description = "Holds the token for the coordinators in one line; else SLOTKEEPER_API_TOKEN, else none.")
+            description = "File that contains the API token on one line. Default: SLOTKEEPER_API_TOKEN, or no token.")
     Path apiTokenFile;
 
     @Option(
@@ -74,13 +80,14 @@ final class LeaveCommand implements Callable<Integer> {
             paramLabel = "DURATION",
             defaultValue = "20s",
             converter = DurationConverter.class,
-            description = "How long it may take. Default: ${DEFAULT-VALUE}.")
+            description = "How long to keep retrying. Default: ${DEFAULT-VALUE}.")
     Duration timeout;
 
     @Option(
             names = "--then-create",
             paramLabel = "FILE",
-            description = "Created at the end, however it went: whoever waits for it stops the node.")
+            description = "File to create on exit, whether or not the drain succeeded."
+                    + " Another process can wait for this file and then stop the node.")
     Path thenCreate;
 
     @Override
@@ -107,7 +114,7 @@ final class LeaveCommand implements Callable<Integer> {
                 return ExitCode.OK.code();
             } catch (ProblemException e) {
                 if (e.status() == UNKNOWN) {
-                    Terminal.of(spec).message("the coordinators do not know " + name + ": it leads no shard");
+                    Terminal.of(spec).message("the coordinators do not know " + name + ", so it is not the primary of any shard");
                     return ExitCode.OK.code();
                 }
                 answered = System.nanoTime();
@@ -118,13 +125,13 @@ final class LeaveCommand implements Callable<Integer> {
             } catch (CommandFailure e) {
                 failure = ": " + e.getMessage();
             }
-            // The coordinators may be back, or the shard at rest, by then.
+            // Retry after a pause: the coordinators may be back by then, or the shard may have stabilised.
             LockSupport.parkNanos(PAUSE_NANOS);
         }
-        throw new CommandFailure(ExitCode.FAILED, name + " may still lead a shard" + failure);
+        throw new CommandFailure(ExitCode.FAILED, name + " may still be the primary of a shard" + failure);
     }
 
-    /** Nobody is there who could take over, now or later. */
+    /** Returns whether the node is a primary without any replica. Retrying cannot help in that case. */
     private boolean isAlone(CoordinatorClient client) {
         JsonNode node = read(client.get("/v1/nodes/" + name));
         return node.path("role").asText().equals("primary")
@@ -137,7 +144,7 @@ final class LeaveCommand implements Callable<Integer> {
         try {
             return JSON.readTree(body);
         } catch (JsonProcessingException e) {
-            throw new CommandFailure(ExitCode.FAILED, "a coordinator answered something that is not JSON", e);
+            throw new CommandFailure(ExitCode.FAILED, "the response of a coordinator is not valid JSON", e);
         }
     }
 
@@ -145,7 +152,7 @@ final class LeaveCommand implements Callable<Integer> {
         try {
             Files.writeString(file, "");
         } catch (IOException e) {
-            throw new UncheckedIOException(file + " cannot be created", e);
+            throw new UncheckedIOException("cannot create " + file, e);
         }
     }
 }

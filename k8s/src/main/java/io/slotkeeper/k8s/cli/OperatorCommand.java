@@ -22,13 +22,14 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** {@code slotkeeper operator}. */
+/** Implements {@code slotkeeper operator}, which runs the Kubernetes operator. */
 @Command(
         name = "operator",
         mixinStandardHelpOptions = true,
         sortOptions = false,
-        description = "Runs the Kubernetes operator: makes clusters of RedisCluster resources and keeps them so."
-                + " Finds the API server like kubectl: in a pod by its service account, elsewhere by the kubeconfig.")
+        description = "Runs the Kubernetes operator, which creates and reconciles a cluster for"
+                + " each RedisCluster resource. Connects to the API server as kubectl does:"
+                + " with the service account inside a pod, otherwise with the kubeconfig.")
 final class OperatorCommand implements Callable<Integer> {
     @Spec
     CommandSpec spec;
@@ -37,46 +38,48 @@ final class OperatorCommand implements Callable<Integer> {
             names = "--namespaces",
             paramLabel = "NAMESPACE",
             split = ",",
-            description = "Namespaces to look after; repeatable, or a comma list. Without it: all.")
+            description = "Namespaces to watch. Repeat the flag or give a"
+                    + " comma-separated list. Default: all namespaces.")
     List<String> namespaces = List.of();
 
     @Option(
             names = "--coordinator-image",
             paramLabel = "IMAGE",
-            description = "Image of coordinators whose spec names none. Default: that of this release.")
+            description = "Coordinator image for clusters whose spec names none. Default: the image of this release.")
     String coordinatorImage;
 
     @Option(
             names = "--agent-image",
             paramLabel = "IMAGE",
-            description = "Image of agents whose spec names none. Default: that of this release.")
+            description = "Agent image for clusters whose spec names none. Default: the image of this release.")
     String agentImage;
 
     @Option(
             names = "--lease-namespace",
             paramLabel = "NAMESPACE",
-            description = "Where operators elect a leader, by the Lease slotkeeper-operator; the others wait."
-                    + " Without it: no election, so only one may run.")
+            description = "Namespace of the Lease slotkeeper-operator, which elects one leader among"
+                    + " several instances. Default: no leader election, so only one instance may run.")
     String leaseNamespace;
 
     @Option(
             names = "--http-port",
             paramLabel = "PORT",
             defaultValue = "0",
-            description = "Health, on all addresses; 0: none. Default: ${DEFAULT-VALUE}.")
+            description = "Port of the health endpoints, on all interfaces. 0 disables them. Default: ${DEFAULT-VALUE}.")
     int httpPort;
 
     @Option(
             names = "--config",
             paramLabel = "FILE",
-            description = "YAML file of settings: every flag without its dashes is a key. Also SLOTKEEPER_CONFIG.")
+            description = "YAML settings file. Its keys are the flag names without the"
+                    + " leading dashes. Can also be set with SLOTKEEPER_CONFIG.")
     Path config;
 
     @Override
     public Integer call() {
         if (httpPort < 0 || httpPort > 65_535) {
             throw new ParameterException(
-                    spec.commandLine(), "--http-port: " + httpPort + " is not a port: give 1 to 65535, or 0 for none.");
+                    spec.commandLine(), "--http-port: " + httpPort + " is not a port: use 1 to 65535, or 0 to disable the health endpoints.");
         }
         Terminal terminal = Terminal.of(spec);
         StopSignal signal = StopSignal.listen();
@@ -85,12 +88,13 @@ final class OperatorCommand implements Callable<Integer> {
                 new KubernetesClientBuilder().withConfig(server).build();
         try (OperatorProcess operator = new OperatorProcess(client, options())) {
             start(operator, server);
-            terminal.message("operator runs at " + server.getMasterUrl() + "; Ctrl-C stops it");
+            terminal.message("operator is running against the API server " + server.getMasterUrl() + "; press Ctrl-C to stop it");
             CompletableFuture.anyOf(signal.received(), operator.lost()).join();
             if (!signal.isStopped()) {
                 throw new CommandFailure(
                         ExitCode.FAILED,
-                        "This operator is no longer the leader, so it ends. Whoever started it starts it again.");
+                        "This instance of the Kubernetes operator has lost the"
+                                + " leadership and exits. Its supervisor should restart it.");
             }
             terminal.message("operator is stopping");
         }
@@ -103,8 +107,7 @@ final class OperatorCommand implements Callable<Integer> {
         } catch (RuntimeException e) {
             throw new CommandFailure(
                     ExitCode.FAILED,
-                    "The operator cannot start at " + server.getMasterUrl() + ": " + OperatorProcess.rootText(e)
-                            + ". Install the CRD and the rights of deploy/kubernetes first, see docs/kubernetes.md.",
+                    "The Kubernetes operator cannot start with the API server " + server.getMasterUrl() + ": " + OperatorProcess.rootText(e) + ". Install the CRD and the RBAC rules from deploy/kubernetes first; see docs/kubernetes.md.",
                     e);
         }
     }

@@ -1,2 +1,2 @@
-/** What this module adds to the {@code slotkeeper} command. */
+/** The subcommands that this module adds to the {@code slotkeeper} command. */
 package io.slotkeeper.k8s.cli;

@@ -3,74 +3,77 @@ package io.slotkeeper.k8s.coordinators;
 import io.slotkeeper.k8s.api.MigrationSpec;
 import java.util.List;
 
-/** The coordinators of one cluster. Methods block and may be called from any thread. */
+/**
+ * The Kubernetes operator's client for the coordinators of one cluster. Methods block and may be called from any
+ * thread.
+ */
 public interface CoordinatorApi {
     /**
-     * What they know now.
+     * Returns the current cluster state as the coordinators report it.
      *
-     * @throws CoordinatorsException if none answers
+     * @throws CoordinatorsException if no coordinator answers
      */
     CoordinatorsView view();
 
     /**
-     * Hands a shard over to its best replica without losing an acknowledged write. Harmless when repeated.
+     * Switches a shard over to its best replica without losing an acknowledged write. Safe to repeat.
      *
-     * @throws CoordinatorsException with the reason when it was refused, undone, or its outcome is not known
+     * @throws CoordinatorsException if the switchover was refused or rolled back, or its outcome is unknown
      */
     void switchover(String shard);
 
     /**
-     * As above, to the node of this agent.
+     * Switches a shard over to the node of the given agent. Safe to repeat.
      *
-     * @throws CoordinatorsException as above
+     * @throws CoordinatorsException if the switchover was refused or rolled back, or its outcome is unknown
      */
     void switchover(String shard, String to);
 
     /**
-     * Lets the node of this agent be promoted again. Harmless when it is not drained.
+     * Makes the node of an agent eligible for promotion again. Does nothing if the node is not drained.
      *
-     * @throws CoordinatorsException as above
+     * @throws CoordinatorsException if the request was refused or its outcome is unknown
      */
     void undrain(String agent);
 
     /**
-     * Begins an operation. When the same one is under way or done already, it is refused.
+     * Starts an operation. The coordinators refuse it if the same operation is already running or has completed.
      *
      * @param kind for example {@code add-shard}
-     * @param shard that it is about; empty where the kind needs none
-     * @param nodes names of agents; may be empty
-     * @param migration how its slots move, if it moves any
-     * @throws CoordinatorsException with the reason when it was refused, or its outcome is not known
+     * @param shard the shard to operate on; empty if the kind needs none
+     * @param nodes agent names; may be empty
+     * @param migration the settings for the slot migration, if the operation migrates slots
+     * @throws CoordinatorsException if the request was refused or its outcome is unknown
      */
     void begin(String kind, String shard, List<String> nodes, MigrationSpec migration);
 
     /**
-     * Has an ACL user the same on all nodes. Harmless when repeated.
+     * Creates or updates a managed ACL user on all nodes. Safe to repeat.
      *
-     * @param rules as {@code ACL SETUSER} takes them, passwords as hashes
-     * @throws CoordinatorsException with the reason when it was refused, or its outcome is not known
+     * @param rules the rules in {@code ACL SETUSER} syntax, with passwords as hashes
+     * @throws CoordinatorsException if the request was refused or its outcome is unknown
      */
     void declareUser(String name, String rules);
 
     /**
-     * Has an ACL user removed from all nodes. Harmless when repeated.
+     * Removes a managed ACL user from all nodes. Safe to repeat.
      *
-     * @throws CoordinatorsException as above
+     * @throws CoordinatorsException if the request was refused or its outcome is unknown
      */
     void removeUser(String name);
 
     /**
-     * Has a setting of Redis the same on all nodes. Harmless when repeated.
+     * Applies a Redis setting to all nodes as a managed setting. Safe to repeat.
      *
-     * @param value as {@code CONFIG SET} takes it
-     * @throws CoordinatorsException as above
+     * @param value the value in {@code CONFIG SET} syntax
+     * @throws CoordinatorsException if the request was refused or its outcome is unknown
      */
     void declareSetting(String name, String value);
 
     /**
-     * Ends the declaration of a setting: nodes keep its value until they restart. Harmless when repeated.
+     * Stops managing a setting. The nodes keep its value until they restart. Safe to repeat.
      *
-     * @throws CoordinatorsException as above
+     * @throws CoordinatorsException if the request was refused or its outcome is unknown
      */
     void resetSetting(String name);
 }

@@ -1,8 +1,8 @@
 package io.slotkeeper.k8s.coordinators;
 
-/** The coordinators cannot be asked, or refuse. The message says why, for the user. */
+/** Thrown when the coordinators are unreachable or refuse a request. The message is suitable for users. */
 public final class CoordinatorsException extends RuntimeException {
-    /** Code when none answers. */
+    /** The reason code for a request that no coordinator answered. */
     public static final String UNREACHABLE = "COORDINATORS_UNREACHABLE";
 
     private static final long serialVersionUID = 1L;
@@ -10,16 +10,16 @@ public final class CoordinatorsException extends RuntimeException {
     private final String code;
 
     /**
-     * With a stable reason code.
+     * Creates an exception with a stable reason code.
      *
-     * @param code of the coordinators' interface, or {@link #UNREACHABLE}
+     * @param code a reason code of the REST API, or {@link #UNREACHABLE}
      */
     public CoordinatorsException(String code, String message, Throwable cause) {
         super(message, cause);
         this.code = code;
     }
 
-    /** Stable reason code. */
+    /** Returns the stable reason code. */
     public String code() {
         return code;
     }

@@ -7,15 +7,15 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * What the coordinators know at one moment.
+ * A snapshot of the cluster state as the coordinators report it.
  *
- * @param leader absent while there is none, or it does not answer itself
- * @param version of the slot map
- * @param ready every shard serves and all slots are owned
- * @param text one sentence about the whole
- * @param shards of the slot map; none before the cluster is formed
- * @param nodes all nodes that agents have presented, in no shard too
- * @param operations those under way, and the last ones that ended; oldest first
+ * @param leader the leading coordinator; empty if there is none, or if this snapshot came from a follower
+ * @param version the version of the slot map
+ * @param ready whether every shard is serving and all slots are assigned
+ * @param text a one-sentence summary of the cluster's health
+ * @param shards the shards in the slot map; empty before the cluster is formed
+ * @param nodes all nodes that agents have registered, including those in no shard
+ * @param operations the operations in progress and the most recently finished ones, oldest first
  */
 public record CoordinatorsView(
         Optional<String> leader,
@@ -32,65 +32,74 @@ public record CoordinatorsView(
     }
 
     /**
-     * A shard of the map.
+     * A shard in the slot map.
      *
      * @param id for example {@code s1}
-     * @param state as in the slot map; {@code active} when all is well
-     * @param slots how many it owns
-     * @param findings diagnoses, most urgent first
+     * @param state the state in the slot map; normally {@code active}
+     * @param slots the number of slots that the shard owns
+     * @param findings the diagnoses for the shard, most urgent first
      */
     public record Shard(String id, String state, int slots, List<Finding> findings) {
         public Shard {
             findings = List.copyOf(findings);
         }
 
-        /** It is formed, not lost, and does not change its primary. */
+        /** Returns whether the shard is formed, is not lost, and has no failover or switchover in progress. */
         public boolean isActive() {
             return state.equals("active");
         }
     }
 
     /**
-     * A node of an agent.
+     * A Redis node.
      *
-     * @param agent stable name: that of the pod
-     * @param shard absent for a spare
-     * @param primary whether the map names it as primary
-     * @param up the server answers and its agent reports
-     * @param linkUp replica: it is connected to its primary
-     * @param keys that it held when it last answered; 0 when it never has; or {@link #UNCOUNTED}
+     * @param agent the stable name of the node's agent, which is the pod name
+     * @param shard the node's shard; empty for a spare
+     * @param primary whether the slot map lists the node as a primary
+     * @param up whether the server responds and its agent sends heartbeats
+     * @param linkUp whether the node is a replica whose replication link is up
+     * @param keys the key count when the node last responded; 0 if it has never responded; or {@link #UNCOUNTED}
      */
     public record Node(String agent, Optional<String> shard, boolean primary, boolean up, boolean linkUp, long keys) {
-        /** It has answered once, or reads its data, and the leader does not know what it holds. */
+        /**
+         * The key count of a node that has responded before or is loading its data, but whose keys the leader has not
+         * counted.
+         */
         public static final long UNCOUNTED = -1;
 
-        /** It holds such keys as {@link #holdsStrayKeys} means, or nobody can tell. */
+        /**
+         * Returns whether the node {@linkplain #holdsStrayKeys holds stray keys}, or is in no shard and has an unknown
+         * key count.
+         */
         public boolean mayHoldStrayKeys() {
             return holdsStrayKeys() || (shard.isEmpty() && keys == UNCOUNTED);
         }
 
-        /** It holds keys that are no shard's, and no copy of a primary's; a server that is down has them on its volume. */
+        /**
+         * Returns whether the node holds keys although it is in no shard and replicates no primary. If the server is
+         * down, the keys are on its volume.
+         */
         public boolean holdsStrayKeys() {
             return shard.isEmpty() && !linkUp && keys > 0;
         }
 
-        /** Serves as primary, or follows in sync. */
+        /** Returns whether the node is up and is either a primary or a replica that is in sync. */
         public boolean well() {
             return up && (primary || linkUp);
         }
     }
 
     /**
-     * A long-running piece of work.
+     * A long-running operation of the coordinators.
      *
-     * @param id number
+     * @param id the operation ID
      * @param kind for example {@code add-shard}
-     * @param state {@code queued, running, paused, aborting, done} or {@code aborted}
-     * @param code stable code of the last change of state
-     * @param text what it is to do
-     * @param reason why it is in this state; may be empty
-     * @param endedAt absent while it is under way
-     * @param progress slots
+     * @param state {@code queued}, {@code running}, {@code paused}, {@code aborting}, {@code done} or {@code aborted}
+     * @param code the stable reason code of the last state change
+     * @param text a description of the operation
+     * @param reason why the operation is in this state; may be empty
+     * @param endedAt when the operation finished; empty while it is in progress
+     * @param progress the progress of the slot migration
      */
     public record Operation(
             long id,
@@ -101,33 +110,33 @@ public record CoordinatorsView(
             String reason,
             Optional<Instant> endedAt,
             Progress progress) {
-        /** It waits for people. */
+        /** Returns whether the operation is waiting for a user to resume or abort it. */
         public boolean isPaused() {
             return state.equals("paused");
         }
 
-        /** Not ended. */
+        /** Returns whether the operation has neither completed nor been aborted. */
         public boolean isUnderWay() {
             return !state.equals("done") && !state.equals("aborted");
         }
     }
 
     /**
-     * How far an operation is.
+     * The progress of an operation.
      *
-     * @param slots that it moves; 0 for those that move none
-     * @param slotsDone of these
+     * @param slots the total number of slots to migrate; 0 if the operation migrates none
+     * @param slotsDone the number of slots migrated so far
      */
     public record Progress(int slots, int slotsDone) {}
 
-    /** The nodes of a shard. */
+    /** Returns the nodes of a shard. */
     public List<Node> nodesOf(String shard) {
         return nodes.stream()
                 .filter(node -> node.shard().filter(shard::equals).isPresent())
                 .toList();
     }
 
-    /** Whether the primary of a shard is known to serve, and to hold all that its replicas do. */
+    /** Returns whether the primary of a shard is known to be serving and to hold all data that its replicas hold. */
     public boolean hasSoundPrimary(String shard) {
         return primaryIsUp(shard, Set.of(Impact.NONE));
     }
@@ -144,7 +153,7 @@ public record CoordinatorsView(
                 && nodesOf(shard).stream().anyMatch(node -> node.primary() && node.up());
     }
 
-    /** Whether the node of an agent is known to have the data of its shard, or to be a spare. */
+    /** Returns whether the node of an agent is known to hold the data of its shard, or to be a spare that is up. */
     public boolean hasJoined(String agent) {
         return leader.isPresent()
                 && node(agent)
@@ -154,7 +163,7 @@ public record CoordinatorsView(
                         .isPresent();
     }
 
-    /** The node of an agent. */
+    /** Returns the node of an agent. */
     public Optional<Node> node(String agent) {
         return nodes.stream().filter(node -> node.agent().equals(agent)).findFirst();
     }

@@ -9,15 +9,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Finds the coordinators by the addresses of their pods: no name service is needed for that. Stateless. */
+/** Creates a client for the coordinators from the IP addresses of their pods, so that no DNS lookup is needed. */
 public final class PodAddresses {
     private PodAddresses() {}
 
     /**
-     * The port to the coordinators in these pods; absent while none has an address.
+     * Returns a client for the coordinators in these pods, or empty if no pod has an IP address yet.
      *
-     * @param httpPort of their REST interface
-     * @param token that they want; absent for none
+     * @param httpPort the port of the REST API
+     * @param token the API token; empty if none is required
      */
     public static Optional<CoordinatorApi> coordinators(List<Pod> pods, int httpPort, Optional<String> token) {
         Map<String, URI> addresses = new LinkedHashMap<>();

@@ -26,27 +26,35 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 
-/** By the REST interface of docs/protocol.md. */
+/** Implements {@link CoordinatorApi} with the REST API that docs/protocol.md describes. */
 public final class RestCoordinators implements CoordinatorApi {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final int PAUSE_MILLIS = 2000;
     private static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(15);
 
-    /** Findings block a rolling update, but the update is what resolves this one. */
+    /** This finding is ignored: every finding blocks a rolling update, but only the update can resolve this one. */
     private static final String BOOT_GUARD_MISSING = "BOOT_GUARD_MISSING";
 
     private final CoordinatorClient client;
 
     private final Map<String, CoordinatorClient> byId = new LinkedHashMap<>();
 
-    /** At these base addresses, by their ids; the next is asked when one is down. */
+    /**
+     * Creates a client from the base URLs of the coordinators, keyed by coordinator ID. If a coordinator is down, the
+     * next one is tried.
+     */
     public RestCoordinators(Map<String, URI> addresses, Optional<String> token) {
         this.client = new CoordinatorClient(List.copyOf(addresses.values()), new ClientAccess(token, Optional.empty()));
         Iterator<CoordinatorClient> each = client.each().iterator();
         addresses.keySet().forEach(id -> byId.put(id, each.next()));
     }
 
-    /** The leader's own, since pods and volumes are deleted by it: a follower may be far behind. Any other names no leader. */
+    /**
+     * Returns the leader's view if the leader answers. Otherwise returns a follower's view, which names no leader.
+     *
+     * <p>The distinction matters because pods and volumes are deleted based on the view, and a follower may be far
+     * behind.
+     */
     @Override
     public CoordinatorsView view() {
         Deque<String> unasked = new ArrayDeque<>(byId.keySet());
@@ -74,12 +82,15 @@ public final class RestCoordinators implements CoordinatorApi {
                 () -> new CoordinatorsException(CoordinatorsException.UNREACHABLE, failures.get(0), null));
     }
 
-    /** The address of a pod that has died may have gone to a coordinator of another cluster, which lets everybody read. */
+    /**
+     * Fetches the status and verifies the coordinator ID. The IP address of a dead pod may have been reused by a
+     * coordinator of another cluster, which allows anonymous reads.
+     */
     private JsonNode statusOf(String id) throws JsonProcessingException {
         JsonNode status = JSON.readTree(byId.get(id).get("/v1/status"));
         if (!status.path("id").asText().equals(id)) {
             throw new CoordinatorsException(
-                    CoordinatorsException.UNREACHABLE, "another coordinator answers at the address of " + id, null);
+                    CoordinatorsException.UNREACHABLE, "a different coordinator answers at the address of " + id, null);
         }
         return status;
     }
@@ -146,12 +157,12 @@ public final class RestCoordinators implements CoordinatorApi {
         }
     }
 
-    /** The stable code of a refusal. */
+    /** Returns the stable reason code of a refusal. */
     private static String code(ProblemException refusal) {
         try {
             return JSON.readTree(refusal.body()).path("code").asText(CoordinatorsException.UNREACHABLE);
         } catch (JsonProcessingException e) {
-            // Not from a coordinator, so none was reached.
+            // The response did not come from a coordinator, so no coordinator was reached.
             return CoordinatorsException.UNREACHABLE;
         }
     }

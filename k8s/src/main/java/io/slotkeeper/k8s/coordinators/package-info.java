@@ -1,2 +1,2 @@
-/** The coordinators as the operator sees them: one port, and its implementation by REST. */
+/** The Kubernetes operator's interface to the coordinators, and its REST implementation. */
 package io.slotkeeper.k8s.coordinators;

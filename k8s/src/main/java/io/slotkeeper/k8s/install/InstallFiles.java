@@ -15,11 +15,11 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The files of {@code deploy/kubernetes}: plain manifests for kustomize and a Helm chart, both from one {@link Installation}.
- * A test writes them and holds the checked-in ones against this.
+ * Generates the files in {@code deploy/kubernetes}: plain manifests for kustomize, and a Helm chart. Both come from the
+ * same {@link Installation}. A test writes these files and checks that the committed ones are up to date.
  */
 public final class InstallFiles {
-    /** Namespace of the plain manifests. */
+    /** The namespace of the plain manifests. */
     static final String NAMESPACE = "slotkeeper-system";
 
     private static final String CHART = "helm/slotkeeper/";
@@ -27,7 +27,7 @@ public final class InstallFiles {
 
     private InstallFiles() {}
 
-    /** Contents by path. */
+    /** Returns the contents of all files, keyed by path. */
     public static Map<String, String> all() {
         Map<String, String> files = new TreeMap<>();
         addPlain(files);
@@ -35,7 +35,10 @@ public final class InstallFiles {
         return files;
     }
 
-    /** The installation of the plain manifests, and of the chart with its default values in that namespace. */
+    /**
+     * Returns the installation that the plain manifests describe. The chart with its default values yields the same one
+     * in that namespace.
+     */
     static Installation installation() {
         return new Installation(
                 NAMESPACE, Images.REPOSITORY + "/operator:" + Images.VERSION, Images.ofRelease(Images.VERSION));
@@ -76,12 +79,12 @@ public final class InstallFiles {
             }
             files.put(CHART + "templates/" + fileName(resource), template(resource));
         }
-        // Helm installs what is in crds, and leaves it alone later: see docs/kubernetes.md for upgrades.
+        // Helm installs the files in crds/ but never upgrades them. See docs/kubernetes.md for upgrades.
         files.put(CHART + "crds/crd.yaml", yaml(CrdManifest.load()));
         files.put(CHART + "Chart.yaml", """
                 apiVersion: v2
                 name: slotkeeper
-                description: The operator of Slotkeeper, the control plane for sharded Redis.
+                description: The Kubernetes operator for Slotkeeper, a control plane for sharded Redis and Valkey.
                 type: application
                 version: %1$s
                 appVersion: "%1$s"
@@ -89,16 +92,16 @@ public final class InstallFiles {
                 """.formatted(Images.VERSION));
         Images images = installation().images();
         files.put(CHART + "values.yaml", """
-                # Images of the operator, and of the coordinators and agents of clusters whose spec names none.
+                # The image of the Kubernetes operator, and the default images for clusters whose spec names none.
                 images:
                   operator: %s
                   coordinator: %s
                   agent: %s
 
-                # Secrets by which the operator's image is pulled: [{name: …}]. Those of clusters are in their spec.
+                # Pull secrets for the operator's image, as [{name: …}]. Each RedisCluster lists its own in its spec.
                 imagePullSecrets: []
 
-                # Of the operator.
+                # Resources and tolerations of the operator's pods.
                 resources:
                   requests: {cpu: %s, memory: %s}
                   limits: {memory: %s}
@@ -112,7 +115,10 @@ public final class InstallFiles {
                         Installation.MEMORY_LIMIT));
     }
 
-    /** Values that are no text. A manifest without them has the defaults of values.yaml. */
+    /**
+     * Inserts template placeholders for the values that are not strings. The plain manifests have the defaults of
+     * values.yaml there.
+     */
     private static void addPlaces(PodSpec pod) {
         pod.setAdditionalProperty("imagePullSecrets", place("imagePullSecrets"));
         pod.setAdditionalProperty("tolerations", place("tolerations"));
@@ -125,7 +131,10 @@ public final class InstallFiles {
         return "{{ toJson .Values." + value + " }}";
     }
 
-    /** JSON is YAML, unless it stands in quotes. */
+    /**
+     * Removes the quotes around {@code toJson} placeholders, so that their output is parsed as YAML and not as a
+     * string.
+     */
     private static String template(HasMetadata resource) {
         return yaml(resource).replaceAll("\"(\\{\\{ toJson [^\"]* }})\"", "$1");
     }
@@ -140,7 +149,7 @@ public final class InstallFiles {
         return Serialization.asYaml(resource);
     }
 
-    /** The files that are no manifests of the operator. */
+    /** Returns the names of the sample files, which are not generated. */
     static List<String> samples() {
         return List.of("minimal.yaml", "production.yaml", "cache.yaml", "s3-backup.yaml");
     }

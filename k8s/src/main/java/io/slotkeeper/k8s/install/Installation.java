@@ -23,11 +23,11 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The operator as it is installed. Two of them run, one of which leads.
+ * The resources that install the Kubernetes operator. The Deployment runs two instances, of which one is the leader.
  *
- * @param namespace of the operator
- * @param operatorImage runs {@code slotkeeper operator}
- * @param images of the parts
+ * @param namespace the namespace of the operator
+ * @param operatorImage the image that runs {@code slotkeeper operator}
+ * @param images the default coordinator and agent images
  */
 record Installation(String namespace, String operatorImage, Images images) {
     static final String CPU = "100m";
@@ -37,7 +37,7 @@ record Installation(String namespace, String operatorImage, Images images) {
     private static final int REPLICAS = 2;
     private static final int HTTP = 8080;
     private static final long USER = 999;
-    /** In one order: the files of two builds must be the same. */
+    /** Sorted, so that every build generates identical files. */
     private static final Map<String, String> LABELS = Collections.unmodifiableMap(new TreeMap<>(
             Map.of("app.kubernetes.io/name", ResourceNames.MANAGER, "app.kubernetes.io/part-of", "slotkeeper")));
 
@@ -67,7 +67,10 @@ record Installation(String namespace, String operatorImage, Images images) {
                 deployment());
     }
 
-    /** Kubernetes adds the rules to its own role of that name, and to the larger ones: who works with a namespace has them. */
+    /**
+     * Returns a ClusterRole that Kubernetes aggregates into the built-in role of the given name and into the broader
+     * built-in roles. Users who have such a role in a namespace get these rules there.
+     */
     private static ClusterRole forUsers(String role, List<PolicyRule> rules) {
         return new ClusterRoleBuilder()
                 .withNewMetadata()
@@ -140,7 +143,7 @@ record Installation(String namespace, String operatorImage, Images images) {
                 .withNewPort(HTTP)
                 .endHttpGet()
                 .endLivenessProbe()
-                // One that waits to be elected watches already, and is ready.
+                // An instance that is waiting to be elected already runs its watches, so it is ready too.
                 .withNewReadinessProbe()
                 .withNewHttpGet()
                 .withPath("/health/ready")

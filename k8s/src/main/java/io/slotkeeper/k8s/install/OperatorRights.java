@@ -5,49 +5,53 @@ import io.fabric8.kubernetes.api.model.rbac.PolicyRuleBuilder;
 import java.util.List;
 
 /**
- * What the operator may do, and nothing else. A test holds every call of the operator against these rules, and every rule
- * against the calls.
+ * The RBAC rules of the Kubernetes operator. A test checks that these rules allow every API call of the operator, and
+ * that every rule is needed.
  */
 public final class OperatorRights {
-    /** Server-side apply is a patch; of what does not exist yet it is a create, too, after a look whether the name is free. */
+    /**
+     * The verbs for resources that the operator manages. Server-side apply needs {@code patch}, and {@code create} for
+     * a new resource. Before creating one, the operator uses {@code get} to check that the name is free.
+     */
     private static final String[] APPLY = {"get", "list", "watch", "create", "patch", "delete"};
 
     private OperatorRights() {}
 
-    /** In every namespace that is looked after. */
+    /** Returns the rules for every watched namespace. */
     public static List<PolicyRule> everywhere() {
         return List.of(
                 rule("slotkeeper.io", List.of("redisclusters"), "get", "list", "watch"),
                 rule("slotkeeper.io", List.of("redisclusters/status"), "patch"),
-                // For owner references that block the deletion of their owner, where the API server asks for that
-                // right.
+                // Some API servers require this permission to set owner references with blockOwnerDeletion.
                 rule("slotkeeper.io", List.of("redisclusters/finalizers"), "update"),
                 rule("apps", List.of("statefulsets"), APPLY),
                 rule("", List.of("configmaps", "services", "serviceaccounts"), APPLY),
                 rule("policy", List.of("poddisruptionbudgets"), APPLY),
                 rule("networking.k8s.io", List.of("networkpolicies"), APPLY),
                 rule("batch", List.of("cronjobs"), APPLY),
-                // Jobs are made by their CronJob; the operator tells how the last one ended.
+                // The CronJob creates the Jobs. The operator only reports the result of the last one.
                 rule("batch", List.of("jobs"), "list", "watch"),
-                // Pods are made by their StatefulSets; the operator tells them their zone and replaces them.
+                // The StatefulSets create the pods. The operator annotates them with their zone and replaces them.
                 rule("", List.of("pods"), "get", "list", "watch", "patch", "delete"),
-                // Volumes are made by their StatefulSets; the operator makes them larger, and deletes those of removed
-                // replicas.
+                // The StatefulSets create the claims. The operator expands them, and deletes those of removed replicas.
                 rule("", List.of("persistentvolumeclaims"), "list", "patch", "delete"),
-                // Read one by one, those that a RedisCluster names and that with its tokens, which is made when
-                // missing.
+                // Secrets are read by name only: those that a RedisCluster refers to, and its API token Secret, which
+                // the operator creates if it is missing.
                 rule("", List.of("secrets"), "get", "create"),
                 rule("", List.of("nodes"), "get"),
                 rule("", List.of("events"), "list", "create"),
                 rule("monitoring.coreos.com", List.of("servicemonitors"), "get", "create", "patch", "delete"));
     }
 
-    /** In the namespace of the operator: its election. JOSDK asks for the right to update and then patches. */
+    /**
+     * Returns the rules for leader election in the operator's own namespace. JOSDK checks for the {@code update}
+     * permission but then uses {@code patch}.
+     */
     public static List<PolicyRule> atHome() {
         return List.of(rule("coordination.k8s.io", List.of("leases"), "get", "create", "update", "patch"));
     }
 
-    /** Of users who may look at a namespace. */
+    /** Returns the rules for users who have the {@code view} role in a namespace. */
     static List<PolicyRule> toView() {
         return List.of(rule(
                 "slotkeeper.io",
@@ -57,7 +61,7 @@ public final class OperatorRights {
                 "watch"));
     }
 
-    /** Of users who may change a namespace, beside the above. */
+    /** Returns the additional rules for users who have the {@code edit} role in a namespace. */
     static List<PolicyRule> toEdit() {
         return List.of(
                 rule(

@@ -1,2 +1,5 @@
-/** What is applied once for an installation: rights, the operator's Deployment, the Helm chart made of the same. Pure. */
+/**
+ * Generates the resources that install the Kubernetes operator: RBAC rules, the Deployment, and the equivalent Helm
+ * chart.
+ */
 package io.slotkeeper.k8s.install;

@@ -33,8 +33,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Every call that the operator makes to the API server besides its watches. Changes are server-side applies of the field
- * manager {@link ResourceNames#MANAGER}, so that repeating them changes nothing. Blocks; stateless.
+ * Makes all of the Kubernetes operator's calls to the API server, except for the watches.
+ *
+ * <p>Resources are changed by server-side apply with the field manager {@link ResourceNames#MANAGER}, so repeating a
+ * change has no effect. Methods block. The class is stateless.
  */
 public final class Applier {
     private static final Logger LOG = LoggerFactory.getLogger(Applier.class);
@@ -57,26 +59,29 @@ public final class Applier {
 
     private final KubernetesClient client;
 
-    /** With a client that nobody closes meanwhile. */
+    /** Creates an applier. The caller must keep the client open while the applier is in use. */
     public Applier(KubernetesClient client) {
         this.client = client;
     }
 
-    /** Applies what is missing or differs. */
+    /** Applies a resource if it is missing or differs from the desired state. */
     void apply(HasMetadata wanted, LiveResources live) {
         Optional<HasMetadata> there = live.find(wanted);
         if (there.isEmpty() || Drift.differs(wanted, there.get())) {
             LOG.info(
-                    "{} {}/{} is {}.",
+                    "{} {}/{} is being {}.",
                     wanted.getKind(),
                     wanted.getMetadata().getNamespace(),
                     wanted.getMetadata().getName(),
-                    there.isEmpty() ? "made" : "changed");
+                    there.isEmpty() ? "created" : "updated");
             client.resource(wanted).patch(APPLY);
         }
     }
 
-    /** Whether something that the watches do not show has this name, and belongs to somebody else: an apply would take it over. */
+    /**
+     * Returns whether a resource of this name exists outside the watch caches and has another owner. An apply would
+     * take it over.
+     */
     boolean isTaken(HasMetadata wanted, LiveResources live) {
         return live.find(wanted).isEmpty() && isForeign(client.resource(wanted).get(), wanted.getMetadata());
     }
@@ -87,8 +92,10 @@ public final class Applier {
     }
 
     /**
-     * Applies a ServiceMonitor that is missing or differs; whether it could, since the name may be taken. Its type is known only
-     * where the Prometheus operator is installed.
+     * Applies a ServiceMonitor if it is missing or differs. The type exists only where the Prometheus operator is
+     * installed.
+     *
+     * @return false if a ServiceMonitor with another owner has the name
      */
     boolean applyServiceMonitor(GenericKubernetesResource wanted) {
         Resource<GenericKubernetesResource> monitor = client.genericKubernetesResources(SERVICE_MONITORS)
@@ -104,7 +111,7 @@ public final class Applier {
         return true;
     }
 
-    /** Deletes the ServiceMonitor of a cluster; nothing happens when it has none, or the type is not installed. */
+    /** Deletes the ServiceMonitor of a cluster. Does nothing if the cluster has none or the type is not installed. */
     void deleteServiceMonitor(RedisCluster cluster) {
         Resource<GenericKubernetesResource> monitor = client.genericKubernetesResources(SERVICE_MONITORS)
                 .inNamespace(cluster.getMetadata().getNamespace())
@@ -115,7 +122,10 @@ public final class Applier {
         }
     }
 
-    /** Whether there are volumes that belong to StatefulSets of a cluster that was deleted: they go with those. */
+    /**
+     * Returns whether volume claims of a deleted cluster with the same name are still being deleted, or will be deleted
+     * together with their StatefulSets.
+     */
     boolean hasClaimsThatGo(ResourceNames names) {
         return client
                 .persistentVolumeClaims()
@@ -128,7 +138,7 @@ public final class Applier {
                         || !claim.getMetadata().getOwnerReferences().isEmpty());
     }
 
-    /** Asks for larger volumes of Redis pods; one that is larger already stays as it is. */
+    /** Requests the expansion of the Redis volumes that are smaller than the given size. */
     void growVolumes(ResourceNames names, String size) {
         Quantity wanted = new Quantity(size);
         client
@@ -146,7 +156,7 @@ public final class Applier {
                         < 0)
                 .forEach(claim -> {
                     LOG.info(
-                            "Volume {}/{} grows to {}.",
+                            "Expanding the volume claim {}/{} to {}.",
                             names.namespace(),
                             claim.getMetadata().getName(),
                             size);
@@ -167,7 +177,7 @@ public final class Applier {
         unlessItChanged(() -> client.resource(set).patch(PatchContext.of(PatchType.JSON_MERGE), patch));
     }
 
-    /** Deletes a volume claim if it exists. Kubernetes keeps it until its pod has stopped. */
+    /** Deletes a volume claim if it exists. Kubernetes keeps the claim until its pod has stopped. */
     void deleteClaim(String namespace, String name) {
         LOG.info("Deleting the volume claim {}/{} of a removed replica.", namespace, name);
         try {
@@ -180,23 +190,29 @@ public final class Applier {
                 throw e;
             }
             LOG.warn(
-                    "The operator may not delete the volume claim {}/{}. Delete it by hand, and apply the operator's ClusterRole again.",
+                    "The Kubernetes operator is not permitted to delete the volume claim"
+                            + " {}/{}. Delete the claim manually, and reapply the operator's ClusterRole.",
                     namespace,
                     name);
         }
     }
 
-    /** Deletes something that the spec no longer asks for; nothing happens when it is gone. */
+    /** Deletes a resource that the spec no longer needs. Does nothing if the resource is already gone. */
     void delete(HasMetadata resource) {
         LOG.info(
-                "{} {}/{} is deleted.",
+                "Deleting {} {}/{}.",
                 resource.getKind(),
                 resource.getMetadata().getNamespace(),
                 resource.getMetadata().getName());
         client.resource(resource).delete();
     }
 
-    /** Deletes that very pod; whether it is gone, as it may have been before. Else it changed at this moment: look again. */
+    /**
+     * Deletes the pod with the given UID, so that its StatefulSet recreates it.
+     *
+     * @return true if the pod was deleted or was already gone; false if it changed concurrently, so the next
+     *     reconciliation must decide again
+     */
     boolean replace(ReplacePod pod, String namespace) {
         Pod there = client.pods().inNamespace(namespace).withName(pod.pod()).get();
         return there == null
@@ -206,7 +222,7 @@ public final class Applier {
                         .delete());
     }
 
-    /** Whether it was done; not, when somebody else changed or deleted the pod at the same time, which is no trouble. */
+    /** Runs an API call. Returns false if the resource was concurrently changed or deleted, which is not an error. */
     private static boolean unlessItChanged(Runnable call) {
         try {
             call.run();
@@ -219,7 +235,7 @@ public final class Applier {
         }
     }
 
-    /** Tells a pod, and so its agent, the zone of its machine. */
+    /** Annotates a pod with the zone of its Kubernetes node. The agent reads the zone from this annotation. */
     void annotateZone(Pod pod, String zoneLabel) {
         Node machine = client.nodes().withName(pod.getSpec().getNodeName()).get();
         String zone = Optional.ofNullable(machine)
@@ -228,7 +244,10 @@ public final class Applier {
         annotate(pod, Map.of(ResourceNames.ZONE, zone));
     }
 
-    /** For a pod that has its zone, which an apply without it would remove. */
+    /**
+     * Records how many agent restarts have been handled. The pod must already have its zone annotation, which is
+     * included because an apply would otherwise remove it.
+     */
     void annotateAgentRestarts(Pod pod, int restarts) {
         String zone = pod.getMetadata().getAnnotations().get(ResourceNames.ZONE);
         annotate(pod, Map.of(ResourceNames.ZONE, zone, ResourceNames.AGENT_RESTARTS, Integer.toString(restarts)));
@@ -239,7 +258,7 @@ public final class Applier {
                 .withNewMetadata()
                 .withName(pod.getMetadata().getName())
                 .withNamespace(pod.getMetadata().getNamespace())
-                // Of that very pod: an apply would otherwise try to make one that is gone.
+                // With the UID, the apply cannot try to recreate a pod that has been deleted.
                 .withUid(pod.getMetadata().getUid())
                 .withAnnotations(annotations)
                 .endMetadata()
@@ -247,7 +266,10 @@ public final class Applier {
         unlessItChanged(() -> client.resource(annotated).patch(APPLY));
     }
 
-    /** No apply, which would remove the annotations, and be undone by theirs. */
+    /**
+     * Sets the joining label of a pod to {@code false}. Uses a merge patch: an apply would remove the annotations, and
+     * the next apply of the annotations would remove the label.
+     */
     void labelJoined(Pod pod) {
         Map<String, Object> metadata = Map.of(
                 "resourceVersion",
@@ -258,13 +280,16 @@ public final class Applier {
         unlessItChanged(() -> client.resource(pod).patch(PatchContext.of(PatchType.JSON_MERGE), patch));
     }
 
-    /** A cluster as it is at this moment; absent when it is gone or going. */
+    /**
+     * Reads a cluster from the API server, bypassing the cache. Returns empty if the cluster is deleted or being
+     * deleted.
+     */
     Optional<RedisCluster> current(RedisCluster cluster) {
         return Optional.ofNullable(client.resource(cluster).get())
                 .filter(there -> there.getMetadata().getDeletionTimestamp() == null);
     }
 
-    /** The StatefulSets of a cluster as they are at this moment. */
+    /** Reads the StatefulSets of a cluster from the API server, bypassing the cache. */
     List<StatefulSet> statefulSets(ResourceNames names) {
         return client.apps()
                 .statefulSets()
@@ -274,7 +299,10 @@ public final class Applier {
                 .getItems();
     }
 
-    /** What the newest event says about pods of a StatefulSet that were refused; absent without one, or without the right to read it. */
+    /**
+     * Returns the message of the StatefulSet's newest {@code FailedCreate} event. Returns empty if there is no such
+     * event or the operator may not read events.
+     */
     Optional<String> whyNoPodIsMade(StatefulSet set) {
         try {
             return client
@@ -296,24 +324,27 @@ public final class Applier {
         }
     }
 
-    /** The Secret of a name; absent when there is none. */
+    /** Returns the Secret with this name, or empty if it does not exist. */
     Optional<Secret> secret(String namespace, String name) {
         return Optional.ofNullable(
                 client.secrets().inNamespace(namespace).withName(name).get());
     }
 
-    /** The ConfigMap of a name; absent when there is none. */
+    /** Returns the ConfigMap with this name, or empty if it does not exist. */
     Optional<ConfigMap> configMap(String namespace, String name) {
         return Optional.ofNullable(
                 client.configMaps().inNamespace(namespace).withName(name).get());
     }
 
-    /** Makes a Secret that is missing. */
+    /** Creates a Secret that does not exist yet. */
     void create(Secret secret) {
         client.resource(secret).create();
     }
 
-    /** Logs what a user should know, and leaves it as an event of the cluster; without that right, logs only. */
+    /**
+     * Logs a message for the user and records it as a Kubernetes event of the cluster. Only logs if the operator may
+     * not create events.
+     */
     void record(RedisCluster cluster, News news, Instant now) {
         String namespace = cluster.getMetadata().getNamespace();
         String name = cluster.getMetadata().getName();
@@ -348,19 +379,20 @@ public final class Applier {
                 throw e;
             }
             LOG.warn(
-                    "This is no event of {}/{}, since the operator may not make any: apply its rights again.",
+                    "Cannot record an event for {}/{}: the Kubernetes operator"
+                            + " is not permitted to create events. Reapply its ClusterRole.",
                     namespace,
                     name);
         }
     }
 
-    /** Writes the status. */
-    void status(RedisCluster cluster, RedisClusterStatus status) {
+    /** Writes the status of a cluster. */
+    void status(RedisCluster cluster, RedisClusterStatus newStatus) {
         RedisCluster patch = new RedisCluster();
         patch.getMetadata().setName(cluster.getMetadata().getName());
         patch.getMetadata().setNamespace(cluster.getMetadata().getNamespace());
         patch.setSpec(null);
-        patch.setStatus(status);
+        patch.setStatus(newStatus);
         client.resource(patch).subresource("status").patch(APPLY);
     }
 }

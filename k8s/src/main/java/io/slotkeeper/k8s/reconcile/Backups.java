@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 
-/** How the scheduled backups of a cluster fare, by what Kubernetes keeps of them. Pure. */
+/** Derives the state of a cluster's scheduled backups from its CronJob, Jobs and pods. Performs no I/O. */
 final class Backups {
     private static final String JOB = "job-name";
 
@@ -19,10 +19,10 @@ final class Backups {
     private final List<Pod> pods;
 
     /**
-     * What is wrong with the last one.
+     * A problem with the latest backup.
      *
-     * @param reason for a condition
-     * @param text for people
+     * @param reason the reason of the {@code BackupFailed} condition
+     * @param text the message for the user
      */
     record Trouble(String reason, String text) {}
 
@@ -37,18 +37,18 @@ final class Backups {
         this.pods = pods;
     }
 
-    /** People make other Jobs from the CronJob, such as one that restores. */
+    /** Returns whether a Job runs a backup. Users also create other Jobs from the CronJob, for example to restore. */
     private static boolean isBackup(Job job) {
         return job.getSpec().getTemplate().getSpec().getContainers().stream()
                 .anyMatch(container -> container.getArgs().contains("backup"));
     }
 
-    /** When the last one that succeeded was done. */
+    /** Returns the completion time of the last successful backup. */
     Optional<String> lastWhole() {
         return schedule.map(CronJob::getStatus).map(status -> status.getLastSuccessfulTime());
     }
 
-    /** The newest that cannot begin, or else the newest that has ended, if it has failed. */
+    /** Returns a problem if the newest Job cannot start, or else if the newest finished Job has failed. */
     Optional<Trouble> trouble() {
         Optional<Job> newest = newestFirst.stream().findFirst();
         Optional<Trouble> stuck = newest.filter(job -> end(job).isEmpty()).flatMap(job -> podsOf(job).stream()
@@ -56,8 +56,7 @@ final class Backups {
                 .findFirst()
                 .map(why -> new Trouble(
                         "CannotBegin",
-                        why + ". No other backup begins before this one ends: once the cause is mended, delete the Job "
-                                + job.getMetadata().getName())));
+                        why + ". No other backup can start until this one finishes: fix the cause, then delete the Job " + job.getMetadata().getName())));
         return stuck.or(() -> newestFirst.stream()
                 .filter(job -> end(job).isPresent())
                 .findFirst()
@@ -78,8 +77,7 @@ final class Backups {
                 .orElseGet(() -> end.getReason() + ", " + end.getMessage());
         return new Trouble(
                 "JobFailed",
-                "the backup " + name + " of " + job.getStatus().getStartTime() + " has failed: " + why
-                        + " (kubectl logs job/" + name + ")");
+                "the backup " + name + ", started at " + job.getStatus().getStartTime() + ", has failed: " + why + " (kubectl logs job/" + name + ")");
     }
 
     private List<Pod> podsOf(Job job) {
@@ -91,7 +89,7 @@ final class Backups {
                 .toList();
     }
 
-    /** How it ended; absent while it runs. */
+    /** Returns the Job's {@code Complete} or {@code Failed} condition, or empty while the Job is running. */
     private static Optional<JobCondition> end(Job job) {
         return job.getStatus().getConditions().stream()
                 .filter(condition -> condition.getStatus().equals("True")

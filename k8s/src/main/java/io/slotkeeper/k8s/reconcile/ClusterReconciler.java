@@ -31,12 +31,17 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Looks at a cluster whenever its spec or one of its resources changes, and from time to time, since the coordinators report
- * nothing by themselves. JOSDK calls it for one cluster from one thread at a time.
+ * Reconciles a cluster whenever its spec or one of its resources changes. Also reconciles periodically, because the
+ * coordinators do not notify the Kubernetes operator of changes.
+ *
+ * <p>JOSDK never calls the reconciler concurrently for the same cluster.
  */
 @ControllerConfiguration(name = "redisclusters")
 public final class ClusterReconciler implements Reconciler<RedisCluster> {
-    /** What is watched: all that is made, with the operator's label, by itself and by what it has made. */
+    /**
+     * The resource types to watch: everything with the operator's label, whether the operator created it directly or
+     * through a controller.
+     */
     public static final Set<Class<? extends HasMetadata>> WATCHED = Set.of(
             StatefulSet.class,
             Pod.class,
@@ -57,17 +62,17 @@ public final class ClusterReconciler implements Reconciler<RedisCluster> {
     private final Pace pace;
 
     /**
-     * How often a cluster is looked at without any event.
+     * The intervals at which a cluster is reconciled when no event arrives.
      *
-     * @param busy while something is under way
-     * @param calm otherwise
+     * @param busy the interval while a change is in progress or the cluster is not ready
+     * @param calm the interval at all other times
      */
     public record Pace(Duration busy, Duration calm) {
-        /** That of an installation. */
+        /** The intervals that are used in production. */
         public static final Pace USUAL = new Pace(Duration.ofSeconds(2), Duration.ofSeconds(15));
     }
 
-    /** With everything that differs between an installation and a test. */
+    /** Creates a reconciler with the dependencies that tests replace. */
     public ClusterReconciler(Images images, CoordinatorsFactory coordinators, Logins logins, Clock clock, Pace pace) {
         this.images = images;
         this.coordinators = coordinators;
@@ -79,7 +84,7 @@ public final class ClusterReconciler implements Reconciler<RedisCluster> {
     @Override
     public UpdateControl<RedisCluster> reconcile(RedisCluster cluster, Context<RedisCluster> context) {
         Applier applier = new Applier(context.getClient());
-        // JOSDK's copy may be older than the status that the last look wrote, and with it the steps of a rolling
+        // JOSDK's cached copy may lack the status that the last reconciliation wrote, including the steps of a rolling
         // update.
         Optional<RedisCluster> now = applier.current(cluster);
         if (now.isEmpty()) {
@@ -87,7 +92,7 @@ public final class ClusterReconciler implements Reconciler<RedisCluster> {
         }
         Reconciliation look = new Reconciliation(now.get(), new Cached(context), applier, logins, clock.instant());
         boolean underWay = look.run(images, coordinators);
-        // The status is written already, by server-side apply.
+        // The reconciliation has already written the status by server-side apply.
         return UpdateControl.<RedisCluster>noUpdate().rescheduleAfter(underWay ? pace.busy() : pace.calm());
     }
 
@@ -116,7 +121,7 @@ public final class ClusterReconciler implements Reconciler<RedisCluster> {
                 : Set.of(new ResourceID(cluster, resource.getMetadata().getNamespace()));
     }
 
-    /** What the watches have seen. */
+    /** The resources in the watch caches. */
     private record Cached(Context<RedisCluster> context) implements LiveResources {
         @Override
         public <T extends HasMetadata> Stream<T> all(Class<T> type) {

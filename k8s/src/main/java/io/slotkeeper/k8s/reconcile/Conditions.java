@@ -10,9 +10,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** The conditions of a status; each keeps the time of its last change of status. Not thread-safe. */
+/**
+ * Builds the conditions of a status. A condition keeps its {@code lastTransitionTime} until its status changes. Not
+ * thread-safe.
+ */
 final class Conditions {
-    /** Longest message; the rest is cut. */
+    /** Longer messages are truncated. */
     private static final int LONGEST = 1024;
 
     private final List<Condition> before;
@@ -20,19 +23,19 @@ final class Conditions {
     private final Instant now;
     private final Map<ConditionType, Condition> conditions = new EnumMap<>(ConditionType.class);
 
-    /** The types, in the order in which they are listed. */
+    /** The condition types, in the order in which the status lists them. */
     enum ConditionType {
-        /** Every shard serves. */
+        /** Every shard is serving. */
         Ready,
-        /** Something is under way. */
+        /** The cluster is starting, scaling or being updated. */
         Progressing,
-        /** Something is wrong. */
+        /** The spec cannot be applied, the coordinators are unreachable, or a shard has a problem. */
         Degraded,
-        /** The number of shards or replicas cannot become what the spec says. */
+        /** The number of shards or replicas cannot be changed to match the spec. */
         ScalingBlocked,
-        /** Pods are outdated, and none is replaced. */
+        /** A change cannot be rolled out, for example because no outdated pod can be replaced. */
         UpdateBlocked,
-        /** The last scheduled backup is none, or cannot begin. */
+        /** The last scheduled backup has failed or cannot start. */
         BackupFailed
     }
 

@@ -15,32 +15,48 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 
 /**
- * Which coordinators get a changed template now. Their StatefulSet replaces one after the other from the last, each when those of
- * higher ordinals are ready. It does not look at the lower ones, so it is stopped while one of those is away. And it would wait for ever
- * where the old template cannot start, or where a new group waits for all of its members: such pods are replaced here, at any time. Pure.
+ * Decides which coordinator pods may be restarted with a changed template. Performs no I/O.
  *
- * @param pods of coordinators
- * @param count how many there are to be
- * @param formed whether the cluster was ever seen with a slot map: until then a coordinator that is not ready has nothing to lose
+ * <p>The StatefulSet replaces the pods one at a time, starting with the highest ordinal, and waits until the pods with
+ * higher ordinals are ready. Two cases need help:
+ *
+ * <ul>
+ *   <li>The StatefulSet does not check the pods with lower ordinals. So its update is suspended while one of those is
+ *       unavailable.
+ *   <li>The StatefulSet would wait forever if the old template cannot start, or if a new Raft group is still waiting
+ *       for all its members. The Kubernetes operator deletes such pods itself, also outside the maintenance windows.
+ * </ul>
+ *
+ * @param pods the coordinator pods
+ * @param count the desired number of coordinators
+ * @param formed whether the cluster has ever had a slot map; until then, a coordinator that is not ready has no state
+ *     to lose
  */
 record CoordinatorRestarts(List<Pod> pods, int count, boolean formed) {
     private boolean runs(Pod pod) {
         return formed ? !PodTrouble.cannotStart(pod) : LivePods.isReady(pod);
     }
 
-    /** What the pods that run were rendered from, by their ordinals. */
+    /** Returns the template hash of each running pod, keyed by ordinal. */
     SortedMap<Integer, String> running() {
         SortedMap<Integer, String> running = new TreeMap<>();
         pods.stream().filter(this::runs).forEach(pod -> running.put(ordinal(pod), rendered(pod)));
         return running;
     }
 
-    /** Whether the StatefulSet must restart none, also not for {@code kubectl rollout restart}. For the last one it waits by itself. */
+    /**
+     * Returns whether the StatefulSet must not restart any pod, not even for {@code kubectl rollout restart}. The pod
+     * with the highest ordinal does not count, because the StatefulSet waits for that one by itself.
+     */
     boolean mustWait() {
         return formed && away().stream().anyMatch(ordinal -> ordinal < count - 1);
     }
 
-    /** They read the size to form when they start: until it is formed another one restarts them, and afterwards this stays as it is. */
+    /**
+     * Returns the value of the {@link ResourceNames#FIRST_SIZE} annotation. Coordinators read the initial cluster size
+     * at startup, so a new size must restart them until the cluster is formed. After that, the annotation keeps its
+     * value.
+     */
     Optional<String> firstSize(RedisClusterSpec spec, List<StatefulSet> sets) {
         if (!formed) {
             return Optional.of(spec.shards() + "x" + spec.podsPerShard());
@@ -55,7 +71,7 @@ record CoordinatorRestarts(List<Pod> pods, int count, boolean formed) {
                 .findFirst();
     }
 
-    /** Ordinals of those that are missing, ending or not ready. */
+    /** Returns the ordinals of the pods that are missing, terminating or not ready. */
     private List<Integer> away() {
         return IntStream.range(0, count)
                 .filter(ordinal -> pods.stream()
@@ -64,12 +80,15 @@ record CoordinatorRestarts(List<Pod> pods, int count, boolean formed) {
                 .toList();
     }
 
-    /** The others would wait for it for ever, and have their majority without it. */
+    /**
+     * Returns whether this is the only unavailable pod and it suspends the update. The other pods would wait for it
+     * forever, and they have a quorum without it.
+     */
     private boolean aloneHoldsUp(Pod pod) {
         return mustWait() && away().equals(List.of(ordinal(pod)));
     }
 
-    /** Pods to delete, so that they come back as this StatefulSet of the API server says. */
+    /** Returns the pods to delete so that they are recreated from the template of the given live StatefulSet. */
     List<ReplacePod> replaced(StatefulSet set) {
         return pods.stream()
                 .filter(pod -> isOutdated(pod, set) && !isEnding(pod) && ordinal(pod) >= partition(set))
@@ -79,7 +98,7 @@ record CoordinatorRestarts(List<Pod> pods, int count, boolean formed) {
                 .toList();
     }
 
-    /** Why pods stay outdated. */
+    /** Returns the reason why outdated pods are not being replaced, if there is one. */
     Optional<Blocked> blocked(StatefulSet set) {
         return outsideWindow(set).or(() -> behindOneThatIsAway(set));
     }
@@ -92,7 +111,8 @@ record CoordinatorRestarts(List<Pod> pods, int count, boolean formed) {
                         away -> new Blocked(
                                 Reason.CoordinatorAway,
                                 set.getMetadata().getName() + "-" + away
-                                        + " is not ready, and no other coordinator is restarted until it is: see kubectl describe pod"));
+                                        + " is not ready, and no other coordinator is restarted"
+                                                + " until it is ready: check it with kubectl describe pod"));
     }
 
     private Optional<Blocked> outsideWindow(StatefulSet set) {
@@ -102,8 +122,7 @@ record CoordinatorRestarts(List<Pod> pods, int count, boolean formed) {
                 .map(pod -> new Blocked(
                         Reason.OutsideMaintenanceWindow,
                         pod.getMetadata().getName()
-                                + " is outdated: coordinators that run are restarted only in the maintenance windows of the"
-                                + " spec"));
+                                + " is outdated, but running coordinators are restarted only during spec.maintenanceWindows"));
     }
 
     private static boolean isOutdated(Pod pod, StatefulSet set) {

@@ -5,13 +5,13 @@ import io.slotkeeper.k8s.coordinators.CoordinatorApi;
 import java.util.List;
 import java.util.Optional;
 
-/** Makes the port to the coordinators of a cluster. */
+/** Creates the client for the coordinators of a cluster. */
 @FunctionalInterface
 public interface CoordinatorsFactory {
     /**
-     * Of these pods; absent while none of them has an address.
+     * Returns a client for the coordinators in these pods, or empty if no pod has an IP address yet.
      *
-     * @param token that allows changes
+     * @param token the admin API token
      */
     Optional<CoordinatorApi> of(List<Pod> pods, Optional<String> token);
 }

@@ -9,9 +9,13 @@ import java.util.stream.IntStream;
 import java.util.stream.StreamSupport;
 
 /**
- * Whether somebody changed what the operator applied. What the API server added (defaults, status) is no difference, nor are
- * quantities that it writes in another way, as it does for {@code cpu: 0.5}, nor entries with another name that a webhook added to a
- * list: an apply would leave them there.
+ * Detects whether a live resource has drifted from what the Kubernetes operator applied. These do not count as drift:
+ *
+ * <ul>
+ *   <li>fields that the API server added, such as defaults and the status;
+ *   <li>quantities that the API server normalised, such as {@code cpu: 0.5};
+ *   <li>list entries with another name that a webhook added, because an apply would not remove them.
+ * </ul>
  */
 final class Drift {
     private static final Set<String> QUANTITIES = Set.of("requests", "limits");
@@ -41,7 +45,9 @@ final class Drift {
         return wanted.isNull() || wanted.asText().equals(live.asText());
     }
 
-    /** An API server leaves out what is empty. */
+    /**
+     * Returns whether a live field matches. The API server omits empty fields, so a missing field matches an empty one.
+     */
     private static boolean hasField(JsonNode live, String name, JsonNode wanted) {
         return (isEmpty(wanted) && isEmpty(live))
                 || (QUANTITIES.contains(name) ? hasQuantities(live, wanted) : contains(live, wanted));

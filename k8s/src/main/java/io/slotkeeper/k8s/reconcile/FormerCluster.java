@@ -10,9 +10,15 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** What belongs to a deleted cluster of the same name. It goes a moment after that, and must not become a part of this one. */
+/**
+ * Detects resources that remain from a deleted cluster with the same name. Kubernetes removes them shortly after the
+ * deletion, and they must not become part of the new cluster.
+ */
 record FormerCluster(RedisCluster cluster, LiveResources live, Applier applier) {
-    /** Whether this one has to wait. It does not for pods: one on a machine that is lost may never go. */
+    /**
+     * Returns whether the new cluster has to wait for remaining resources. Pods do not count, because a pod on a lost
+     * Kubernetes node may never be removed.
+     */
     boolean isThere() {
         boolean any = live.types().stream()
                 .filter(type -> type != Pod.class)
@@ -25,7 +31,10 @@ record FormerCluster(RedisCluster cluster, LiveResources live, Applier applier) 
         return any || (!begun && applier.hasClaimsThatGo(ResourceNames.of(cluster)));
     }
 
-    /** Leaves out pods whose StatefulSet is gone: coordinators among them still tell of the former slot map while they end. */
+    /**
+     * Filters out pods whose StatefulSet no longer exists. Such coordinator pods still serve the old slot map while
+     * they terminate.
+     */
     Stream<Pod> without(Stream<Pod> pods) {
         Set<String> sets = live.all(StatefulSet.class)
                 .map(set -> set.getMetadata().getUid())

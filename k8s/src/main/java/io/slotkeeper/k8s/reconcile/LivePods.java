@@ -18,18 +18,26 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Pods of the API server, as the planner of rolling changes sees them. Pure. */
+/**
+ * Converts the pods from the API server into the models that the rolling update and scaling planners use. Performs no
+ * I/O.
+ */
 final class LivePods {
     private LivePods() {}
 
-    /** Set by {@code kubectl rollout restart} in the template, and so in every pod that was made since. */
+    /**
+     * The annotation that {@code kubectl rollout restart} sets on the template. Every pod that is created afterwards
+     * has it too.
+     */
     private static final String RESTARTED = "kubectl.kubernetes.io/restartedAt";
 
     /**
-     * The StatefulSets of Redis pods as they are wanted, each with the pods that it has.
+     * Returns the desired Redis StatefulSets, each with its current pods.
      *
-     * @param there as they are: {@code kubectl rollout restart} makes pods outdated, too
-     * @param formed whether the cluster was ever seen with a slot map: until then a pod that is not ready has nothing to lose
+     * @param there the live StatefulSets; they are needed because {@code kubectl rollout restart} also makes pods
+     *     outdated
+     * @param formed whether the cluster has ever had a slot map; until then, a pod that is not ready has no data to
+     *     lose
      */
     static List<ShardPods> of(List<HasMetadata> wanted, List<StatefulSet> there, List<Pod> pods, boolean formed) {
         return wanted.stream()
@@ -44,7 +52,7 @@ final class LivePods {
                 .toList();
     }
 
-    /** The StatefulSets of Redis pods that are there, each with its pods. */
+    /** Returns the existing Redis StatefulSets, each with its pods. */
     static List<RedisSet> sets(List<StatefulSet> redisSets, List<Pod> pods) {
         return redisSets.stream()
                 .map(set -> new RedisSet(
@@ -98,7 +106,10 @@ final class LivePods {
                 pod.getMetadata().getDeletionTimestamp() != null);
     }
 
-    /** That makes a pod outdated only if it is stuck: others are told when the cluster is formed. */
+    /**
+     * Returns whether a pod lacks a {@code redis.conf} change that was made before the cluster was formed. That makes
+     * the pod outdated only if it is stuck. Other pods get the change as a managed setting once the cluster is formed.
+     */
     private static boolean lacksCorrection(Pod pod, StatefulSet set) {
         String wanted =
                 set.getSpec().getTemplate().getMetadata().getAnnotations().get(ResourceNames.CORRECTED);
@@ -106,7 +117,7 @@ final class LivePods {
                 && !wanted.equals(pod.getMetadata().getAnnotations().get(ResourceNames.CORRECTED));
     }
 
-    /** The pods that serve in the shards of these actions, without those that are replaced. */
+    /** Returns the ready pods in the shards that these actions affect, except for the pods that the actions replace. */
     static List<Pod> beside(List<Roll.Action> actions, Optional<CoordinatorsView> view, List<Pod> pods) {
         Set<String> names = actions.stream()
                 .flatMap(action -> view.stream().flatMap(known -> beside(action, known)))

@@ -5,15 +5,15 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** The operator's view of what is in the API server for one cluster; it may be a moment old. */
+/** The cached resources of one cluster. The cache may lag slightly behind the API server. */
 public interface LiveResources {
-    /** All of a type that are labelled with the cluster. */
+    /** Returns all resources of a type that have the cluster's label. */
     <T extends HasMetadata> Stream<T> all(Class<T> type);
 
-    /** The types that can be seen; of others nothing is known. */
+    /** Returns the cached types. Nothing is known about other types. */
     Set<Class<? extends HasMetadata>> types();
 
-    /** The resource of the same type and name; absent when there is none, or its type cannot be seen. */
+    /** Returns the resource with the same type and name, or empty if it does not exist or its type is not cached. */
     default Optional<HasMetadata> find(HasMetadata like) {
         return types().contains(like.getClass())
                 ? all(like.getClass())

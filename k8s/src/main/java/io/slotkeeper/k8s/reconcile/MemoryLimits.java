@@ -14,28 +14,39 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * A server takes a higher {@code maxmemory} at once, and its container a higher limit only with a new pod. In between a primary and its
- * replicas would outgrow their limit, and be killed, together. Pure.
+ * Orders changes of {@code maxmemory} and of the container memory limit. Performs no I/O.
  *
- * @param sets of the Redis pods, as they are
- * @param pods the same
+ * <p>A server applies a higher {@code maxmemory} immediately, but its container gets a higher limit only when the pod
+ * is replaced. In between, a primary and its replicas could exceed the old limit and be OOM-killed together.
+ *
+ * @param sets the live Redis StatefulSets
+ * @param pods the live Redis pods
  */
 record MemoryLimits(RedisSpec spec, List<StatefulSet> sets, List<Pod> pods) {
     private static final String MAXMEMORY = "maxmemory";
     private static final Pattern SIZE = Pattern.compile("(\\d+)([kmg]?)(b?)");
     private static final double NO_LIMIT = Double.POSITIVE_INFINITY;
 
-    /** Up to this share of the old limit nothing waits: a shard that is full needs room before its pods can be replaced. */
+    /**
+     * An increase up to this fraction of the old memory limit is applied immediately, because a full shard needs free
+     * memory before its pods can be replaced.
+     */
     private static final double SHARE_OF_DATA = 0.95;
 
-    /** Whether the change of a directive has to wait for new pods. An argument is null for a line that is not there. */
+    /**
+     * Returns whether the change of a directive must wait until the pods are replaced. A null argument means that the
+     * directive is not set.
+     */
     boolean holdBack(String directive, String before, String after) {
         return directive.equals(MAXMEMORY)
                 && bytes(after) > bytes(before)
                 && bytes(after) > SHARE_OF_DATA * lowestToBeRaised();
     }
 
-    /** Whether new pods would get less memory than the present ones have, while a change of this directive is still pending. */
+    /**
+     * Returns whether new pods would get a lower memory limit than the current ones while a change of this directive is
+     * still pending.
+     */
     boolean endangerNewPods(String directive) {
         return directive.equals(MAXMEMORY)
                 && pods.stream()
@@ -44,7 +55,10 @@ record MemoryLimits(RedisSpec spec, List<StatefulSet> sets, List<Pod> pods) {
                         .anyMatch(container -> limit(container.getResources()) > limit(spec.resources()));
     }
 
-    /** A pod that is up to date does not count: what a LimitRange or a webhook has given it, the next one would get as well. */
+    /**
+     * Returns the lowest current memory limit that the spec raises. Pods that are up to date do not count: if a
+     * LimitRange or a webhook set their limit, their replacements would get the same one.
+     */
     private double lowestToBeRaised() {
         List<PodTemplateSpec> templates =
                 sets.stream().map(set -> set.getSpec().getTemplate()).toList();
@@ -68,7 +82,10 @@ record MemoryLimits(RedisSpec spec, List<StatefulSet> sets, List<Pod> pods) {
                 .orElse(NO_LIMIT);
     }
 
-    /** Not a number for what a server would refuse: that is neither more nor less than anything. */
+    /**
+     * Parses a {@code maxmemory} value. Returns NaN for a value that a server would reject, so that every comparison
+     * with it is false.
+     */
     private static double bytes(String argument) {
         Matcher size = SIZE.matcher(RuntimeDirectives.value(MAXMEMORY, Optional.ofNullable(argument))
                 .orElse("")

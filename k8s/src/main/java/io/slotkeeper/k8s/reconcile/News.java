@@ -7,14 +7,17 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * What a user should read in {@code kubectl describe} about a change of the conditions.
+ * A Kubernetes event for a cluster, as {@code kubectl describe} shows it.
  *
- * @param warning whether somebody may have to act
- * @param reason of the condition
- * @param text of the condition
+ * @param warning whether the user may have to act
+ * @param reason the reason of the event; for a changed condition, the condition's reason
+ * @param text the message of the event
  */
 record News(boolean warning, String reason, String text) {
-    /** Something that blocks or is wrong, when it begins or its reason changes; readiness, when it comes or goes. */
+    /**
+     * Returns the events for a change of the conditions. A problem condition causes an event when it becomes true or
+     * its reason changes. {@code Ready} causes one whenever its status changes.
+     */
     static List<News> of(List<Condition> before, List<Condition> now) {
         return now.stream()
                 .flatMap(condition -> of(find(before, condition.getType()), condition))

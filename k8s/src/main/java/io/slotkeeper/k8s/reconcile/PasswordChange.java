@@ -9,22 +9,30 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Whether a pod that starts with the Secret as it is now, and those of its shard that run, let each other in: a replica logs in to
- * its primary, and each may be either. The running servers are asked themselves, so that no trace of a password is kept anywhere.
+ * Checks that a pod that starts with the current Secret and the running pods of its shard can authenticate to each
+ * other. Both directions matter: a replica authenticates to its primary, and each pod may have either role.
+ *
+ * <p>The check queries the running servers, so that nothing derived from a password has to be stored.
  */
 final class PasswordChange {
     private final PasswordSecret secret;
     private final Optional<String> authority;
     private final Logins logins;
 
-    /** @param authority see {@link Logins} */
+    /**
+     * Creates a check for the given Secret.
+     *
+     * @param authority the CA certificates of the servers; see {@link Logins}
+     */
     PasswordChange(PasswordSecret secret, Optional<String> authority, Logins logins) {
         this.secret = secret;
         this.authority = authority;
         this.logins = logins;
     }
 
-    /** Why the change must wait, and what to do; absent when all of these pods go together with new ones. */
+    /**
+     * Returns why the update must wait and how to fix it, or empty if all of these pods are compatible with new pods.
+     */
     Optional<Blocked> problem(List<Pod> running) {
         return running.stream().flatMap(pod -> problem(pod).stream()).findFirst();
     }
@@ -35,22 +43,21 @@ final class PasswordChange {
             Optional<String> used = logins.passwordForOthers(pod.getStatus().getPodIP(), secret.password(), authority);
             if (used.isEmpty()) {
                 return notAccepted(
-                        name + " does not accept the new password: put the old one back as password, and the new"
-                                + " one into also-accepted");
+                        name + " does not accept the new password: in the Secret, put the old password"
+                                + " back into the key password, and the new one into also-accepted");
             }
             return secret.accepts(used.get())
                     ? Optional.empty()
-                    : notAccepted(name + " still logs in with the old password: put that into also-accepted until every"
-                            + " pod is replaced");
+                    : notAccepted(name + " still authenticates with the old password: keep that password in"
+                            + " the key also-accepted of the Secret until every pod is replaced");
         } catch (IOException e) {
             return Optional.of(new Blocked(
                     Reason.ShardNotSafe,
-                    "the server of " + name + " does not say whether it accepts the password (" + e.getMessage()
-                            + "): the operator must reach port 6379 of the pods"));
+                    "cannot check whether the server in " + name + " accepts the password (" + e.getMessage() + "): the Kubernetes operator must be able to reach port 6379 of the pods"));
         }
     }
 
     private static Optional<Blocked> notAccepted(String text) {
-        return Optional.of(new Blocked(Reason.PasswordNotAccepted, text + "; see Password in docs/kubernetes.md"));
+        return Optional.of(new Blocked(Reason.PasswordNotAccepted, text + "; see the password rotation steps in docs/kubernetes.md"));
     }
 }

@@ -14,50 +14,51 @@ import java.util.stream.Stream;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
-/** The Secret with the passwords of Redis. Its contents reach no message and no log. */
+/** A Secret that holds Redis passwords. Its contents never appear in a message or a log. */
 final class PasswordSecret {
     private static final String MAC = "HmacSHA256";
 
     private final Secret secret;
 
-    /** Of a Secret without a {@link #problem}. */
+    /** Wraps a Secret that has passed the {@link #problem} check. */
     PasswordSecret(Secret secret) {
         this.secret = secret;
     }
 
-    /** Why it cannot be used, and what to do; absent when it can. */
+    /**
+     * Validates the Secret of {@code auth.secretName}. Returns the problem and its remedy, or empty if the Secret is
+     * usable.
+     */
     static Optional<String> problem(String name, Optional<Secret> secret) {
         return problem("auth.secretName", name, secret);
     }
 
-    /** The same for a Secret that another field names. */
+    /** Validates a password Secret that the given spec field names. */
     static Optional<String> problem(String field, String name, Optional<Secret> secret) {
         if (secret.isEmpty()) {
-            return Optional.of(field + " is " + name + ", but there is no such Secret: create it with the key"
-                    + " password; nothing is changed until then");
+            return Optional.of(field + " is " + name + ", but there is no such Secret: create it with the"
+                    + " key password; no changes are applied until then");
         }
         String password = new PasswordSecret(secret.get()).password();
         if (password.isEmpty() || password.contains("\n")) {
-            return Optional.of("the key password of the Secret " + name + " is "
-                    + (password.isEmpty() ? "missing or empty" : "of more than one line")
-                    + ": give it one line, without a line break at its end");
+            return Optional.of("the key password of the Secret " + name + " is " + (password.isEmpty() ? "missing or empty" : "longer than one line") + ": set it to a single line without a trailing newline");
         }
         return Optional.empty();
     }
 
-    /** By which new pods log in to each other. */
+    /** Returns the password with which new pods authenticate to each other. */
     String password() {
         return value("password");
     }
 
-    /** Whether new pods let somebody in who has this password. */
+    /** Returns whether new pods accept this password. */
     boolean accepts(String other) {
-        // The start script reads it without line breaks at its end.
+        // The start script strips trailing newlines from this value.
         String also = value("also-accepted").replaceAll("\n+$", "");
         return !other.isEmpty() && (other.equals(password()) || other.equals(also));
     }
 
-    /** The SHA-256 of each password, as {@code ACL SETUSER} takes it, with a blank in front. */
+    /** Returns the SHA-256 hash of each password as an {@code ACL SETUSER} rule, each preceded by a space. */
     String hashes() {
         return Stream.of(password(), value("also-accepted").replaceAll("\n+$", ""))
                 .filter(password -> !password.isEmpty())
@@ -67,8 +68,11 @@ final class PasswordSecret {
     }
 
     /**
-     * Differs when the passwords do. It ends up in an annotation that many may read, so it has a key, the Secret's uid: who knows
-     * that may read the passwords anyway, and others cannot try out words on it.
+     * Returns a digest that changes when the passwords change.
+     *
+     * <p>The digest ends up in an annotation that many users can read, so it is an HMAC keyed with the Secret's UID.
+     * Anyone who knows the UID can read the passwords anyway, and other users cannot run a dictionary attack on the
+     * digest.
      */
     String digest() {
         try {
@@ -77,7 +81,7 @@ final class PasswordSecret {
             String data = Serialization.asJson(new TreeMap<>(secret.getData()));
             return HexFormat.of().formatHex(mac.doFinal(data.getBytes(StandardCharsets.UTF_8)));
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("every JDK has " + MAC, e);
+            throw new IllegalStateException("this JDK does not support " + MAC, e);
         }
     }
 

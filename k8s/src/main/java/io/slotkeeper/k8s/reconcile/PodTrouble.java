@@ -14,25 +14,26 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * Why the pods of a StatefulSet are not all ready, as far as Kubernetes says it; the first of these that holds:
+ * Explains, from the Kubernetes status, why the pods of a StatefulSet are not all ready. The first matching cause is
+ * reported:
  *
- * <pre>
- * 1 a pod cannot be scheduled                the scheduler's sentence
- * 2 a container waits for more than a start  image, configuration, crashes
- * 3 pods are missing                         a quota or an admission refuses them, as an event of the StatefulSet says
- * 4 pods are not ready                       they start
- * </pre>
+ * <ol>
+ *   <li>A pod cannot be scheduled. The message quotes the scheduler.
+ *   <li>A container is waiting because of its image, its configuration or repeated crashes.
+ *   <li>Pods are missing. An event of the StatefulSet shows whether a quota or an admission controller rejected them.
+ *   <li>Pods are not ready because they are still starting.
+ * </ol>
  */
 final class PodTrouble {
-    /** Waiting for these is a usual start. */
+    /** The waiting reasons of a normal container start. */
     private static final Set<String> STARTING = Set.of("ContainerCreating", "PodInitializing");
 
     private PodTrouble() {}
 
     /**
-     * One sentence; absent when all pods are ready.
+     * Returns a one-sentence explanation, or empty if all pods are ready.
      *
-     * @param whyNoPodIsMade asked when pods are missing; absent when nothing is known
+     * @param whyNoPodIsMade called if pods are missing; returns empty if the cause is unknown
      */
     static Optional<String> of(
             StatefulSet set, List<Pod> pods, Function<StatefulSet, Optional<String>> whyNoPodIsMade) {
@@ -55,7 +56,7 @@ final class PodTrouble {
                 .or(() -> own.stream().flatMap(PodTrouble::stuck).findFirst())
                 .or(() -> Optional.of(name + " has " + ready + " of " + wanted + " pods ready"
                         + (own.size() < wanted
-                                ? ", and " + (wanted - own.size()) + " not made yet"
+                                ? ", and " + (wanted - own.size()) + " not created yet"
                                         + whyNoPodIsMade
                                                 .apply(set)
                                                 .map(text -> ": " + text)
@@ -63,7 +64,7 @@ final class PodTrouble {
                                 : "")));
     }
 
-    /** Why one pod does not run, and will not before something changes; absent for others. */
+    /** Returns why a pod cannot run until its cause is fixed, or empty if the pod is running or starting normally. */
     static Optional<String> of(Pod pod) {
         return pod.getStatus() == null
                 ? Optional.empty()
@@ -71,8 +72,8 @@ final class PodTrouble {
     }
 
     /**
-     * Whether its server does not run, and will not before something changes: nothing is lost when it is replaced. A server serves and holds
-     * keys also while the agent beside it crashes.
+     * Returns whether the pod's server is not running and cannot start until the cause is fixed. Replacing such a pod
+     * loses nothing. A crashing agent alone does not count, because the server still serves requests and holds keys.
      */
     static boolean cannotStart(Pod pod) {
         return of(pod).isPresent()
@@ -86,7 +87,7 @@ final class PodTrouble {
                 .filter(condition -> condition.getType().equals("PodScheduled")
                         && condition.getStatus().equals("False"))
                 .map(PodCondition::getMessage)
-                .map(message -> "pod " + pod.getMetadata().getName() + " finds no machine: " + message);
+                .map(message -> "pod " + pod.getMetadata().getName() + " cannot be scheduled: " + message);
     }
 
     private static Stream<String> stuck(Pod pod) {
@@ -95,8 +96,7 @@ final class PodTrouble {
                 .filter(container -> container.getState() != null
                         && container.getState().getWaiting() != null
                         && !STARTING.contains(container.getState().getWaiting().getReason()))
-                .map(container -> "container " + container.getName() + " of pod "
-                        + pod.getMetadata().getName() + " waits: " + waiting(container));
+                .map(container -> "container " + container.getName() + " of pod " + pod.getMetadata().getName() + " is waiting: " + waiting(container));
     }
 
     private static String waiting(ContainerStatus container) {

@@ -11,7 +11,10 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** What Redis pods cannot do for themselves while they run. An annotation or a label of each says what is done. Blocks. */
+/**
+ * Performs the tasks that running Redis pods cannot do for themselves. An annotation or a label on each pod records
+ * what has been done. Methods block.
+ */
 final class PodUpkeep {
     private static final Logger LOG = LoggerFactory.getLogger(PodUpkeep.class);
 
@@ -25,7 +28,9 @@ final class PodUpkeep {
                 .toList();
     }
 
-    /** Pods may not read the labels of their machines. */
+    /**
+     * Annotates each scheduled pod with its zone. Pods have no permission to read the labels of their Kubernetes node.
+     */
     void tellZones(String zoneLabel) {
         staying.stream()
                 .filter(pod -> pod.getSpec().getNodeName() != null && !hasZone(pod))
@@ -33,8 +38,11 @@ final class PodUpkeep {
     }
 
     /**
-     * A kubelet runs an agent's hook also when it restarts the agent alone. The hook's drain lasts until the server restarts, and so long the
-     * shard might have nobody to promote. It is undone once for each restart, so that a later drain by hand stays.
+     * Undrains the nodes whose agent container has restarted.
+     *
+     * <p>The kubelet also runs the agent's preStop hook when it restarts only the agent. The hook's drain lasts until
+     * the server restarts, and until then the shard might have no replica to promote. The drain is undone once per
+     * restart, so that a later manual drain stays in effect.
      */
     void undoDrainsOfRestartedAgents(CoordinatorApi coordinators, CoordinatorsView view) {
         for (Pod pod : staying) {
@@ -47,7 +55,8 @@ final class PodUpkeep {
                 applier.annotateAgentRestarts(pod, agentRestarts(pod));
             } catch (CoordinatorsException e) {
                 LOG.warn(
-                        "{}/{} may be drained until the next look: {}",
+                        "Cannot undrain {}/{} after its agent restarted; it"
+                                + " may stay drained until the next reconciliation: {}",
                         pod.getMetadata().getNamespace(),
                         name,
                         e.getMessage());
@@ -58,7 +67,12 @@ final class PodUpkeep {
         }
     }
 
-    /** From then on a pod counts for the disruption budget of its shard. Its agent waits for the zone: what is said before is about its predecessor. */
+    /**
+     * Labels the pods that have joined their shard, so that they count for the shard's PodDisruptionBudget.
+     *
+     * <p>A pod must have its zone annotation first. Its agent waits for the zone, so until then the coordinators still
+     * report the previous pod of that name.
+     */
     void labelJoined(CoordinatorsView view) {
         staying.stream()
                 .filter(pod -> "true".equals(pod.getMetadata().getLabels().get(ResourceNames.JOINING)))

@@ -39,21 +39,22 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One look at one cluster:
+ * One reconciliation of one cluster. The steps are:
  *
- * <pre>
- * 1 protect the volumes (RedisVolumes); refuse a spec that cannot work; do nothing else when it is paused
- * 2 read the password's Secret, ask the coordinators, label the pods that have joined
- * 3 have changed settings declared that servers take while they run
- * 4 apply what is missing or differs, delete what is too much
- * 5 tell new pods their zone, undo the drains that restarts of agents have left (PodUpkeep)
- * 6 take one step towards the size of the spec (ScalePlanner)
- * 7 when that asks nothing of the coordinators, replace at most a few outdated pods (RollPlanner)
- * 8 have the users of the spec declared
- * 9 write the status, when it differs
- * </pre>
+ * <ol>
+ *   <li>Protect the volumes ({@link RedisVolumes}) and reject an invalid spec.
+ *   <li>Query the coordinators and label the pods that have joined. If the cluster is paused, go to the last step.
+ *   <li>Read the Secrets, and apply changed Redis settings that need no restart.
+ *   <li>Apply the resources that are missing or differ, and delete those that are no longer needed.
+ *   <li>Annotate new pods with their zone, and undo the drains that agent restarts have left ({@link PodUpkeep}).
+ *   <li>Take one scaling step towards the size in the spec ({@link ScalePlanner}).
+ *   <li>If scaling needs nothing from the coordinators, replace a limited number of outdated pods
+ *       ({@link RollPlanner}).
+ *   <li>Apply the ACL users of the spec.
+ *   <li>Write the status if it has changed.
+ * </ol>
  *
- * Whatever stops a step ends up in a condition. Blocks; for one thread, used once.
+ * <p>Anything that stops a step is reported in a condition. An instance is used once, by one thread, and blocks.
  */
 final class Reconciliation {
     private static final Logger LOG = LoggerFactory.getLogger(Reconciliation.class);
@@ -80,7 +81,10 @@ final class Reconciliation {
         this.report = new StatusReport(cluster, now);
     }
 
-    /** Runs it; whether something is under way, so that another look is due soon. */
+    /**
+     * Runs the reconciliation. Returns whether work is still in progress, so that the next reconciliation should follow
+     * soon.
+     */
     boolean run(Images images, CoordinatorsFactory factory) {
         Optional<CoordinatorsView> view = Optional.empty();
         try {
@@ -91,14 +95,14 @@ final class Reconciliation {
             } else if (former.isThere()) {
                 report.refused(
                         "FormerClusterRemains",
-                        "a deleted RedisCluster had this name, and what belonged to it is not gone yet: this one is made"
-                                + " afterwards");
+                        "the resources of a deleted RedisCluster with the same name"
+                                + " still exist: this cluster is created when they are gone");
             } else {
                 Optional<Secret> tokens = applier.secret(names.namespace(), names.api());
                 Optional<CoordinatorApi> coordinators =
                         factory.of(pods(ResourceNames.COORDINATOR), tokens.flatMap(ApiTokens::admin));
                 view = ask(coordinators);
-                // Also while it is paused: machines could not be drained otherwise.
+                // Label the pods even if the cluster is paused. Otherwise Kubernetes nodes could not be drained.
                 view.ifPresent(new PodUpkeep(applier, redisPods())::labelJoined);
                 if (spec.paused()) {
                     report.paused();
@@ -108,7 +112,7 @@ final class Reconciliation {
             }
         } catch (KubernetesClientException e) {
             report.refused(Refusal.reason(e), e.getMessage());
-            LOG.warn("{}/{}: the API server refused: {}", names.namespace(), names.cluster(), e.getMessage());
+            LOG.warn("{}/{}: a request to the API server failed: {}", names.namespace(), names.cluster(), e.getMessage());
         }
         report.seen(view, live.all(StatefulSet.class).toList(), pods().toList(), applier::whyNoPodIsMade);
         if (spec.backup() != null) {
@@ -124,7 +128,10 @@ final class Reconciliation {
         return report.isUnderWay();
     }
 
-    /** Makes them when there are none; when they cannot be used the report says why. */
+    /**
+     * Creates the API token Secret if it is missing. Returns false and reports the problem if the existing Secret is
+     * unusable.
+     */
     private boolean hasTokens(Optional<Secret> tokens) {
         if (tokens.isEmpty()) {
             applier.create(ApiTokens.make(cluster, new SecureRandom()));
@@ -154,7 +161,8 @@ final class Reconciliation {
         if ((spec.tls() != null && authority.isEmpty()) || (spec.auth() != null && password.isEmpty())) {
             return;
         }
-        // Read from the API server: caches may be empty when an operator has just started, and sizes follow from this.
+        // Read from the API server: the desired sizes depend on this list, and the caches may be empty right after the
+        // operator has started.
         List<StatefulSet> all = applier.statefulSets(names);
         List<StatefulSet> sets = all.stream().filter(Shape::isRedis).toList();
         boolean formed = isFormed(view);
@@ -188,7 +196,8 @@ final class Reconciliation {
             refuseName(taken.get());
             return;
         }
-        // As it was before this look: pods that are deleted at the moment of a change might come back unchanged.
+        // Use the StatefulSet from before this apply: a pod that is deleted just as the template changes might be
+        // recreated from the old one.
         Optional<StatefulSet> coordinatorSet = live.all(StatefulSet.class)
                 .filter(set -> set.getMetadata().getName().equals(names.coordinators()))
                 .findFirst();
@@ -212,12 +221,12 @@ final class Reconciliation {
                     .flatMap(change -> change.problem(LivePods.beside(roll.actions(), view, redisPods())));
             new RollingUpdate(cluster, applier, coordinators, report).carryOut(roll, locked);
         }
-        tell(settings);
+        reportSettings(settings);
         if (view.filter(CoordinatorsView::ready).isPresent()) {
             declareUsers(coordinators.orElseThrow());
         }
-        // These last, since nothing else may suffer when they are refused: a storage class may not support growth,
-        // and the type may not be known where the Prometheus operator is not installed.
+        // These steps come last so that their failure affects nothing else. The storage class may not support
+        // expansion, and the ServiceMonitor type does not exist without the Prometheus operator.
         if (spec.storage() != null && !claimSize(sets).equals(spec.storage().size())) {
             applier.growVolumes(names, spec.storage().size());
         }
@@ -230,23 +239,27 @@ final class Reconciliation {
         }
     }
 
-    /** Whether the cluster was ever seen with a slot map. */
+    /** Returns whether the cluster has ever had a slot map. */
     private boolean isFormed(Optional<CoordinatorsView> view) {
         return !report.before().shards().isEmpty()
                 || view.filter(known -> !known.shards().isEmpty()).isPresent();
     }
 
-    /** At once: the status is written at the end of a look, and not if it is what it was. */
+    /**
+     * Writes the user names to the status immediately. The regular status write comes only at the end of the
+     * reconciliation, and is skipped if the status is unchanged.
+     */
     private void note(List<String> users) {
         cluster.setStatus(report.before().withUsers(users));
         applier.status(cluster, cluster.getStatus());
     }
 
-    private void tell(Settings settings) {
-        settings.changes().forEach(change -> tell("SettingChanged", "on all nodes " + change));
+    private void reportSettings(Settings settings) {
+        settings.changes().forEach(change -> tell("SettingChanged", "on all nodes, " + change));
         if (settings.waitsForMemory()) {
             report.waitsForRoll(
-                    "maxmemory is raised when all pods have the higher memory limit; up to 95 % of the old one hold at once");
+                    "maxmemory will be raised when all pods have the higher memory limit;"
+                            + " only values up to 95 % of the old limit are applied immediately");
         }
         if (!settings.problems().isEmpty()) {
             report.updateBlocked("SettingsNotDeclared", "redis.config: " + String.join("; ", settings.problems()));
@@ -269,10 +282,12 @@ final class Reconciliation {
         restarts.replaced(set).stream()
                 .filter(pod -> applier.replace(pod, names.namespace()))
                 .forEach(pod -> tell(
-                        "PodReplaced", "pod " + pod.pod() + " does not serve and was deleted, to come back changed"));
+                        "PodReplaced", "pod " + pod.pod() + " is outdated and not serving, and was deleted to be recreated from the new template"));
     }
 
-    /** A Secret of the spec; when it cannot be used the report says why. */
+    /**
+     * Reads a Secret that the spec names. Returns empty and reports the problem if the Secret is missing or unusable.
+     */
     private Optional<Secret> usable(String name, BiFunction<String, Optional<Secret>, Optional<String>> problemOf) {
         Optional<Secret> secret = applier.secret(names.namespace(), name);
         Optional<String> problem = problemOf.apply(name, secret);
@@ -283,12 +298,14 @@ final class Reconciliation {
     private void refuseName(HasMetadata taken) {
         report.refused(
                 "NameTaken",
-                "there is a " + taken.getKind() + " " + taken.getMetadata().getName()
-                        + " that does not belong to this cluster, and it is left alone: delete it or give it another name,"
-                        + " or create the RedisCluster under another one");
+                "the " + taken.getKind() + " " + taken.getMetadata().getName() + " already exists and does not belong to this cluster, so it was not"
+                        + " changed: delete or rename it, or create the RedisCluster with another name");
     }
 
-    /** What StatefulSets ask for cannot be changed: it stays what it was, and the volumes grow afterwards. */
+    /**
+     * Returns the size for the volume claim templates. The templates of a StatefulSet are immutable, so they keep their
+     * original size and the claims are expanded afterwards.
+     */
     private String claimSize(List<StatefulSet> sets) {
         return sets.stream()
                 .flatMap(set -> set.getSpec().getVolumeClaimTemplates().stream())
@@ -308,7 +325,7 @@ final class Reconciliation {
             return scale;
         }
         if (!report.before().update().isEmpty()) {
-            return Scale.waiting("pods that were replaced come back first");
+            return Scale.waiting("scaling waits until the replaced pods are back in sync");
         }
         try {
             if (scale.step().get() instanceof Scale.Begin begin) {
@@ -319,7 +336,7 @@ final class Reconciliation {
             tell("Scaling", scale.text());
             return scale;
         } catch (CoordinatorsException e) {
-            return Scale.blocked(e.code(), scale.text() + ", but the coordinators refuse: " + e.getMessage());
+            return Scale.blocked(e.code(), "the request to the coordinators failed (" + scale.text() + "): " + e.getMessage());
         }
     }
 
@@ -331,7 +348,10 @@ final class Reconciliation {
         applier.record(cluster, new News(false, reason, text), report.now());
     }
 
-    /** Redis pods and budgets that are used no more, policies that were switched off, a dashboard. */
+    /**
+     * Returns the resources of this cluster that the spec no longer needs, such as unused StatefulSets and
+     * PodDisruptionBudgets, disabled NetworkPolicies or the dashboard.
+     */
     private List<HasMetadata> surplus(List<HasMetadata> wanted) {
         Set<String> keep = wanted.stream().map(Reconciliation::key).collect(Collectors.toSet());
         return live.types().stream()

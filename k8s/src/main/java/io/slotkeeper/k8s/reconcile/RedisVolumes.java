@@ -7,8 +7,8 @@ import io.fabric8.kubernetes.api.model.apps.StatefulSetPersistentVolumeClaimRete
 import java.util.List;
 
 /**
- * Decides when the volume claim of a Redis pod is deleted. Kubernetes never deletes one because a StatefulSet is scaled down: users do that to
- * stop a cluster. Only a pod that the operator itself removes loses its claim.
+ * Decides when the volume claim of a Redis pod is deleted. Scaling a StatefulSet down never deletes a claim, because
+ * users do that to stop a cluster. A claim is deleted only if the Kubernetes operator itself removes the pod.
  */
 final class RedisVolumes {
     private final Applier applier;
@@ -29,10 +29,11 @@ final class RedisVolumes {
     }
 
     /**
-     * Deletes the claims of the pods that the operator has just taken out of their StatefulSets. If the operator stops before that, they stay.
+     * Deletes the claims of the pods that the operator has just removed from their StatefulSets. If the operator stops
+     * before this call, the claims remain.
      *
-     * @param before the Redis StatefulSets as they were
-     * @param applied what the operator has applied since
+     * @param before the Redis StatefulSets before the apply
+     * @param applied the resources that the operator has applied
      */
     void deleteOfRemovedPods(List<StatefulSet> before, List<HasMetadata> applied) {
         for (StatefulSet set : before) {

@@ -3,15 +3,16 @@ package io.slotkeeper.k8s.reconcile;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 
 /**
- * Why the API server did not do what it was asked for, as the reason of a condition that a user can look up:
+ * Maps an error of the API server to a condition reason that users can look up.
  *
  * <pre>
- * 401, 403  QuotaExceeded       the message speaks of a quota
- *           VolumeCannotGrow    it speaks of resizing: the storage class does not allow it
- *           NotPermitted        else: the operator lacks a right
- * 404       TypeNotInstalled
- * 422       RefusedByApiServer  a field that cannot change, for example
- * others    ApiServerFailed
+ * status    reason              meaning
+ * 401, 403  QuotaExceeded       the message mentions a quota
+ *           VolumeCannotGrow    the message says that the storage class does not support resizing
+ *           NotPermitted        any other message: the Kubernetes operator lacks a permission
+ * 404       TypeNotInstalled    the API server does not know the resource type
+ * 422       RefusedByApiServer  the resource is invalid, for example because an immutable field changed
+ * other     ApiServerFailed
  * </pre>
  */
 final class Refusal {
@@ -26,7 +27,7 @@ final class Refusal {
         };
     }
 
-    /** Admission refuses with the same code as missing rights do, and only the text tells them apart. */
+    /** Classifies by message, because admission controllers and RBAC reject requests with the same status code. */
     private static String ofForbidden(String message) {
         if (message.contains("exceeded quota") || message.contains("failed quota")) {
             return "QuotaExceeded";

@@ -11,10 +11,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Does what the {@link RollPlanner} has decided in one look, and reports it. Blocks. */
+/**
+ * Executes the actions that the {@link RollPlanner} has chosen in one reconciliation, and reports them. Methods block.
+ */
 record RollingUpdate(
         RedisCluster cluster, Applier applier, Optional<CoordinatorApi> coordinators, StatusReport report) {
-    /** Nothing is done while there is an objection. */
+    /** Executes the planned actions. If a blocker is present, reports it and executes nothing. */
     void carryOut(Roll roll, Optional<Roll.Blocked> objection) {
         List<UpdateStep> steps = new ArrayList<>(roll.steps());
         report.rolling(roll);
@@ -22,7 +24,7 @@ record RollingUpdate(
         for (Roll.Action action : objection.isPresent() ? List.<Roll.Action>of() : roll.actions()) {
             if (action instanceof Roll.ReplacePod pod
                     && applier.replace(pod, cluster.getMetadata().getNamespace())) {
-                tell("PodReplaced", "pod " + pod.pod() + " is outdated and was deleted, to come back changed");
+                tell("PodReplaced", "pod " + pod.pod() + " is outdated and was deleted to be recreated from the new template");
                 steps.removeIf(step -> step.pod().equals(pod.pod()));
                 steps.add(new UpdateStep(
                         pod.pod(),
@@ -38,9 +40,9 @@ record RollingUpdate(
     private void switchOver(String shard) {
         try {
             coordinators.orElseThrow().switchover(shard);
-            tell("HandedOver", "shard " + shard + " has another primary, so that the old one can be replaced");
+            tell("HandedOver", "shard " + shard + " was switched over to a replica, so that the pod of the old primary can be replaced");
         } catch (CoordinatorsException e) {
-            report.updateBlocked("SwitchoverRefused", "shard " + shard + " cannot hand over yet: " + e.getMessage());
+            report.updateBlocked("SwitchoverRefused", "shard " + shard + " cannot be switched over yet: " + e.getMessage());
         }
     }
 

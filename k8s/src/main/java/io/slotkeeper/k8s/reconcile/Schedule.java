@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Schedules as Kubernetes reads them: five fields of a crontab, or a word such as {@code @daily}. Pure. */
+/** Validates cron schedules in the syntax that Kubernetes accepts: five fields, or a macro such as {@code @daily}. */
 final class Schedule {
     private static final String EXAMPLE = ", for example 15 2 * * * for every night at 02:15 UTC";
     private static final List<String> WORDS =
@@ -21,7 +21,7 @@ final class Schedule {
     private enum Field {
         MINUTE("minute", 0, 59, List.of()),
         HOUR("hour", 0, 23, List.of()),
-        DAY("day of a month", 1, 31, List.of()),
+        DAY("day of the month", 1, 31, List.of()),
         MONTH(
                 "month",
                 1,
@@ -42,7 +42,7 @@ final class Schedule {
         }
 
         private IllegalArgumentException refused(String text) {
-            return new IllegalArgumentException("'" + text + "' is no " + label + ": use " + first + " to " + last
+            return new IllegalArgumentException("'" + text + "' is not a valid " + label + ": use " + first + " to " + last
                     + (names.isEmpty() ? "" : " or " + names.get(0) + " to " + names.get(names.size() - 1)));
         }
 
@@ -57,7 +57,7 @@ final class Schedule {
             return Integer.parseInt(text);
         }
 
-        /** What a field stands for. */
+        /** Returns the values that a field matches. */
         private BitSet parse(String field) {
             BitSet all = new BitSet();
             for (String text : field.split(",", -1)) {
@@ -70,8 +70,7 @@ final class Schedule {
                 boolean open = part.group(1) != null || (part.group(3) == null && part.group(4) != null);
                 int to = open ? last : part.group(3) == null ? from : number(part.group(3));
                 if (from > to || step == 0) {
-                    throw new IllegalArgumentException("'" + text + "' stands for no " + label
-                            + (step == 0 ? ": a step is 1 or more" : ": write the lower one first"));
+                    throw new IllegalArgumentException("'" + text + "' matches no " + label + (step == 0 ? ": the step must be at least 1" : ": put the lower bound of the range first"));
                 }
                 for (int i = from; i <= to; i += step) {
                     all.set(i);
@@ -83,15 +82,16 @@ final class Schedule {
 
     private Schedule() {}
 
-    /** Why there would never be a backup, and what to write; absent when there will. */
+    /**
+     * Returns the problem and its remedy if a schedule is invalid or never fires. Returns empty for a usable schedule.
+     */
     static Optional<String> problem(String schedule) {
         if (WORDS.contains(schedule)) {
             return Optional.empty();
         }
         String[] fields = schedule.strip().split("\\s+", -1);
         if (fields.length != Field.values().length || schedule.contains("@") || schedule.contains("=")) {
-            return Optional.of("'" + schedule + "' is no schedule: write minute, hour, day, month and weekday as in a"
-                    + " crontab" + EXAMPLE);
+            return Optional.of("'" + schedule + "' is not a valid cron schedule: give minute, hour, day of month, month and day of week" + EXAMPLE);
         }
         try {
             Map<Field, BitSet> times = new EnumMap<>(Field.class);
@@ -100,13 +100,13 @@ final class Schedule {
                 times.put(field, field.parse(texts.next()));
             }
             int earliest = times.get(Field.DAY).nextSetBit(0);
-            // With a weekday the other days count, too.
+            // If the schedule restricts the weekday, it fires on that weekday whatever the day of the month is.
             boolean anyWeekday = schedule.strip().matches(".*[ \\t][*?](/1)?");
             boolean comes = times.get(Field.MONTH).stream()
                     .anyMatch(month -> earliest <= Month.of(month).maxLength());
             return comes || !anyWeekday
                     ? Optional.empty()
-                    : Optional.of("'" + schedule + "' never comes: no such month has a day " + earliest);
+                    : Optional.of("'" + schedule + "' never fires: none of its months has a day " + earliest);
         } catch (IllegalArgumentException e) {
             return Optional.of(e.getMessage() + EXAMPLE);
         }

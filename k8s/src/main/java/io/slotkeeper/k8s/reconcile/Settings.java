@@ -20,19 +20,26 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * Has what changed in {@code redis.config} put in force. What was done stands in the file that pods start with, so that every look goes on
- * from there:
+ * Applies changes of {@code redis.config}. The {@code redis.conf} in the pods' ConfigMap records what has been applied,
+ * so each reconciliation continues from there.
  *
  * <pre>
- * servers take it while they run            declared for all nodes, then written: no pod is replaced
- * only a new start does it for certain      written and counted: pods are replaced
- * it is refused, or nobody answers          pods go on, and start, with what they have
- * pods have yet to get the memory for it    the same, until they are replaced
- * the cluster is not formed yet             written, and declared once it is: pods that are stuck are replaced meanwhile
+ * case                                    action
+ * the directive can change at runtime     set on all nodes as a managed setting, then written to the
+ *                                         file; no pod is replaced
+ * the directive needs a restart           written to the file and included in the template hash,
+ *                                         so the pods are replaced
+ * the coordinators refuse or are down     nothing changes, neither for running pods nor for new ones
+ * the pods need a higher memory limit     nothing changes until the pods have been replaced
+ * the cluster is not formed yet           written to the file, and set on all nodes once the cluster
+ *                                         is formed; stuck pods are replaced in the meantime
  * </pre>
  */
 final class Settings {
-    /** Codes of coordinators that know no declarations, and of those that have to do with somebody who keeps none. */
+    /**
+     * The reason code from coordinators that do not support managed settings. {@code WRONG_STATE} means that another
+     * coordinator or an agent does not support them.
+     */
     private static final String UNKNOWN = "UNKNOWN_PATH";
 
     private static final String NOT_KEPT = "WRONG_STATE";
@@ -56,12 +63,13 @@ final class Settings {
     }
 
     /**
-     * For one look.
+     * Creates an instance for one reconciliation.
      *
-     * @param formed whether the cluster was ever seen with a slot map
-     * @param coordinators absent while none answers
-     * @param file that pods read at their start, as the last look left it; absent when somebody has deleted it
-     * @param sets of the Redis pods: they, too, say what is counted and undeclared
+     * @param formed whether the cluster has ever had a slot map
+     * @param coordinators the client; empty if no coordinator answers
+     * @param file the ConfigMap that pods read at startup, as the last reconciliation left it; empty if it has been
+     *     deleted
+     * @param sets the Redis StatefulSets, whose annotations also record the hashed and the pending directives
      */
     Settings(
             RedisClusterSpec spec,
@@ -83,7 +91,10 @@ final class Settings {
                 notes.stream().findFirst().map(Directives::undeclaredFor).orElse(List.of()));
     }
 
-    /** Puts in force what it can, and returns what pods are to be made of. Call once. */
+    /**
+     * Applies the changes that are possible now, and returns the directives from which the pods are rendered. Call only
+     * once.
+     */
     Directives declare(MemoryLimits limits) {
         SortedMap<String, String> wanted = Directives.wanted(spec);
         SortedSet<String> names = new TreeSet<>(undeclared);
@@ -103,7 +114,7 @@ final class Settings {
         return new Directives(written, counted, undeclared);
     }
 
-    /** The argument is null for a line that is taken out. */
+    /** Applies one changed directive. The argument is null if the directive has been removed. */
     private void change(String name, String argument) {
         Optional<String> value = RuntimeDirectives.value(name, Optional.ofNullable(argument));
         Outcome outcome = formed ? tellNodes(name, value, argument == null) : Outcome.TOO_EARLY;
@@ -111,7 +122,8 @@ final class Settings {
             return;
         }
         if (value.isEmpty() && !Objects.equals(argument, written.get(name))) {
-            // Not the argument: the fingerprint may have had that all along, while servers were told something else.
+            // Force a new hash instead of hashing the argument: the hash may have contained this argument all along,
+            // while the servers were set to another value at runtime.
             counted.put(name, "after " + Digest.of(counted));
         } else if (value.isPresent() && outcome == Outcome.NEEDS_START) {
             put(counted, name, argument);
@@ -132,10 +144,13 @@ final class Settings {
         }
     }
 
-    /** Without a value only what was declared before ends: agents would put that in force again after a new start. */
+    /**
+     * Sets a directive on all nodes through the coordinators. If there is no runtime value, only stops managing the
+     * setting, because the agents would otherwise reapply the old value after the restart.
+     */
     private Outcome tellNodes(String name, Optional<String> value, boolean takenOut) {
         if (coordinators.isEmpty()) {
-            problems.add(name + " waits until a coordinator answers");
+            problems.add(name + " cannot be applied until a coordinator answers");
             return Outcome.WAITS;
         }
         try {
@@ -146,7 +161,7 @@ final class Settings {
             if (value.isEmpty()) {
                 return Outcome.NEEDS_START;
             }
-            changes.add(name + " is " + (takenOut ? "what servers have by themselves" : value.get()));
+            changes.add(name + " is " + (takenOut ? "reset to the server default" : value.get()));
             return Outcome.DECLARED;
         } catch (CoordinatorsException e) {
             if (e.code().equals(UNKNOWN) || (e.code().equals(NOT_KEPT) && mayBeOfEarlierRelease())) {
@@ -157,27 +172,33 @@ final class Settings {
         }
     }
 
-    /** Others are about to get the images of this release, and keep declarations then. */
+    /**
+     * Returns whether the spec pins an image, which may be of an earlier release. All other pods are about to get the
+     * images of this release, which support managed settings.
+     */
     private boolean mayBeOfEarlierRelease() {
         return spec.agent().image() != null || spec.coordinators().image() != null;
     }
 
-    /** What all nodes have from now on, for people. */
+    /** Returns a description of each change that was applied to all nodes. */
     List<String> changes() {
         return changes;
     }
 
-    /** Whether {@link MemoryLimits} hold a setting back. */
+    /** Returns whether {@link MemoryLimits} has deferred a change. */
     boolean waitsForMemory() {
         return waitsForMemory;
     }
 
-    /** Whether pods must not be replaced: they would get a lower memory limit while {@code maxmemory} is still the old one. */
+    /**
+     * Returns whether pods must not be replaced, because they would get a lower memory limit while {@code maxmemory}
+     * still has its old value.
+     */
     boolean blocksRoll() {
         return blocksRoll;
     }
 
-    /** What stands in the way of some, for people. */
+    /** Returns a message for each change that could not be applied. */
     List<String> problems() {
         return problems;
     }

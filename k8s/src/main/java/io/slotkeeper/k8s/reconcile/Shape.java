@@ -13,15 +13,16 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Which StatefulSets of Redis pods there are to be now, with how many pods: what the spec asks for, and what is still part of
- * the slot map. So pods are made before the coordinators use them, and removed after the coordinators let them go.
+ * Computes which Redis StatefulSets must exist now, and how many pods each must have. The result covers both the spec
+ * and the nodes that are still in the slot map. So pods are created before the coordinators use them, and are removed
+ * only after the coordinators have removed their nodes.
  */
 record Shape(RedisClusterSpec spec, ResourceNames names, Optional<CoordinatorsView> view) {
     /**
-     * Pods by the number of their StatefulSet.
+     * Returns the pod count of each StatefulSet, keyed by StatefulSet number.
      *
-     * @param redisSets all that are there: nothing is taken from them while the coordinators do not answer
-     * @param formed whether the cluster was ever seen with a slot map
+     * @param redisSets the existing Redis StatefulSets; none is scaled down while the coordinators do not answer
+     * @param formed whether the cluster has ever had a slot map
      */
     static SortedMap<Integer, Integer> of(
             RedisClusterSpec spec,
@@ -49,8 +50,9 @@ record Shape(RedisClusterSpec spec, ResourceNames names, Optional<CoordinatorsVi
     }
 
     /**
-     * Only by what the coordinators say: not when they have lost their map, and not while an operation is under way, since nodes
-     * that leave a shard are still emptied and forgotten when the map is without them already.
+     * Returns whether the coordinators' view allows scaling down. It does not if they have lost their slot map. It also
+     * does not while an operation is in progress, because a removed node is still being flushed and forgotten after it
+     * has left the map.
      */
     private boolean mayShrink() {
         return view.filter(known -> !known.shards().isEmpty())
@@ -58,7 +60,11 @@ record Shape(RedisClusterSpec spec, ResourceNames names, Optional<CoordinatorsVi
                 .isPresent();
     }
 
-    /** Pods that must stay since they are in a shard or hold keys that none has, and those of lower ordinals with them. A doubt keeps a pod, and brings none back. */
+    /**
+     * Returns the minimum pod count of each StatefulSet. A pod must stay if its node is in a shard or holds stray keys,
+     * and so must all pods with lower ordinals. An unknown key count keeps an existing pod, but does not recreate a
+     * removed one.
+     */
     private Map<Integer, Integer> needed(CoordinatorsView known, Map<Integer, Integer> present) {
         Pattern pod = Pattern.compile(Pattern.quote(names.cluster()) + "-shard-([0-9]{1,4})-([0-9]{1,4})");
         Map<Integer, Integer> needed = new TreeMap<>();
@@ -76,12 +82,12 @@ record Shape(RedisClusterSpec spec, ResourceNames names, Optional<CoordinatorsVi
         return needed;
     }
 
-    /** The number in a StatefulSet's name. */
+    /** Returns the number in the name of a Redis StatefulSet. */
     static int number(StatefulSet set) {
         return Integer.parseInt(set.getMetadata().getLabels().get(ResourceNames.SHARD_SET));
     }
 
-    /** Whether a StatefulSet is one of Redis pods. */
+    /** Returns whether a StatefulSet runs Redis pods. */
     static boolean isRedis(StatefulSet set) {
         return ResourceNames.REDIS.equals(set.getMetadata().getLabels().get(ResourceNames.COMPONENT));
     }

@@ -11,19 +11,21 @@ import io.slotkeeper.k8s.render.ResourceNames;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** What the schema cannot refuse, or would refuse at too high a price. Pure. */
+/**
+ * Validates the parts of a spec that the CRD schema cannot check, or could check only at too high a cost. Performs no
+ * I/O.
+ */
 final class SpecChecks {
     private static final Pattern NAME = Pattern.compile("[a-z]([-a-z0-9]*[a-z0-9])?");
     private static final Pattern DIRECTIVE = Pattern.compile("[a-z][a-z0-9-]*");
 
     private SpecChecks() {}
 
-    /** What is wrong, why, and what to do; absent when all is well. */
+    /** Returns the first problem with its reason and remedy, or empty if the spec is valid. */
     static Optional<String> problem(RedisCluster cluster) {
         String name = cluster.getMetadata().getName();
         if (!NAME.matcher(name).matches() || name.length() > ResourceNames.LONGEST) {
-            return Optional.of("the name " + name + " cannot be part of the names of Services and pods: use at most "
-                    + ResourceNames.LONGEST + " lower-case letters, digits and dashes, beginning with a letter");
+            return Optional.of("the name " + name + " cannot be used in the names of Services and pods: use at most " + ResourceNames.LONGEST + " lower-case letters, digits and dashes, beginning with a letter");
         }
         Optional<String> backup =
                 Optional.ofNullable(cluster.getSpec().backup()).flatMap(SpecChecks::problem);
@@ -36,7 +38,10 @@ final class SpecChecks {
                 .map(text -> "redis.config: " + text);
     }
 
-    /** The schema has the same rules about the target, but an outdated CRD or API server does not enforce them. */
+    /**
+     * Validates the backup spec. The schema has the same rules about the target, but an outdated CRD or API server does
+     * not enforce them.
+     */
     private static Optional<String> problem(BackupSpec backup) {
         S3Spec s3 = backup.s3();
         if ((backup.volumeClaim() == null) == (s3 == null)) {
@@ -48,18 +53,18 @@ final class SpecChecks {
         return Schedule.problem(backup.schedule()).map(text -> "backup.schedule: " + text);
     }
 
-    /** The schema refuses most of {@link OwnDirectives} already. */
+    /** Validates one directive. The schema already rejects most of the {@link OwnDirectives}. */
     private static Optional<String> problem(String directive, JsonNode value) {
         if (!DIRECTIVE.matcher(directive).matches()) {
-            return Optional.of("'" + directive + "' is not a directive of redis.conf: write it in lower case, and its"
-                    + " arguments after the colon");
+            return Optional.of("'" + directive + "' is not a redis.conf directive: write the name in"
+                    + " lower case, and put its arguments after the colon");
         }
         if (OwnDirectives.contain(directive)) {
-            return Optional.of("'" + directive + "' is set by Slotkeeper: leave it out");
+            return Optional.of("'" + directive + "' is set by Slotkeeper: remove it");
         }
         Optional<String> argument = RedisSpec.argument(value).filter(text -> !text.contains("\n"));
         return argument.isEmpty()
-                ? Optional.of("'" + directive + "' needs its arguments in one line: text, a number, yes or no")
+                ? Optional.of("'" + directive + "' must be a single-line string, a number, yes or no")
                 : UnsafeValues.why(directive, argument.get())
                         .map(why -> "'" + directive + "' must not be '" + argument.get() + "': " + why);
     }

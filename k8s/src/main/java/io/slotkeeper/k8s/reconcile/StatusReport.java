@@ -20,7 +20,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** Gathers what a look at a cluster found, and turns it into its status. For one thread. */
+/** Collects the results of one reconciliation and builds the cluster's status from them. Not thread-safe. */
 final class StatusReport {
     private final RedisCluster cluster;
     private final RedisClusterStatus before;
@@ -54,12 +54,12 @@ final class StatusReport {
         return now;
     }
 
-    /** The status as it was. */
+    /** Returns the status from before this reconciliation. */
     RedisClusterStatus before() {
         return before;
     }
 
-    /** Nothing was done, or not all: a user must act. */
+    /** Reports that the reconciliation stopped early, and that the user must act. */
     void refused(String reason, String text) {
         stopped = Optional.of(reason);
         conditions.set(ConditionType.Degraded, true, reason, text);
@@ -67,7 +67,7 @@ final class StatusReport {
 
     void paused() {
         stopped = Optional.of("Paused");
-        conditions.set(ConditionType.Progressing, false, "Paused", "spec.paused is true: nothing is changed");
+        conditions.set(ConditionType.Progressing, false, "Paused", "spec.paused is true: no changes are applied");
     }
 
     void unreachable(String text) {
@@ -86,7 +86,7 @@ final class StatusReport {
         conditions.set(ConditionType.UpdateBlocked, true, reason, text);
     }
 
-    /** Adds to what is said of the roll. */
+    /** Appends a remark to the messages about the rolling update. */
     void waitsForRoll(String text) {
         rollingText += "; " + text;
         rollBlocked.ifPresent(blocked -> updateBlocked(blocked.reason().name(), blocked.text() + "; " + text));
@@ -114,7 +114,7 @@ final class StatusReport {
                         trouble -> conditions.set(ConditionType.BackupFailed, true, trouble.reason(), trouble.text()));
     }
 
-    /** What is there at the end of the look. */
+    /** Sets the conditions that follow from the state at the end of the reconciliation. */
     void seen(
             Optional<CoordinatorsView> seen,
             List<StatefulSet> sets,
@@ -125,7 +125,7 @@ final class StatusReport {
                 .flatMap(set -> PodTrouble.of(set, pods, whyNoPodIsMade).stream())
                 .findFirst();
         String text = view.map(CoordinatorsView::text)
-                .orElseGet(() -> unreachable.orElse("no coordinator has an address yet"));
+                .orElseGet(() -> unreachable.orElse("no coordinator pod has an IP address yet"));
         boolean serves = view.filter(CoordinatorsView::ready).isPresent();
         conditions.set(ConditionType.Ready, serves, serves ? "AllShardsServe" : notReadyReason(), text);
         String trouble = missing.map(why -> "; " + why).orElse("");
@@ -185,7 +185,10 @@ final class StatusReport {
                 conditions.toList());
     }
 
-    /** Those seen last, where coordinators have lost their map: a cluster without any counts as one whose pods have nothing to lose. */
+    /**
+     * Returns the shard summaries. Keeps the previous ones if the coordinators have lost their slot map: a status
+     * without shards means that the cluster was never formed, and that its pods have no data to lose.
+     */
     private List<ShardSummary> shards() {
         return view.map(StatusReport::summaries).filter(seen -> !seen.isEmpty()).orElse(before.shards());
     }

@@ -7,17 +7,17 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The Secret with the certificates of Redis. Static functions only. */
+/** Validates and reads the Secret that holds the TLS certificates of the Redis servers. */
 final class TlsSecret {
     private static final String AUTHORITY = "ca.crt";
 
     private TlsSecret() {}
 
-    /** Why it cannot be used, and what to do; absent when it can. */
+    /** Returns the problem and its remedy, or empty if the Secret is usable. */
     static Optional<String> problem(String name, Optional<Secret> secret) {
         if (secret.isEmpty()) {
             return Optional.of("tls.secretName is " + name + ", but there is no such Secret: create it with the keys"
-                    + " tls.crt, tls.key and ca.crt; nothing is changed until then");
+                    + " tls.crt, tls.key and ca.crt; no changes are applied until then");
         }
         String missing = Stream.of("tls.crt", "tls.key", AUTHORITY)
                 .filter(key -> secret.get().getData() == null
@@ -25,10 +25,10 @@ final class TlsSecret {
                 .collect(Collectors.joining(" and "));
         return missing.isEmpty()
                 ? Optional.empty()
-                : Optional.of("the Secret " + name + " lacks " + missing + ": add it, in PEM");
+                : Optional.of("the Secret " + name + " lacks " + missing + ": add the missing data in PEM format");
     }
 
-    /** The certificates that are trusted, in PEM. */
+    /** Returns the CA certificates in PEM format. */
     static String authority(Secret secret) {
         return new String(Base64.getDecoder().decode(secret.getData().get(AUTHORITY)), StandardCharsets.US_ASCII);
     }

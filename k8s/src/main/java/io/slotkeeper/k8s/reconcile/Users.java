@@ -17,11 +17,17 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
- * Has the ACL users of the spec declared, each at every look: coordinators change nothing when all is so already. Has those removed that
- * the spec had and has no more; other users are none of its business, so their names are noted before they are declared.
+ * Applies the ACL users of the spec as managed users, and removes those that the spec no longer lists.
+ *
+ * <p>Every reconciliation sends all users, and the coordinators change nothing if a user is up to date. Users from
+ * other sources must not be removed. So the names of the spec's users are recorded in the status before the users are
+ * created.
  */
 final class Users {
-    /** No node takes such a user. Every other failure may have come after the deed. */
+    /**
+     * The reason code which guarantees that the user was not created on any node. After any other failure, the user may
+     * exist.
+     */
     private static final String REFUSED = "DECLARATION_REFUSED";
 
     private final Function<String, Optional<Secret>> secrets;
@@ -29,7 +35,11 @@ final class Users {
     private final SortedSet<String> noted;
     private final List<String> problems = new ArrayList<>();
 
-    /** @param noted those that the spec had when they were declared */
+    /**
+     * Creates an instance for one reconciliation.
+     *
+     * @param noted the names that earlier reconciliations have recorded in the status
+     */
     Users(Function<String, Optional<Secret>> secrets, CoordinatorApi coordinators, Collection<String> noted) {
         this.secrets = secrets;
         this.coordinators = coordinators;
@@ -37,10 +47,10 @@ final class Users {
     }
 
     /**
-     * Has them declared, and others removed.
+     * Applies the given users, and removes the recorded users that are not among them.
      *
-     * @param note keeps names for good; called when there are new ones
-     * @return what is to be noted from now on
+     * @param note persists the names; called if there are new names, before those users are created
+     * @return the names to record from now on
      */
     List<String> declare(List<UserSpec> users, Consumer<List<String>> note) {
         SortedMap<String, String> rules = new TreeMap<>();
@@ -58,8 +68,8 @@ final class Users {
         }
         for (Map.Entry<String, String> user : rules.entrySet()) {
             String name = user.getKey();
-            Optional<String> failure = failure(name, () -> coordinators.declareUser(name, user.getValue()));
-            if (failure.filter(REFUSED::equals).isPresent() && !before.contains(name)) {
+            Optional<String> failureCode = failure(name, () -> coordinators.declareUser(name, user.getValue()));
+            if (failureCode.filter(REFUSED::equals).isPresent() && !before.contains(name)) {
                 noted.remove(name);
             }
         }
@@ -69,7 +79,7 @@ final class Users {
         return List.copyOf(noted);
     }
 
-    /** Code of what went wrong. */
+    /** Runs a request. Returns the reason code if it fails. */
     private Optional<String> failure(String name, Runnable request) {
         try {
             request.run();
@@ -80,7 +90,7 @@ final class Users {
         }
     }
 
-    /** What stands in the way of some, for people. */
+    /** Returns a message for each user that could not be applied or removed. */
     List<String> problems() {
         return problems;
     }

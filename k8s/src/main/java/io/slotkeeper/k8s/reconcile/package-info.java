@@ -1,2 +1,2 @@
-/** Brings what is in the API server to what the spec asks for, and says how far it is. */
+/** Reconciles the Kubernetes resources of a cluster with its spec, and reports the progress in its status. */
 package io.slotkeeper.k8s.reconcile;

@@ -3,15 +3,18 @@ package io.slotkeeper.k8s.redis;
 import java.io.IOException;
 import java.util.Optional;
 
-/** Which passwords running servers know. Methods block and may be called from any thread. */
+/** Checks which passwords a running Redis server accepts and uses. Methods block and may be called from any thread. */
 @FunctionalInterface
 public interface Logins {
     /**
-     * Logs in, and asks by which password the server itself logs in to its primary; absent when it refuses this one.
+     * Authenticates to a server and returns its {@code masterauth}, the password with which it authenticates to its
+     * primary.
      *
-     * @param address of the pod
-     * @param authority certificates in PEM, one of which has signed the server's; absent where servers speak no TLS
-     * @throws IOException if it does not answer, or not as a Redis server does
+     * @param address the IP address of the pod
+     * @param authority the CA certificates in PEM format, one of which has signed the server's certificate; empty if
+     *     the server does not use TLS
+     * @return empty if the server rejects the given password
+     * @throws IOException if the server does not respond, or the response is not that of a Redis server
      */
     Optional<String> passwordForOthers(String address, String password, Optional<String> authority) throws IOException;
 }

@@ -19,7 +19,10 @@ import java.util.Optional;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
 
-/** By the protocol of Redis (RESP 2): two commands on a connection of their own. Stateless. */
+/**
+ * Implements {@link Logins} by sending {@code AUTH} and {@code CONFIG GET masterauth} on a new RESP2 connection.
+ * Stateless.
+ */
 public final class RedisLogins implements Logins {
     private static final int TIMEOUT_MILLIS = 2000;
 
@@ -30,7 +33,7 @@ public final class RedisLogins implements Logins {
             plain.connect(new InetSocketAddress(address, Ports.REDIS), TIMEOUT_MILLIS);
             plain.setSoTimeout(TIMEOUT_MILLIS);
             Socket socket = authority.isPresent() ? secured(plain, address, authority.get()) : plain;
-            RespReader answers = new RespReader(new BufferedInputStream(socket.getInputStream()), "it");
+            RespReader answers = new RespReader(new BufferedInputStream(socket.getInputStream()), "the server");
             OutputStream out = socket.getOutputStream();
             out.write(new RespWriter().command("AUTH", password).toArray());
             Answer login = answers.read();
@@ -45,7 +48,7 @@ public final class RedisLogins implements Logins {
         }
     }
 
-    /** As servers do among themselves, it asks who has signed the certificate, not for which name. */
+    /** Wraps a socket in TLS. Verifies the CA but not the host name, as Redis servers do among themselves. */
     private static Socket secured(Socket plain, String address, String authority) throws IOException {
         try {
             KeyStore trusted = KeyStore.getInstance(KeyStore.getDefaultType());
@@ -66,7 +69,7 @@ public final class RedisLogins implements Logins {
 
     private static void expect(String wanted, Answer answer) throws IOException {
         if (!answer.toString().equals(wanted)) {
-            throw new IOException("it answers " + answer);
+            throw new IOException("unexpected reply " + answer);
         }
     }
 }

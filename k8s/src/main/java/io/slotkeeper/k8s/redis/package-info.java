@@ -1,2 +1,2 @@
-/** The running Redis servers as the operator sees them: which passwords they know. */
+/** The Kubernetes operator's direct access to running Redis servers, which it uses to check their passwords. */
 package io.slotkeeper.k8s.redis;

@@ -13,21 +13,21 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The Secret with what the coordinators want of whoever changes something. The operator makes it once; afterwards it is the user's.
- * Static functions only.
+ * Creates and reads the Secret that holds the tokens for the coordinators' API. The Kubernetes operator creates the
+ * Secret once and never changes it, so users may edit it.
  */
 public final class ApiTokens {
-    /** The file of tokens that the coordinators read. */
+    /** The key of the token file that the coordinators read. */
     static final String FILE = "tokens";
 
-    /** The token that the operator, the hook of a pod and {@code kubectl exec} show. */
+    /** The key of the admin token, which the operator, the preStop hook and commands under {@code kubectl exec} use. */
     static final String ADMIN = "admin";
 
     private static final int BYTES = 32;
 
     private ApiTokens() {}
 
-    /** A new one, by which everybody may read and one token allows changes. */
+    /** Returns a new Secret that allows anonymous reads and has one random admin token. */
     public static Secret make(RedisCluster cluster, SecureRandom random) {
         byte[] token = new byte[BYTES];
         random.nextBytes(token);
@@ -45,7 +45,7 @@ public final class ApiTokens {
                 .build();
     }
 
-    /** Why it cannot be used, and what to do; absent when it can. */
+    /** Returns the problem and its remedy, or empty if the Secret is usable. */
     public static Optional<String> problem(Secret secret) {
         String missing = Stream.of(FILE, ADMIN)
                 .filter(key -> data(secret, key).isEmpty())
@@ -53,10 +53,11 @@ public final class ApiTokens {
         return missing.isEmpty()
                 ? Optional.empty()
                 : Optional.of("the Secret " + secret.getMetadata().getName() + " lacks " + missing
-                        + ": add it, or delete the Secret, and the operator makes a new one");
+                        + ": add the missing data, or delete the Secret so"
+                                + " that the Kubernetes operator creates a new one");
     }
 
-    /** The token that allows changes. */
+    /** Returns the admin token. */
     public static Optional<String> admin(Secret secret) {
         return data(secret, ADMIN)
                 .map(text -> new String(Base64.getDecoder().decode(text), StandardCharsets.UTF_8).strip());

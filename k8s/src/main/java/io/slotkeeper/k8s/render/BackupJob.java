@@ -15,11 +15,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
-/** A CronJob that runs {@code slotkeeper backup}, as a crontab does on plain hosts. */
+/** Renders the CronJob that runs {@code slotkeeper backup}. */
 final class BackupJob {
-    /** One that could not begin for so long waits for the next time. */
+    /** A backup that cannot start within this time is skipped until the next scheduled time. */
     private static final long LATEST_START_SECONDS = 3600;
-    /** Pods that cannot start would keep all later backups from beginning. */
+    /** The deadline of a Job. Without it, a pod that cannot start would block all later backups. */
     private static final long LONGEST_SECONDS = 86_400;
 
     private static final int RETRIES = 2;
@@ -31,7 +31,7 @@ final class BackupJob {
     private final TopologyAccess access;
     private final BackupTarget target;
 
-    /** Of a cluster whose spec asks for backups. */
+    /** Creates the renderer. The spec must have a {@code backup} section. */
     BackupJob(Request request) {
         this.request = request;
         this.spec = request.spec();
@@ -95,13 +95,16 @@ final class BackupJob {
                 .withWorkingDir(target.workingDirectory().orElse(null))
                 .withResources(target.resources())
                 .withSecurityContext(Pods.containerSecurity())
-                // So the operator learns why one has failed.
+                // This policy lets the operator report why a backup has failed.
                 .withTerminationMessagePolicy("FallbackToLogsOnError")
                 .withVolumeMounts(access.mounts(mounts))
                 .build();
     }
 
-    /** The first four are about backups; docs/kubernetes.md has others put in their place for a restore. */
+    /**
+     * Returns the container arguments. The first four are specific to backups: the restore recipe in docs/kubernetes.md
+     * replaces them by position.
+     */
     private List<String> arguments() {
         List<String> arguments = new ArrayList<>(List.of(
                 "backup",

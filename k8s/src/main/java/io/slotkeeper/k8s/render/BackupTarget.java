@@ -14,12 +14,12 @@ sealed interface BackupTarget permits S3Target, VolumeTarget {
         return backup.s3() == null ? new VolumeTarget(backup.volumeClaim(), names) : new S3Target(backup.s3(), names);
     }
 
-    /** The value of {@code backup --to}. */
+    /** Returns the value for {@code backup --to}. */
     String location();
 
     List<Volume> volumes();
 
-    /** Mount paths by volume name. */
+    /** Returns the mount paths, keyed by volume name. */
     Map<String, String> mounts();
 
     ResourceRequirements resources();
@@ -28,12 +28,12 @@ sealed interface BackupTarget permits S3Target, VolumeTarget {
         return List.of();
     }
 
-    /** Empty for the account of the cluster's other pods. */
+    /** Returns the service account, or empty to use that of the cluster's other pods. */
     default Optional<String> serviceAccount() {
         return Optional.empty();
     }
 
-    /** Empty for the directory of the image. */
+    /** Returns the working directory, or empty to use that of the image. */
     default Optional<String> workingDirectory() {
         return Optional.empty();
     }

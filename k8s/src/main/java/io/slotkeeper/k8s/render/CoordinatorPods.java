@@ -23,13 +23,15 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * The StatefulSet of the coordinators. They know each other by the names of their pods, since addresses change. A new group
- * forms only once all are there, so they start together; changes are rolled out one pod after the other.
+ * Renders the StatefulSet and the ConfigMap of the coordinators.
+ *
+ * <p>The coordinators address each other by the DNS names of their pods, because IP addresses change. The pods start in
+ * parallel, because a new Raft group forms only when all its members are up. Updates restart one pod at a time.
  */
 final class CoordinatorPods {
     private static final String DATA_DIR = "/data";
     private static final String CONFIG_DIR = "/etc/slotkeeper/coordinator";
-    /** The leader hands over, the log is closed. */
+    /** The time for a terminating coordinator to transfer the leadership and close its log. */
     private static final long GRACE_SECONDS = 30;
 
     private final Request request;
@@ -50,7 +52,7 @@ final class CoordinatorPods {
         PodTemplateSpec template = template();
         String digest = Digest.of(template);
         Map<String, String> annotations = new TreeMap<>(Map.of(ResourceNames.RENDERED, digest));
-        // Not in the digest: no maintenance window is waited for.
+        // This annotation is not part of the hash, so a change of it does not wait for a maintenance window.
         request.firstSize().ifPresent(size -> annotations.put(ResourceNames.FIRST_SIZE, size));
         template.getMetadata().setAnnotations(annotations);
         return new StatefulSetBuilder()
@@ -75,9 +77,13 @@ final class CoordinatorPods {
     }
 
     /**
-     * Outside the maintenance windows the pods that run stay what they were, also when they come back. Those of higher ordinals
-     * cannot start: they follow the template. While one is away the StatefulSet restarts none, and what comes back is new: a
-     * partition would do the first, but keep that pod what it was.
+     * Returns the update strategy.
+     *
+     * <p>Outside the maintenance windows, a partition keeps the running pods on their old template, even if they are
+     * recreated. The outdated pods above the partition cannot start, so they get the new template.
+     *
+     * <p>While a coordinator is unavailable, {@code OnDelete} stops all restarts, and a recreated pod gets the new
+     * template. A partition would also stop the restarts, but would keep that pod on the old template.
      */
     private StatefulSetUpdateStrategy strategy(String digest) {
         int partition = request.windowOpen() ? 0 : firstThatFollows(digest);
@@ -128,7 +134,8 @@ final class CoordinatorPods {
                 .withEnv(
                         Pods.fact("POD_IP", "status.podIP"),
                         Pods.fact("POD_NAME", "metadata.name"),
-                        // No argument: the first release would not start with one that it does not know.
+                        // An environment variable instead of a flag, because the first release does not start with an
+                        // unknown flag.
                         Pods.env("SLOTKEEPER_GROUPING", "names"),
                         Pods.javaOptions(),
                         Pods.apiToken())
@@ -141,10 +148,11 @@ final class CoordinatorPods {
                 .withResources(Objects.requireNonNullElseGet(
                         coordinators.resources(), () -> Pods.resources("250m", "512Mi", "1280Mi")))
                 .withSecurityContext(Pods.containerSecurity())
-                // Those of the first release answer once their group is there, and may wait for others that cannot
-                // start: for an hour.
+                // Allow an hour: coordinators of the first release respond only when their group has formed, and may be
+                // waiting for others that cannot start.
                 .withStartupProbe(Pods.http("/health/live", Ports.HTTP, 2, 1800))
-                // The next one is restarted when this one serves, not when its process works.
+                // A rolling update must restart the next coordinator only when this one is serving, not as soon as its
+                // process runs.
                 .withReadinessProbe(Pods.http("/health/live?serving", Ports.HTTP, 5, 2))
                 .withLivenessProbe(Pods.http("/health/live", Ports.HTTP, 10, 6))
                 .withVolumeMounts(
@@ -174,7 +182,7 @@ final class CoordinatorPods {
                 "--promote-partitioned=" + failover.promotePartitioned(),
                 "--write-safety=" + failover.writeSafety().name().toLowerCase(Locale.ROOT)));
         if (coordinators.count() > 1) {
-            // A claim is bound to its volume for good: what comes back empty was lost.
+            // A claim stays bound to its volume, so an empty data directory means that the data was lost.
             arguments.add("--replace-when-empty");
         }
         arguments.add("--peers="
@@ -185,8 +193,8 @@ final class CoordinatorPods {
     }
 
     /**
-     * The configuration file: what counts only until the cluster is formed. For so long {@link ResourceNames#FIRST_SIZE} restarts
-     * the pods when it changes.
+     * Renders the configuration file with the initial cluster size, which matters only until the cluster is formed.
+     * Until then, the {@link ResourceNames#FIRST_SIZE} annotation restarts the pods when the size changes.
      */
     ConfigMap configuration() {
         return new ConfigMapBuilder()
@@ -197,7 +205,7 @@ final class CoordinatorPods {
                 .build();
     }
 
-    /** {@code host:port} of every coordinator, with commas. */
+    /** Returns the {@code host:port} of all coordinators, separated by commas. */
     static String addresses(Request request, int port) {
         ResourceNames names = request.names();
         return names.coordinatorIds(request.spec().coordinators().count()).stream()
@@ -205,7 +213,7 @@ final class CoordinatorPods {
                 .collect(Collectors.joining(","));
     }
 
-    /** Base addresses of their REST interfaces, with commas. */
+    /** Returns the REST base URLs of all coordinators, separated by commas. */
     static String urls(Request request) {
         ResourceNames names = request.names();
         return names.coordinatorIds(request.spec().coordinators().count()).stream()

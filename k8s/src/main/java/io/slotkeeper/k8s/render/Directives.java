@@ -14,17 +14,19 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
- * Directives of {@code redis.conf} that are not the operator's own, with their arguments. Immutable.
+ * The user-configurable {@code redis.conf} directives of a cluster, with their arguments. Immutable.
  *
- * @param written what a pod that starts now reads
- * @param counted what the fingerprint of pods is made of. It differs from the above in what was changed while servers ran
- * @param undeclared names of those that were changed before the cluster was formed, and that servers may run without
+ * @param written the directives in the file that a starting pod reads
+ * @param counted the directives that go into the pod template hash; they lack the changes that were applied at runtime,
+ *     so that those changes restart no pod
+ * @param undeclared the names of directives that changed before the cluster was formed, and that running servers may
+ *     not have yet
  */
 public record Directives(
         SortedMap<String, String> written, SortedMap<String, String> counted, SortedSet<String> undeclared) {
-    /** Annotation with what is counted. */
+    /** The annotation that stores the hashed directives. */
     private static final String COUNTED = "slotkeeper.io/counted-directives";
-    /** Annotation with what is undeclared; not there when nothing is. */
+    /** The annotation that stores the names of the pending directives. It is omitted if there are none. */
     private static final String UNDECLARED = "slotkeeper.io/undeclared-directives";
 
     public Directives {
@@ -33,13 +35,13 @@ public record Directives(
         undeclared = Collections.unmodifiableSortedSet(new TreeSet<>(undeclared));
     }
 
-    /** Those of pods that start with everything that the user asks for. */
+    /** Returns the directives for pods that start with exactly what the spec says. */
     public static Directives of(RedisClusterSpec spec) {
         SortedMap<String, String> wanted = wanted(spec);
         return new Directives(wanted, wanted, Collections.emptySortedSet());
     }
 
-    /** What users ask for, and what holds where they say nothing. */
+    /** Returns the directives of the spec, with defaults for {@code appendonly} and {@code save}. */
     public static SortedMap<String, String> wanted(RedisClusterSpec spec) {
         SortedMap<String, String> lines = new TreeMap<>();
         lines.put("appendonly", spec.storage() == null ? "no" : "yes");
@@ -48,18 +50,21 @@ public record Directives(
         return lines;
     }
 
-    /** What stands in the file that pods read, with the operator's own. */
+    /**
+     * Returns all directives in the {@code redis.conf} of a ConfigMap, including those that the Kubernetes operator
+     * sets.
+     */
     public static SortedMap<String, String> writtenIn(ConfigMap file) {
         return parse(file.getData().getOrDefault("redis.conf", ""));
     }
 
-    /** What was counted when a resource was rendered; absent for those of the first release. */
+    /** Returns the hashed directives that a resource records, or empty if the first release rendered the resource. */
     public static Optional<SortedMap<String, String>> countedFor(HasMetadata resource) {
         return Optional.ofNullable(resource.getMetadata().getAnnotations().get(COUNTED))
                 .map(Directives::parse);
     }
 
-    /** What was undeclared when a resource was rendered. */
+    /** Returns the names of the pending directives that a resource records. */
     public static List<String> undeclaredFor(HasMetadata resource) {
         return resource.getMetadata()
                 .getAnnotations()
@@ -68,12 +73,15 @@ public record Directives(
                 .toList();
     }
 
-    /** Fingerprint of what is written, for as long as pods may have started with something else that nobody corrects. */
+    /**
+     * Returns a hash of the written directives while some are pending, because pods may then have started with values
+     * that nothing corrects yet. Returns empty otherwise.
+     */
     Optional<String> correction() {
         return undeclared.isEmpty() ? Optional.empty() : Optional.of(Digest.of(written));
     }
 
-    /** Has a resource remember what is counted and what is undeclared. */
+    /** Records the hashed and the pending directives in the annotations of a resource. */
     void noteIn(HasMetadata resource) {
         resource.getMetadata().getAnnotations().put(COUNTED, text(counted));
         if (!undeclared.isEmpty()) {
@@ -81,7 +89,7 @@ public record Directives(
         }
     }
 
-    /** As lines of {@code redis.conf}. */
+    /** Formats directives as lines of {@code redis.conf}. */
     static String text(Map<String, String> lines) {
         return lines.entrySet().stream()
                 .map(line -> line.getKey() + " " + line.getValue() + "\n")

@@ -8,9 +8,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** What Prometheus and Grafana get, when they are asked for. */
+/** Renders the optional ServiceMonitor for Prometheus and the dashboard ConfigMap for Grafana. */
 final class Monitoring {
-    /** Of the Prometheus operator. */
+    /** The API version of the Prometheus operator's resources. */
     static final String API = "monitoring.coreos.com/v1";
 
     private final ResourceNames names;

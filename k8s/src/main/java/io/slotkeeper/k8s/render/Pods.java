@@ -32,9 +32,15 @@ import io.slotkeeper.k8s.api.PlacementSpec.Spread;
 import io.slotkeeper.k8s.api.RedisClusterSpec;
 import java.util.Map;
 
-/** What the pods of Redis and of coordinators have in common: the "restricted" security standard, spreading, probes. */
+/**
+ * Builds the parts that all pods share: the settings for the "restricted" Pod Security Standard, spreading, volumes and
+ * probes.
+ */
 final class Pods {
-    /** A tag names one image for good, and an image may be on the machine and in no registry. */
+    /**
+     * The image pull policy. Tags are never reused, and an image may exist on the Kubernetes node without being in any
+     * registry.
+     */
     static final String PULL = "IfNotPresent";
 
     private static final long USER = 999;
@@ -43,7 +49,7 @@ final class Pods {
 
     private Pods() {}
 
-    /** A pod of the cluster, without containers. */
+    /** Returns the common pod spec, without containers. */
     static PodSpec anywhere(Request request) {
         RedisClusterSpec spec = request.spec();
         return new PodSpecBuilder()
@@ -57,7 +63,7 @@ final class Pods {
                 .build();
     }
 
-    /** The same, apart from others of its kind. */
+    /** Returns the common pod spec with constraints that spread the selected pods over Kubernetes nodes and zones. */
     static PodSpec spread(Request request, Map<String, String> selector) {
         PlacementSpec placement = request.spec().placement();
         return new PodSpecBuilder(anywhere(request))
@@ -66,7 +72,10 @@ final class Pods {
                 .build();
     }
 
-    /** Nobody special: the user of the Redis images, which the agent must share to kill a hung server. */
+    /**
+     * Runs the pod as the unprivileged user of the Redis images. The agent must run as the same user to kill a hung
+     * server.
+     */
     private static PodSecurityContext podSecurity() {
         return new PodSecurityContextBuilder()
                 .withRunAsNonRoot(true)
@@ -90,7 +99,7 @@ final class Pods {
                 .build();
     }
 
-    /** Never, or rather not, on the machine of another pod of this kind. */
+    /** Returns the required or preferred anti-affinity that keeps the selected pods on different Kubernetes nodes. */
     private static Affinity apart(Map<String, String> selector, Spread hosts) {
         PodAffinityTerm sameHost = new PodAffinityTermBuilder()
                 .withTopologyKey(HOST)
@@ -114,7 +123,7 @@ final class Pods {
                         .build();
     }
 
-    /** As evenly as possible over the zones. */
+    /** Returns the constraint that spreads the selected pods evenly over the zones. */
     private static TopologySpreadConstraint overZones(Map<String, String> selector, PlacementSpec placement) {
         return new TopologySpreadConstraintBuilder()
                 .withMaxSkew(1)
@@ -134,17 +143,17 @@ final class Pods {
                 .build();
     }
 
-    /** A pod that comes back has another address: Java must not remember the old one for its usual 30 s. */
+    /** Shortens the JVM's DNS cache from its default of 30 s, because a recreated pod has a new IP address. */
     static EnvVar javaOptions() {
         return env("SLOTKEEPER_JAVA_OPTS", "-Dsun.net.inetaddr.ttl=2 -Dsun.net.inetaddr.negative.ttl=0");
     }
 
-    /** Where containers find {@link ApiTokens}. */
+    /** The mount path of the {@link ApiTokens} Secret. */
     static final String API_DIR = "/etc/slotkeeper/api";
 
     static final String API_VOLUME = "api";
 
-    /** For commands of people in the container. */
+    /** Points {@code slotkeeper} commands that users run in the container to the admin token. */
     static EnvVar apiToken() {
         return env("SLOTKEEPER_API_TOKEN_FILE", API_DIR + "/" + ApiTokens.ADMIN);
     }
@@ -206,7 +215,7 @@ final class Pods {
         return new EnvVarBuilder().withName(name).withValue(value).build();
     }
 
-    /** A fact about the pod, as environment variable. */
+    /** Returns an environment variable that takes its value from a pod field through the downward API. */
     static EnvVar fact(String name, String fieldPath) {
         return new EnvVarBuilder()
                 .withName(name)

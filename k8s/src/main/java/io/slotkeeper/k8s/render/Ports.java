@@ -1,24 +1,24 @@
 package io.slotkeeper.k8s.render;
 
-/** Ports of the pods; each pod has an address of its own, so all have the same. */
+/** The container ports. Each pod has its own IP address, so all pods use the same port numbers. */
 public final class Ports {
-    /** Redis clients. */
+    /** The Redis client port. */
     public static final int REDIS = 6379;
-    /** Redis cluster bus. */
+    /** The Redis cluster bus port. */
     public static final int REDIS_BUS = 16_379;
-    /** REST, WebSocket and metrics of a coordinator. */
+    /** The coordinator's port for REST, WebSocket and metrics. */
     public static final int HTTP = 8080;
-    /** Health and metrics of an agent. */
+    /** The agent's port for health checks and metrics. */
     public static final int AGENT_HTTP = 8081;
-    /** Membership of coordinators. */
+    /** The coordinator's Hazelcast membership port. */
     public static final int CLUSTER = 5701;
-    /** Membership of agents. */
+    /** The agent's Hazelcast membership port. */
     public static final int AGENT_CLUSTER = 5711;
-    /** Where a coordinator tells clients of Redis Cluster and of Sentinel of the nodes. */
+    /** The coordinator's topology port, where Redis Cluster and Sentinel clients discover the nodes. */
     public static final int TOPOLOGY = 26_379;
-    /** The same for clients outside Kubernetes. */
+    /** The topology port for clients outside Kubernetes. */
     public static final int TOPOLOGY_OUTSIDE = 26_380;
-    /** Consensus. */
+    /** The coordinator's Raft port. */
     public static final int RAFT = 6701;
 
     private Ports() {}

@@ -14,7 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** Disruption budgets, network policies, and an account without rights. */
+/** Renders the PodDisruptionBudgets, the NetworkPolicies and the pods' ServiceAccount. */
 final class Protection {
     private final Request request;
     private final ResourceNames names;
@@ -24,7 +24,7 @@ final class Protection {
         this.names = request.names();
     }
 
-    /** Pods talk to no API server: no token, no role. */
+    /** Returns the pods' ServiceAccount. It has no token and no role, because the pods never call the API server. */
     ServiceAccount account() {
         return new ServiceAccountBuilder()
                 .withMetadata(names.metadata(names.account(), names.labels()))
@@ -32,7 +32,10 @@ final class Protection {
                 .build();
     }
 
-    /** One pod of a shard at a time; the next one only when the first is back and in sync. A pod that is not selected counts as missing. */
+    /**
+     * Returns the budget that allows one pod of a shard to be evicted at a time. The next eviction must wait until that
+     * pod is back in sync: the selector excludes joining pods, so they count as missing.
+     */
     PodDisruptionBudget shardBudget(int shard) {
         PodDisruptionBudget budget = budget(names.shardSet(shard), ResourceNames.REDIS, names.selector(shard));
         budget.getSpec()
@@ -42,7 +45,11 @@ final class Protection {
         return budget;
     }
 
-    /** Such a pod may have got the only copy of its shard while the operator was away. One that is not ready holds up no drain. */
+    /**
+     * Returns the budget that forbids the eviction of joining pods. Such a pod may have become the only holder of its
+     * shard's data while the Kubernetes operator was down. A pod that is not ready can always be evicted, so it does
+     * not block a node drain.
+     */
     PodDisruptionBudget joiningBudget() {
         PodDisruptionBudget budget = budget(names.nodes(), ResourceNames.REDIS, names.selector(ResourceNames.REDIS));
         budget.getSpec().getSelector().getMatchLabels().put(ResourceNames.JOINING, "true");
@@ -51,7 +58,7 @@ final class Protection {
         return budget;
     }
 
-    /** One coordinator at a time. */
+    /** Returns the budget that allows one coordinator to be evicted at a time. */
     PodDisruptionBudget coordinatorBudget() {
         return budget(names.coordinators(), ResourceNames.COORDINATOR, names.selector(ResourceNames.COORDINATOR));
     }
@@ -68,7 +75,10 @@ final class Protection {
                 .build();
     }
 
-    /** Everybody may use Redis, REST, stream, metrics and the topology port; the cluster's own pods may use everything. */
+    /**
+     * Returns the NetworkPolicies. Any source may reach the Redis, REST, stream, metrics and topology ports. The
+     * cluster's own pods may reach all ports.
+     */
     List<NetworkPolicy> policies() {
         int bridge = request.spec().coordinators().bridgePort();
         List<Integer> coordinatorPorts = new ArrayList<>(List.of(Ports.HTTP));

@@ -12,7 +12,10 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** The ConfigMap that every Redis pod mounts: its {@code redis.conf} and the scripts of its container. */
+/**
+ * Renders the ConfigMap that every Redis pod mounts. It holds {@code redis.conf} and the scripts of the Redis
+ * container.
+ */
 final class RedisConfig {
     private static final String[] SCRIPTS = {"start.sh", "ready.sh", "leave.sh"};
 
@@ -28,7 +31,7 @@ final class RedisConfig {
         return files;
     }
 
-    /** File contents by name. */
+    /** Returns the file contents, keyed by file name. */
     static Map<String, String> data(Request request, SortedMap<String, String> directives) {
         Map<String, String> data = new TreeMap<>();
         data.put("redis.conf", redisConf(request, directives));
@@ -38,10 +41,10 @@ final class RedisConfig {
         return data;
     }
 
-    /** The last line wins: ours come after the user's. */
+    /** Renders {@code redis.conf}. Slotkeeper's directives come after the user's, because the last line wins. */
     private static String redisConf(Request request, SortedMap<String, String> directives) {
         Map<String, String> lines = new LinkedHashMap<>();
-        // These first, as ever: another order would be another fingerprint.
+        // These two must stay first: a different order would change the template hash and restart all pods.
         List.of("appendonly", "save").forEach(name -> lines.put(name, directives.get(name)));
         lines.putAll(directives);
         lines.put("port", request.spec().tls() == null ? Integer.toString(Ports.REDIS) : "0");
@@ -66,7 +69,7 @@ final class RedisConfig {
     static String resource(String name) {
         try (InputStream in = RedisConfig.class.getResourceAsStream(name)) {
             if (in == null) {
-                throw new IllegalStateException(name + " is missing in this program");
+                throw new IllegalStateException(name + " is missing from the class path");
             }
             return new String(in.readAllBytes(), StandardCharsets.UTF_8);
         } catch (IOException e) {

@@ -25,19 +25,20 @@ import java.util.Objects;
 import java.util.TreeMap;
 
 /**
- * A StatefulSet of Redis pods for each shard. Its pods are replaced by the operator only ({@code OnDelete}).
+ * Renders one StatefulSet of Redis pods for each shard. Its update strategy is {@code OnDelete}, so only the Kubernetes
+ * operator replaces pods for an update.
  *
- * <p>A pod has two containers that share their processes: {@code redis}, and the {@code agent} as a sidecar that starts
- * before it and ends after it. Both have a hook that runs before a pod ends: the agent hands the shard over, and redis waits
- * for that.
+ * <p>A pod has two containers that share a process namespace: {@code redis}, and the {@code agent} sidecar, which
+ * starts before Redis and stops after it. Both have a preStop hook. The agent's hook switches the shard over, and the
+ * Redis hook waits for that.
  */
 final class RedisPods {
     private static final String CONF_DIR = "/etc/slotkeeper/redis";
     static final String AUTH_DIR = "/etc/slotkeeper/auth";
-    /** Its files change with the Secret; agents have the servers read them again. */
+    /** The mount path of the TLS Secret. When its files change, the agents make the servers reload them. */
     static final String TLS_DIR = "/etc/slotkeeper/tls";
 
-    /** How agents and backups log in to servers, and trust them. */
+    /** The arguments with which agents and backups authenticate to the servers and verify their certificates. */
     static final String PASSWORD_ARGUMENT = "--redis-password-file=" + AUTH_DIR + "/password";
 
     static final List<String> TLS_ARGUMENTS = List.of(
@@ -51,9 +52,9 @@ final class RedisPods {
     private static final String DATA_DIR = "/data";
     private static final String TMP_DIR = "/tmp";
     private static final String DATA = "data";
-    /** How long a pod that ends may take to hand over. */
+    /** The time that a terminating pod has for the switchover. */
     private static final int LEAVE_SECONDS = 25;
-    /** Handing over, then what Redis needs to write its data. */
+    /** The termination grace period: time for the switchover, plus time for Redis to persist its data. */
     private static final long GRACE_SECONDS = 120;
 
     private final Request request;
@@ -92,7 +93,7 @@ final class RedisPods {
                 .withVolumeClaimTemplates(claims())
                 .endSpec()
                 .build();
-        // Also here, should somebody delete the ConfigMap.
+        // The StatefulSet also records the directives, in case the ConfigMap is deleted.
         request.directives().noteIn(set);
         return set;
     }
@@ -114,12 +115,15 @@ final class RedisPods {
         Map<String, String> annotations = new TreeMap<>(Map.of(ResourceNames.RENDERED, digest(template)));
         request.directives().correction().ifPresent(file -> annotations.put(ResourceNames.CORRECTED, file));
         template.getMetadata().setAnnotations(annotations);
-        // Not in the digest: a pod without it has no need to be replaced.
+        // The label is not part of the hash, because a pod that lacks it does not need to be replaced.
         template.getMetadata().getLabels().put(ResourceNames.JOINING, "true");
         return template;
     }
 
-    /** Of all that a pod is made of, the files and the password included: they are read at its start only. What servers take while they run stays as it was. */
+    /**
+     * Returns the hash of everything that defines a pod. It includes the configuration files and the password, because
+     * a pod reads them only at startup. Directives that were changed at runtime do not affect it.
+     */
     private String digest(PodTemplateSpec template) {
         return Digest.of(
                 List.of(template, RedisConfig.data(request, request.directives().counted()), request.secretDigest()));
@@ -134,7 +138,8 @@ final class RedisPods {
                 .withPorts(Pods.port("redis", Ports.REDIS), Pods.port("bus", Ports.REDIS_BUS))
                 .withResources(Objects.requireNonNullElseGet(spec.redis().resources(), RedisPods::leastOfRedis))
                 .withSecurityContext(Pods.containerSecurity())
-                // No liveness probe: the agent tells a hung server from a busy one, and kills it when that is right.
+                // No liveness probe: the agent can distinguish a hung server from a busy one, and kills the server when
+                // appropriate.
                 .withNewReadinessProbe()
                 .withNewExec()
                 .withCommand("sh", CONF_DIR + "/ready.sh")
@@ -173,7 +178,10 @@ final class RedisPods {
         return environment;
     }
 
-    /** Coordinators before 0.3 do not form a shard from fenced nodes. A spec may still pin their image. */
+    /**
+     * Returns whether the servers can start fenced. Coordinators before 0.3 do not form a shard from fenced nodes, and
+     * a spec may still pin their image.
+     */
     private boolean supportsBootGuard() {
         return !Objects.requireNonNullElse(
                         spec.coordinators().image(), request.images().coordinator())
@@ -188,12 +196,14 @@ final class RedisPods {
                 .withImagePullPolicy(Pods.PULL)
                 .withRestartPolicy("Always")
                 .withArgs(agentArguments())
-                // The name also for the hook below, whose words are not expanded.
+                // The name is passed in the environment so that the preStop hook gets it too. Kubernetes does not
+                // expand variables in hook commands.
                 .withEnv(agentEnvironment())
                 .withPorts(Pods.port("agent-http", Ports.AGENT_HTTP))
                 .withResources(Objects.requireNonNullElseGet(spec.agent().resources(), RedisPods::usualResources))
                 .withSecurityContext(Pods.containerSecurity())
-                // An agent answers once it has found a coordinator, and may wait for one: five minutes.
+                // Allow five minutes: an agent responds only after it has found a coordinator, and may have to wait for
+                // one.
                 .withLivenessProbe(Pods.http("/health/live", Ports.AGENT_HTTP, 10, 30))
                 .withNewLifecycle()
                 .withNewPreStop()
@@ -211,7 +221,8 @@ final class RedisPods {
         List<EnvVar> environment = new ArrayList<>(
                 List.of(fact("POD_IP", "status.podIP"), fact("SLOTKEEPER_NAME", "metadata.name"), Pods.javaOptions()));
         if (spec.network().outside() != null) {
-            // No argument: an agent of the first release would not start with one that it does not know.
+            // An environment variable instead of a flag, because an agent of the first release does not start with an
+            // unknown flag.
             environment.addAll(List.of(
                     fact("POD_NAME", "metadata.name"),
                     fact("HOST_IP", "status.hostIP"),
@@ -220,14 +231,20 @@ final class RedisPods {
         return environment;
     }
 
-    /** Without a request a server would get no processor time beside containers that have one. */
+    /**
+     * Returns the default resources of the Redis container. Without a CPU request, the server would be starved by
+     * containers that have one.
+     */
     private static ResourceRequirements leastOfRedis() {
         return new ResourceRequirementsBuilder()
                 .addToRequests("cpu", new Quantity("250m"))
                 .build();
     }
 
-    /** The hook is a second JVM in the same container, when it counts most. */
+    /**
+     * Returns the default resources of the agent container. They leave room for the preStop hook, which runs a second
+     * JVM in that container at a critical moment.
+     */
     private static ResourceRequirements usualResources() {
         return Pods.resources("100m", "128Mi", "384Mi");
     }

@@ -8,25 +8,29 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * All resources of a cluster, in the order in which they are applied. Pure.
+ * Renders all resources of a cluster, in the order in which they are applied. Performs no I/O.
  *
  * <pre>
- * ServiceAccount    pods                       no token, no rights
- * ConfigMap         nodes, coordinator         redis.conf and scripts; size of a new cluster
- * Service           CLUSTER, stream            for clients of Redis; for REST and the slot map's stream
- * Service           nodes, coordinator         headless: how pods find each other
- * NetworkPolicy     nodes, coordinator         unless network.policies is false
- * PodDisruptionBudget  each StatefulSet        one pod at a time
- * PodDisruptionBudget  nodes                   none of the pods that are joining
- * StatefulSet       coordinator, shard-0 …
- * CronJob           backup                     when asked for
- * ServiceMonitor, ConfigMap dashboard          when asked for
+ * kind                 name                   purpose
+ * ServiceAccount       pods                   has no token and no permissions
+ * ConfigMap            nodes                  redis.conf and the container scripts
+ * ConfigMap            coordinator            the initial cluster size
+ * Service              CLUSTER                entry point for Redis clients
+ * Service              stream                 REST and the slot map stream
+ * Service              nodes, coordinator     headless, for discovery between pods
+ * NetworkPolicy        nodes, coordinator     unless network.policies is false
+ * PodDisruptionBudget  nodes                  forbids the eviction of joining pods
+ * PodDisruptionBudget  one per StatefulSet    allows one eviction at a time
+ * StatefulSet          coordinator, shard-N
+ * CronJob              backup                 if the spec has backups
+ * ServiceMonitor       CLUSTER                if monitoring.serviceMonitor is true
+ * ConfigMap            dashboard              if monitoring.dashboard is true
  * </pre>
  */
 public final class Rendering {
     private Rendering() {}
 
-    /** The resources; each names the cluster as its owner, so that they go when it goes. */
+    /** Returns the resources. Each has the cluster as its owner, so Kubernetes deletes it together with the cluster. */
     public static List<HasMetadata> of(Request request) {
         List<HasMetadata> all = new ArrayList<>();
         Protection protection = new Protection(request);
@@ -60,7 +64,10 @@ public final class Rendering {
         return all;
     }
 
-    /** The fingerprint stands for the whole: what differs from it in the API server is applied again. */
+    /**
+     * Adds the owner reference and a hash of the whole resource. A live resource with a different hash is applied
+     * again.
+     */
     private static void finish(HasMetadata resource, RedisCluster cluster) {
         resource.getMetadata().setOwnerReferences(List.of(owner(cluster)));
         String digest = Digest.of(resource);

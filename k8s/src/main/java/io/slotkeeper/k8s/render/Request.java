@@ -8,18 +8,23 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 
 /**
- * What is to be rendered.
+ * The inputs for rendering the resources of one cluster.
  *
- * @param cluster with its spec
- * @param images of the installation
- * @param podsBySet pods by the number of their StatefulSet: those that the spec asks for, and those that are still used
- * @param directives of {@code redis.conf}
- * @param secretDigest of the password's Secret; empty without one
- * @param windowOpen whether changes may be rolled out at this time
- * @param runningCoordinators those that are restarted in a window only: by ordinal, what their pods were rendered from
- * @param coordinatorAway whether their StatefulSet must restart none, since that could cost the majority
- * @param firstSize see {@link ResourceNames#FIRST_SIZE}; absent where the cluster was formed without it
- * @param claimSize what StatefulSets ask for as volumes of Redis pods; that of the spec, or of those that are there
+ * @param cluster the cluster and its spec
+ * @param images the default images of the installation
+ * @param podsBySet the pod count of each StatefulSet, keyed by its number; covers the spec and the pods that are still
+ *     in use
+ * @param directives the {@code redis.conf} directives
+ * @param secretDigest the digest of the password Secret; empty if there is none
+ * @param windowOpen whether a maintenance window is open
+ * @param runningCoordinators the template hash of each running coordinator, keyed by ordinal; these pods are restarted
+ *     only during a maintenance window
+ * @param coordinatorAway whether the coordinators' StatefulSet must not restart any pod, because that could lose the
+ *     quorum
+ * @param firstSize the value of {@link ResourceNames#FIRST_SIZE}; empty if the cluster was formed without that
+ *     annotation
+ * @param claimSize the size in the Redis volume claim templates: that of the existing StatefulSets, or else that of the
+ *     spec
  */
 public record Request(
         RedisCluster cluster,
@@ -32,7 +37,7 @@ public record Request(
         boolean coordinatorAway,
         Optional<String> firstSize,
         String claimSize) {
-    /** The size that the spec asks for. */
+    /** Returns the inputs for a cluster that has exactly the size in its spec. */
     public static Request ofSpec(RedisCluster cluster, Images images, String secretDigest) {
         RedisClusterSpec spec = cluster.getSpec();
         SortedMap<Integer, Integer> pods = new TreeMap<>();
@@ -50,12 +55,12 @@ public record Request(
                 spec.storage() == null ? "" : spec.storage().size());
     }
 
-    /** What the user asks for. */
+    /** Returns the spec of the cluster. */
     public RedisClusterSpec spec() {
         return cluster.getSpec();
     }
 
-    /** What things are called. */
+    /** Returns the resource names of the cluster. */
     public ResourceNames names() {
         return ResourceNames.of(cluster);
     }

@@ -10,93 +10,106 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 
 /**
- * What the resources of one cluster are called. Names never change: pods find their volumes and each other by them.
+ * The names and labels of the resources of one cluster. The names must never change, because pods find their volumes
+ * and each other by name.
  *
- * @param namespace of all of them
- * @param cluster name of the {@code RedisCluster}
+ * @param namespace the namespace of all the resources
+ * @param cluster the name of the {@code RedisCluster}
  */
 public record ResourceNames(String namespace, String cluster) {
-    /** Value of {@code app.kubernetes.io/managed-by}, and field manager of every change. */
+    /** The value of {@code app.kubernetes.io/managed-by}, and the field manager of every server-side apply. */
     public static final String MANAGER = "slotkeeper-operator";
-    /** Label: the cluster that a resource belongs to. */
+    /** The label that names the cluster to which a resource belongs. */
     public static final String CLUSTER = "slotkeeper.io/cluster";
-    /** Label: {@code redis}, {@code coordinator} or {@code backup}. */
+    /** The label that names the component: {@code redis}, {@code coordinator} or {@code backup}. */
     public static final String COMPONENT = "app.kubernetes.io/component";
-    /** Label of Redis pods: number of their StatefulSet. */
+    /** The label of a Redis pod that holds the number of its StatefulSet. */
     public static final String SHARD_SET = "slotkeeper.io/shard-set";
-    /** Label of Redis pods: {@code true} until one has been seen with the data of its shard. A server that starts empty is ready long before. */
+    /**
+     * The label of a Redis pod that is {@code true} until the pod has been seen with the data of its shard. Readiness
+     * does not show this, because a server that starts empty is ready long before it has synced.
+     */
     public static final String JOINING = "slotkeeper.io/joining";
-    /** Annotation: what a resource, or the pods of a template, were rendered from; differs when anything differs. */
+    /** The annotation that holds the hash of a rendered resource or pod template. */
     public static final String RENDERED = "slotkeeper.io/rendered";
-    /** Annotation of pods: the {@code redis.conf} that they start with, if it was changed before the cluster was formed. */
+    /**
+     * The annotation of a Redis pod that holds the hash of its {@code redis.conf}. It is set only if the configuration
+     * changed before the cluster was formed.
+     */
     public static final String CORRECTED = "slotkeeper.io/corrected";
-    /** Annotation of coordinator pods: the size that the spec had last before the cluster was formed; shards and the pods of each, as in {@code 3x2}. */
+    /**
+     * The annotation of a coordinator pod that holds the last size in the spec before the cluster was formed. The
+     * format is shards by pods per shard, as in {@code 3x2}.
+     */
     public static final String FIRST_SIZE = "slotkeeper.io/first-size";
-    /** Annotation of Redis pods: the failure domain of their machine. */
+    /** The annotation of a Redis pod that holds the zone of its Kubernetes node. */
     public static final String ZONE = "slotkeeper.io/zone";
-    /** Annotation of Redis pods: how many restarts of their agent the operator has attended to. */
+    /** The annotation of a Redis pod that counts the agent restarts that the Kubernetes operator has handled. */
     public static final String AGENT_RESTARTS = "slotkeeper.io/agent-restarts";
-    /** Component of Redis pods. */
+    /** The component of Redis pods. */
     public static final String REDIS = "redis";
-    /** Component of coordinator pods. */
+    /** The component of coordinator pods. */
     public static final String COORDINATOR = "coordinator";
-    /** Component of pods that make backups. */
+    /** The component of backup pods. */
     public static final String BACKUP = "backup";
-    /** Longest name of a cluster: pods, and the labels that Kubernetes makes of StatefulSets' names, must fit 63. */
+    /**
+     * The maximum length of a cluster name. Pod names, and the labels that Kubernetes derives from StatefulSet names,
+     * are limited to 63 characters.
+     */
     public static final int LONGEST = 40;
 
-    /** Those of a cluster. */
+    /** Returns the names for a cluster. */
     public static ResourceNames of(RedisCluster cluster) {
         return new ResourceNames(
                 cluster.getMetadata().getNamespace(), cluster.getMetadata().getName());
     }
 
-    /** StatefulSet, headless Service and ConfigMap of the coordinators. */
+    /** Returns the name of the coordinators' StatefulSet, headless Service and ConfigMap. */
     public String coordinators() {
         return cluster + "-coordinator";
     }
 
-    /** Service of the coordinators' REST interface and stream. */
+    /** Returns the name of the Service for the coordinators' REST API and stream. */
     public String stream() {
         return cluster + "-stream";
     }
 
-    /** Headless Service and ConfigMap of the Redis pods. */
+    /** Returns the name of the Redis pods' headless Service and ConfigMap. */
     public String nodes() {
         return cluster + "-nodes";
     }
 
-    /** CronJob of the backups. */
+    /** Returns the name of the backup CronJob. */
     public String backup() {
         return cluster + "-backup";
     }
 
-    /** Secret with the tokens of the coordinators' interfaces. */
+    /** Returns the name of the Secret with the API tokens. */
     public String api() {
         return cluster + "-api";
     }
 
-    /** ServiceAccount of all pods. */
+    /** Returns the name of the pods' ServiceAccount. */
     public String account() {
         return cluster + "-pods";
     }
 
-    /** StatefulSet and PodDisruptionBudget of a shard, counted from 0. */
+    /** Returns the name of a shard's StatefulSet and PodDisruptionBudget. Numbers start at 0. */
     public String shardSet(int shard) {
         return cluster + "-shard-" + shard;
     }
 
-    /** Ids of coordinators: the names of their pods. */
+    /** Returns the coordinator IDs, which are the names of their pods. */
     public List<String> coordinatorIds(int count) {
         return IntStream.range(0, count).mapToObj(i -> coordinators() + "-" + i).toList();
     }
 
-    /** Name by which a coordinator's pod is found whatever its address. */
+    /** Returns the stable DNS name of a coordinator pod. */
     public String coordinatorHost(String id) {
         return id + "." + coordinators() + "." + namespace + ".svc";
     }
 
-    /** Of a resource in the cluster's namespace. */
+    /** Returns the metadata for a resource in the cluster's namespace. */
     ObjectMeta metadata(String name, Map<String, String> labels) {
         return new ObjectMetaBuilder()
                 .withName(name)
@@ -105,7 +118,7 @@ public record ResourceNames(String namespace, String cluster) {
                 .build();
     }
 
-    /** Labels of everything that belongs to the cluster. */
+    /** Returns the labels that every resource of the cluster has. */
     public SortedMap<String, String> labels() {
         return new TreeMap<>(Map.of(
                 "app.kubernetes.io/name",
@@ -118,19 +131,19 @@ public record ResourceNames(String namespace, String cluster) {
                 cluster));
     }
 
-    /** Labels of one kind of pod and of what belongs to it. */
+    /** Returns the labels for the pods and other resources of one component. */
     public SortedMap<String, String> labels(String component) {
         SortedMap<String, String> labels = labels();
         labels.put(COMPONENT, component);
         return labels;
     }
 
-    /** What selects one kind of pod. */
+    /** Returns the selector for the pods of one component. */
     public SortedMap<String, String> selector(String component) {
         return new TreeMap<>(Map.of(CLUSTER, cluster, COMPONENT, component));
     }
 
-    /** What selects the pods of one shard's StatefulSet. */
+    /** Returns the selector for the pods of one shard's StatefulSet. */
     public SortedMap<String, String> selector(int shard) {
         SortedMap<String, String> selector = selector(REDIS);
         selector.put(SHARD_SET, Integer.toString(shard));

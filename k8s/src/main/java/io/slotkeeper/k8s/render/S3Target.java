@@ -11,13 +11,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Backups go to a bucket. The command is configured by the standard AWS variables. */
+/** A backup target in an S3 bucket. The backup command is configured through the standard AWS environment variables. */
 record S3Target(S3Spec s3, ResourceNames names) implements BackupTarget {
     private static final String CA_VOLUME = "s3-ca";
     private static final String CA_DIRECTORY = "/etc/slotkeeper/s3-ca";
     private static final String CA_FILE = "ca.crt";
 
-    /** Includes the namespace: clusters of the same name may share a bucket, and would prune each other's backups. */
+    /**
+     * Returns the S3 URL. It includes the namespace: clusters with the same name may share a bucket, and would
+     * otherwise prune each other's backups.
+     */
     @Override
     public String location() {
         String prefix = s3.prefix() == null ? "" : s3.prefix() + "/";
@@ -84,7 +87,10 @@ record S3Target(S3Spec s3, ResourceNames names) implements BackupTarget {
         return Optional.ofNullable(s3.serviceAccountName());
     }
 
-    /** Releases without S3 support take the URL for a relative path. On the read-only root they fail instead of reporting success. */
+    /**
+     * Returns the read-only root directory. Releases without S3 support treat the URL as a relative path, and must fail
+     * there instead of reporting success.
+     */
     @Override
     public Optional<String> workingDirectory() {
         return Optional.of("/");

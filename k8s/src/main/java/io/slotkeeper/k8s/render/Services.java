@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** How pods are found: by clients, by each other, by followers of the slot map. */
+/** Renders the Services for Redis clients, for discovery between pods, and for subscribers of the slot map. */
 final class Services {
     private final Request request;
     private final ResourceNames names;
@@ -28,7 +28,7 @@ final class Services {
         TopologyAccess.ports(request.spec())
                 .forEach(port -> http.add(port(port == Ports.TOPOLOGY ? "topology" : "topology-outside", port)));
         return List.of(
-                // Any node tells a client of all the others.
+                // A client can discover the whole cluster from any node.
                 service(names.cluster(), ResourceNames.REDIS, List.of(port("redis", Ports.REDIS)), false),
                 service(
                         names.nodes(),

@@ -11,9 +11,11 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Passwords and certificate of the nodes: for the nodes themselves, for backups, and for coordinators, which serve clients of Redis at the
- * topology port as the nodes do.
- * Settings are environment variables: a coordinator of the first release would not start with arguments that it does not know.
+ * Renders the volumes and settings for the Redis passwords and the TLS certificate. The Redis pods and the backups need
+ * them. So do the coordinators, whose topology port serves Redis clients with the same credentials as the nodes.
+ *
+ * <p>The settings are environment variables, because a coordinator of the first release does not start with an unknown
+ * flag.
  */
 final class TopologyAccess {
     private final RedisClusterSpec spec;
@@ -47,9 +49,9 @@ final class TopologyAccess {
     }
 
     /**
-     * Where both are found, and more directories, in the order of the volumes' names.
+     * Returns the mounts for the password and the certificate, plus additional mounts, sorted by volume name.
      *
-     * @param more directories by volume
+     * @param more the additional mount paths, keyed by volume name
      */
     List<VolumeMount> mounts(Map<String, String> more) {
         SortedMap<String, String> all = new TreeMap<>(more);
@@ -64,7 +66,10 @@ final class TopologyAccess {
                 .toList();
     }
 
-    /** Ports that clients may reach; none that the event bus' bridge has, which was there first. */
+    /**
+     * Returns the topology ports that clients may reach. Omits a port that the spec assigns to the event bus bridge,
+     * which takes precedence.
+     */
     static List<Integer> ports(RedisClusterSpec spec) {
         List<Integer> ports = new ArrayList<>(List.of(Ports.TOPOLOGY));
         if (spec.network().outside() != null) {

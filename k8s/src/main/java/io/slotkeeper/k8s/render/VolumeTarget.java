@@ -6,7 +6,7 @@ import io.fabric8.kubernetes.api.model.VolumeBuilder;
 import java.util.List;
 import java.util.Map;
 
-/** Backups go to a PersistentVolumeClaim of the user. */
+/** A backup target on a PersistentVolumeClaim that the user provides. */
 record VolumeTarget(String claim, ResourceNames names) implements BackupTarget {
     private static final String VOLUME = "backups";
     private static final String DIRECTORY = "/backups";

@@ -1,2 +1,5 @@
-/** From the spec to the resources: pure, the same resources for the same spec. */
+/**
+ * Renders the Kubernetes resources for a spec. Rendering is deterministic: the same inputs always yield the same
+ * resources.
+ */
 package io.slotkeeper.k8s.render;

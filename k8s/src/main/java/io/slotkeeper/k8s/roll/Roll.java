@@ -5,12 +5,12 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What a look at a rolling change says.
+ * The plan of a rolling update for one reconciliation.
  *
- * @param actions to be carried out now
- * @param steps pods that were replaced and are not back in sync, those of the actions not yet included
- * @param blocked why nothing more is done although pods are outdated
- * @param outdated pods that are still to be replaced
+ * @param actions the actions to execute now
+ * @param steps the replaced pods that are not back in sync yet; does not include the pods in {@code actions}
+ * @param blocked why the update cannot continue although pods are outdated
+ * @param outdated the number of pods that still have to be replaced
  */
 public record Roll(List<Action> actions, List<UpdateStep> steps, Optional<Blocked> blocked, int outdated) {
     public Roll {
@@ -18,46 +18,46 @@ public record Roll(List<Action> actions, List<UpdateStep> steps, Optional<Blocke
         steps = List.copyOf(steps);
     }
 
-    /** One thing to do; harmless when it is done twice. */
+    /** One action of a rolling update. Every action is safe to repeat. */
     public sealed interface Action {}
 
     /**
-     * Delete a pod; its StatefulSet makes a new one.
+     * Deletes a pod so that its StatefulSet recreates it.
      *
-     * @param uid of the very pod that is meant
+     * @param uid the UID of the pod, so that a successor with the same name is not deleted
      */
     public record ReplacePod(String pod, String uid) implements Action {}
 
     /**
-     * Make a replica the primary, so that the primary's pod can be replaced next.
+     * Promotes a replica by switchover, so that the pod of the old primary can be replaced next.
      *
-     * @param shard id of the coordinators
+     * @param shard the shard ID that the coordinators assigned
      */
     public record SwitchOver(String shard) implements Action {}
 
     /**
-     * Why not.
+     * The reason why a rolling update cannot continue.
      *
-     * @param reason stable, for a condition
-     * @param text for the user
+     * @param reason the stable reason of the {@code UpdateBlocked} condition
+     * @param text the message for the user
      */
     public record Blocked(Reason reason, String text) {}
 
-    /** Why a roll does not go on; names of the condition's reasons. */
+    /** The reasons why a rolling update cannot continue. The constant names appear as condition reasons. */
     public enum Reason {
-        /** A replaced pod did not come back in time. */
+        /** A replaced pod did not get back in sync within the step timeout. */
         StepTimedOut,
-        /** No coordinator answers, or none leads. */
+        /** No coordinator answers, or there is no leader. */
         CoordinatorsUnreachable,
-        /** A coordinator is not ready, so no other is restarted. */
+        /** A coordinator is not ready, so no other coordinator is restarted. */
         CoordinatorAway,
-        /** It is not the time. */
+        /** No maintenance window is open. */
         OutsideMaintenanceWindow,
-        /** The coordinators have a diagnosis, or a pod is not ready. */
+        /** The coordinators report a finding for the shard, or one of its pods is not ready. */
         ShardNotSafe,
         /** The primary is the only node of its shard. */
         NoReplica,
-        /** A new pod and those that run would not let each other in. */
+        /** A new pod and the running pods could not authenticate to each other. */
         PasswordNotAccepted
     }
 }

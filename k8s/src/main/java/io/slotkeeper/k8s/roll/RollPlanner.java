@@ -19,21 +19,23 @@ import java.util.TreeSet;
 import java.util.stream.IntStream;
 
 /**
- * Replaces outdated pods, and never more than one of a shard that runs:
+ * Plans the replacement of outdated pods, with at most one running pod per shard at a time. The rules are:
  *
  * <pre>
- * 0 outdated pods that cannot start are replaced at once, all of them, at any time: they serve nobody
- * 1 a replaced pod that is not back in time stops everything
- * 2 a shard with a pod that is away is left alone, unless that pod itself is outdated and its primary serves:
- *   then it is replaced, since waiting for a pod that cannot start would last for ever
- * 3 a shard is touched only when its pods are ready and the coordinators call it safe
- * 4 its outdated replicas are replaced first, one after the other
- * 5 then its primary hands over to a replica
- * 6 then the old primary, a replica now, is replaced
+ * 0  Outdated pods that cannot start are all replaced immediately, even outside the maintenance
+ *    windows, because they serve no clients.
+ * 1  If a replaced pod is not back in sync within the step timeout, the update stops.
+ * 2  A shard with an unavailable pod is skipped. The exception is an unavailable pod that is itself
+ *    outdated while its primary is serving: it is replaced, because it might never become ready.
+ * 3  A shard is updated only if all its pods are ready and the coordinators report no finding for it.
+ * 4  The outdated replicas of the shard are replaced first, one at a time.
+ * 5  Then the primary is switched over to a replica.
+ * 6  Then the old primary, which has become a replica, is replaced.
  * </pre>
  *
- * A roll that stands is blocked, with the reason, unless a replaced pod still has time to come back.
- * Everything is decided from what is there, so it goes on after the operator was away. Pure.
+ * <p>An update that makes no progress is reported as blocked, unless a replaced pod is still within its timeout. Every
+ * decision follows from the current state, so an update resumes after a restart of the Kubernetes operator. The planner
+ * performs no I/O.
  */
 public final class RollPlanner {
     private final UpdateSpec policy;
@@ -45,11 +47,11 @@ public final class RollPlanner {
     private Optional<Blocked> blocked = Optional.empty();
 
     /**
-     * For one look.
+     * Creates a planner for one reconciliation.
      *
-     * @param windowOpen whether changes may be made at this time
-     * @param view absent when no coordinator answers
-     * @param formed whether the cluster was ever seen with a slot map
+     * @param windowOpen whether a maintenance window is open
+     * @param view the coordinators' view; empty if no coordinator answers
+     * @param formed whether the cluster has ever had a slot map
      */
     public RollPlanner(
             UpdateSpec policy, boolean windowOpen, Optional<CoordinatorsView> view, boolean formed, Instant now) {
@@ -60,7 +62,7 @@ public final class RollPlanner {
         this.now = now;
     }
 
-    /** What to do next; {@code steps} are those of the last look. Call once. */
+    /** Returns the next actions. {@code steps} are those that the previous reconciliation recorded. Call only once. */
     public Roll plan(List<ShardPods> sets, List<UpdateStep> steps) {
         List<UpdateStep> open = steps.stream()
                 .filter(step -> isWanted(step, sets) && !isFinished(step, sets))
@@ -74,7 +76,7 @@ public final class RollPlanner {
         return new Roll(actions, open, blocked, outdated);
     }
 
-    /** The pods of rule 0. While there are some, a plan does nothing else. */
+    /** Returns the pods that rule 0 replaces. While there are any, a plan contains no other action. */
     public static List<Pod> stuck(List<ShardPods> sets, List<UpdateStep> steps) {
         return sets.stream()
                 .flatMap(set -> set.pods().stream().filter(set::isOutdated))
@@ -90,14 +92,14 @@ public final class RollPlanner {
         if (view.isEmpty()) {
             block(
                     Reason.CoordinatorsUnreachable,
-                    "no leading coordinator answers: pods are replaced only when one does");
+                    "the coordinators are unreachable or have no leader: pods are replaced only when a leader answers");
             return;
         }
         if (formed && view.get().shards().isEmpty()) {
             block(
                     Reason.ShardNotSafe,
-                    "the coordinators have lost the slot map, and nobody knows which pods are primaries: see slotkeeper"
-                            + " status");
+                    "the coordinators have lost the slot map, so it is"
+                            + " unknown which pods are primaries: see slotkeeper status");
             return;
         }
         Set<String> busy = new TreeSet<>();
@@ -117,11 +119,12 @@ public final class RollPlanner {
                     Reason.StepTimedOut,
                     late.get().pod() + " was replaced at " + late.get().since() + " and is not back in sync after "
                             + policy.stepTimeoutSeconds()
-                            + " s: see kubectl describe pod and its logs; the roll goes on when it is back");
+                            + " s: check the pod with kubectl describe pod and kubectl"
+                                    + " logs; the rolling update continues when it is in sync");
             return;
         }
         if (!windowOpen) {
-            block(Reason.OutsideMaintenanceWindow, "pods are replaced only in the maintenance windows of the spec");
+            block(Reason.OutsideMaintenanceWindow, "pods are replaced only during spec.maintenanceWindows, and no window is open");
             return;
         }
         for (ShardPods set : sets) {
@@ -143,7 +146,7 @@ public final class RollPlanner {
                 set.name() + " has a pod that is missing, not ready or not in sync: see kubectl describe pod");
     }
 
-    /** Rule 2. */
+    /** Applies rule 2. */
     private void replaceWhatCannotStart(ShardPods set, List<UpdateStep> open) {
         boolean oneIsOnItsWay = set.pods().size() < set.replicas()
                 || set.pods().stream().anyMatch(pod -> pod.ending() || isStarting(set, pod) || isLeaving(pod, open));
@@ -163,12 +166,12 @@ public final class RollPlanner {
         return !set.isOutdated(pod) && !pod.ready();
     }
 
-    /** It was deleted, and the view of the API server is a moment old. */
+    /** Returns whether the pod has been deleted although the cache still shows it. */
     private static boolean isLeaving(Pod pod, List<UpdateStep> open) {
         return open.stream().anyMatch(step -> step.uid().equals(pod.uid()));
     }
 
-    /** Rules 3 to 6; whether something is done. */
+    /** Applies rules 3 to 6. Returns whether an action was planned. */
     private boolean advance(ShardPods set) {
         Optional<String> unsafe = safety().whyUnsafe(set);
         if (unsafe.isPresent()) {
@@ -196,7 +199,7 @@ public final class RollPlanner {
         block(
                 Reason.NoReplica,
                 primary.name() + " is the only node of shard " + shard
-                        + ": set update.allowDowntime to restart it, or replicasPerShard to 1 at least");
+                        + ": set update.allowDowntime to restart it anyway, or set replicasPerShard to at least 1");
         return false;
     }
 
@@ -222,13 +225,16 @@ public final class RollPlanner {
         return view.flatMap(known -> known.node(pod.name()));
     }
 
-    /** Not when the cluster has been made smaller since: then no pod takes its place. */
+    /** Returns whether the pod of a step will be recreated. It will not if the cluster has been scaled down since. */
     private static boolean isWanted(UpdateStep step, List<ShardPods> sets) {
         return sets.stream().anyMatch(set -> IntStream.range(0, set.replicas())
                 .anyMatch(ordinal -> step.pod().equals(set.name() + "-" + ordinal)));
     }
 
-    /** The pod that took its place is ready, and for the coordinators in sync, or a spare that can be used. */
+    /**
+     * Returns whether the replacement pod is ready, and the coordinators report its node as in sync or as a usable
+     * spare.
+     */
     private boolean isFinished(UpdateStep step, List<ShardPods> sets) {
         return sets.stream()
                 .flatMap(set -> set.pods().stream())

@@ -3,12 +3,12 @@ package io.slotkeeper.k8s.roll;
 import java.util.List;
 
 /**
- * The pods of one StatefulSet of Redis pods.
+ * The pods of one Redis StatefulSet, as the rolling update sees them.
  *
- * @param name of the StatefulSet
- * @param replicas how many pods there are to be
- * @param wanted fingerprint of the pods that the spec asks for
- * @param pods those that are there
+ * @param name the name of the StatefulSet
+ * @param replicas the desired number of pods
+ * @param wanted the template hash that the spec yields
+ * @param pods the existing pods
  */
 public record ShardPods(String name, int replicas, String wanted, List<Pod> pods) {
     public ShardPods {
@@ -16,28 +16,29 @@ public record ShardPods(String name, int replicas, String wanted, List<Pod> pods
     }
 
     /**
-     * A pod.
+     * A Redis pod.
      *
-     * @param name that of its agent, too
-     * @param uid differs when a pod of the same name is another one
-     * @param digest fingerprint of what it was made from
-     * @param ready its readiness: it serves, or follows in sync
-     * @param stuck it does not run, and will not before something changes, or nobody has ever used it
-     * @param ending it is being deleted
+     * @param name the name of the pod, which is also the name of its agent
+     * @param uid the UID, which distinguishes pods that have the same name
+     * @param digest the hash of the template from which the pod was created
+     * @param ready whether the pod is ready: its server is a serving primary or a replica that is in sync
+     * @param stuck whether the pod cannot run until its cause is fixed, or is not ready in a cluster that was never
+     *     formed
+     * @param ending whether the pod is terminating
      */
     public record Pod(String name, String uid, String digest, boolean ready, boolean stuck, boolean ending) {}
 
-    /** Whether a pod was made from another spec. */
+    /** Returns whether a pod was created from a different template than the spec yields. */
     boolean isOutdated(Pod pod) {
         return !pod.digest().equals(wanted);
     }
 
-    /** Whether a pod must be replaced. */
+    /** Returns whether any pod must be replaced. */
     public boolean hasOutdated() {
         return pods.stream().anyMatch(this::isOutdated);
     }
 
-    /** Whether all pods are there and ready. */
+    /** Returns whether all pods exist and are ready. */
     public boolean isSettled() {
         return pods.size() == replicas && pods.stream().allMatch(pod -> pod.ready() && !pod.ending());
     }

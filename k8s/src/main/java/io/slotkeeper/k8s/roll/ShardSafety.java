@@ -8,9 +8,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Whether the data is safe while a pod that runs is replaced, by what the coordinators say. Pure. */
+/** Decides from the coordinators' view whether a running pod can be replaced without risking data. Performs no I/O. */
 record ShardSafety(CoordinatorsView view) {
-    /** Why no pod of these is touched; absent when all is well with their shards. */
+    /** Returns why no pod of this StatefulSet may be replaced, or empty if the shards of its pods are healthy. */
     Optional<String> whyUnsafe(ShardPods set) {
         List<Node> nodes = set.pods().stream()
                 .flatMap(pod -> view.node(pod.name()).stream())
@@ -32,7 +32,10 @@ record ShardSafety(CoordinatorsView view) {
                         .map(node -> node.agent() + " of shard " + shard.id() + " is down or not in sync"));
     }
 
-    /** Why a pod that is neither ready nor the primary has to stay; absent when it holds nothing that others lack. */
+    /**
+     * Returns why an unready pod that is not a primary must be kept, or empty if it holds no data that other nodes
+     * lack.
+     */
     Optional<String> whyNeeded(Pod pod) {
         return view.node(pod.name()).flatMap(node -> keysInNoShard(node).or(() -> shardOf(node)
                 .filter(shard -> !view.hasSoundPrimary(shard.id()))
@@ -41,16 +44,18 @@ record ShardSafety(CoordinatorsView view) {
     }
 
     private static String onlyCopy(Shard shard, Pod pod) {
-        return "the primary of shard " + shard.id() + " is not known to serve all its data, so " + pod.name()
-                + " may hold the only copy: see slotkeeper status, and delete the pod if it does not,"
-                + " or has it on its volume";
+        return "the primary of shard " + shard.id() + " may be unavailable or missing data, so " + pod.name() + " may hold the only copy: check slotkeeper status, and delete the"
+                + " pod if the data also exists on another node or on the pod's volume";
     }
 
-    /** As after coordinators were restored from a backup that is older than the node's shard. */
+    /**
+     * Reports a node that holds keys but is in no shard. This happens, for example, after the coordinators were
+     * restored from a backup that is older than the node's shard.
+     */
     private static Optional<String> keysInNoShard(Node node) {
         return node.shard().isEmpty() && node.keys() > 0
-                ? Optional.of(node.agent() + " holds keys and is in no shard: see slotkeeper status, and delete the pod"
-                        + " if nobody needs them")
+                ? Optional.of(node.agent() + " holds keys and is in no shard: check slotkeeper"
+                        + " status, and delete the pod if the keys are not needed")
                 : Optional.empty();
     }
 

@@ -10,16 +10,16 @@ import java.time.ZonedDateTime;
 import java.util.List;
 import java.util.Locale;
 
-/** Whether it is the time for changes. Pure. */
+/** Decides whether a maintenance window is open. */
 public final class Windows {
     private Windows() {}
 
-    /** Whether one of the windows is open; without any, always. */
+    /** Returns whether any of the windows is open. An empty list means that changes are always allowed. */
     public static boolean open(List<MaintenanceWindow> windows, Instant now) {
         return windows.isEmpty() || windows.stream().anyMatch(window -> isOpen(window, now));
     }
 
-    /** A window lasts for a day at most, so the one that is open began today or yesterday. */
+    /** Checks only today and yesterday as start days, because a window lasts at most one day. */
     private static boolean isOpen(MaintenanceWindow window, Instant now) {
         ZonedDateTime today = now.atZone(ZoneOffset.UTC);
         return beganAt(window, today, now) || beganAt(window, today.minusDays(1), now);

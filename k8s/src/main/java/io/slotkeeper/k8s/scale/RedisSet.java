@@ -3,11 +3,11 @@ package io.slotkeeper.k8s.scale;
 import java.util.List;
 
 /**
- * A StatefulSet of Redis pods that is there.
+ * An existing Redis StatefulSet, as the scaling planner sees it.
  *
- * @param number of the StatefulSet, from 0
- * @param replicas pods that it is to have
- * @param pods those that are there, in the order of their ordinals
+ * @param number the number of the StatefulSet, starting at 0
+ * @param replicas the desired number of pods
+ * @param pods the existing pods, sorted by ordinal
  */
 public record RedisSet(int number, int replicas, List<Pod> pods) {
     public RedisSet {
@@ -15,11 +15,11 @@ public record RedisSet(int number, int replicas, List<Pod> pods) {
     }
 
     /**
-     * A pod.
+     * A Redis pod.
      *
-     * @param name that of its agent, too
-     * @param ordinal in its StatefulSet
-     * @param ready its readiness, and it is not ending
+     * @param name the name of the pod, which is also the name of its agent
+     * @param ordinal the pod's ordinal in its StatefulSet
+     * @param ready whether the pod is ready and not terminating
      */
     public record Pod(String name, int ordinal, boolean ready) {}
 }

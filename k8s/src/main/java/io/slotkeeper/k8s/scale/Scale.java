@@ -5,18 +5,18 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What a look at the size of a cluster says.
+ * The scaling plan for one reconciliation.
  *
- * @param step to be taken now
- * @param running the operation that changes the size or moves slots
- * @param text what is under way or waited for; empty when the size is that of the spec
- * @param blocked why it does not become that of the spec
+ * @param step the step to take now
+ * @param running the operation in progress that changes the size or migrates slots
+ * @param text what is in progress or being waited for; empty if the size matches the spec
+ * @param blocked why the size cannot be changed to match the spec
  */
 public record Scale(Optional<Step> step, Optional<Operation> running, String text, Optional<Blocked> blocked) {
-    /** The size is right. */
+    /** The plan for a cluster whose size matches the spec. */
     public static final Scale NONE = new Scale(Optional.empty(), Optional.empty(), "", Optional.empty());
 
-    /** Something must come first. */
+    /** Returns a plan that waits for a precondition, such as a pod that is still starting. */
     public static Scale waiting(String text) {
         return new Scale(Optional.empty(), Optional.empty(), text, Optional.empty());
     }
@@ -29,30 +29,33 @@ public record Scale(Optional<Step> step, Optional<Operation> running, String tex
         return new Scale(Optional.of(step), Optional.empty(), text, Optional.empty());
     }
 
-    /** Somebody must act, or something must change. */
+    /** Returns a plan that cannot continue until the user acts or the cause goes away. */
     public static Scale blocked(String reason, String text) {
         return new Scale(Optional.empty(), Optional.empty(), text, Optional.of(new Blocked(reason, text)));
     }
 
-    /** Whether the size is on its way to that of the spec. */
+    /** Returns whether the cluster is being scaled towards the size in the spec. */
     public boolean isUnderWay() {
         return step.isPresent() || running.isPresent() || (!text.isEmpty() && blocked.isEmpty());
     }
 
-    /** Whether pods that run may be replaced. A paused operation may be waiting for just that, as for more memory. */
+    /**
+     * Returns whether running pods may be replaced. A paused operation allows it, because it may be waiting for the
+     * update, for example to get more memory.
+     */
     public boolean allowsRoll() {
         return step.isEmpty() && running.map(Operation::isPaused).orElse(true);
     }
 
-    /** One thing to ask the coordinators for; harmless when it is asked twice. */
+    /** One request to the coordinators. Every step is safe to repeat. */
     public sealed interface Step {}
 
     /**
-     * Begin an operation.
+     * Starts an operation.
      *
-     * @param kind of {@code POST /v1/operations}
-     * @param shard that it is about; empty for {@code add-shard}
-     * @param nodes names of agents
+     * @param kind the kind for {@code POST /v1/operations}
+     * @param shard the shard to operate on; empty for {@code add-shard}
+     * @param nodes the agent names
      */
     public record Begin(String kind, String shard, List<String> nodes) implements Step {
         public Begin {
@@ -61,18 +64,19 @@ public record Scale(Optional<Step> step, Optional<Operation> running, String tex
     }
 
     /**
-     * Make a replica the primary, since the primary's pod is to go.
+     * Promotes a replica by switchover, because the primary's pod will be removed.
      *
-     * @param shard id of the coordinators
-     * @param to agent of the replica
+     * @param shard the shard ID that the coordinators assigned
+     * @param to the agent name of the replica
      */
     public record HandOver(String shard, String to) implements Step {}
 
     /**
-     * Why not.
+     * The reason why scaling cannot continue.
      *
-     * @param reason stable, for a condition; of the coordinators where they say it
-     * @param text for the user
+     * @param reason the stable reason of the {@code ScalingBlocked} condition; the coordinators' reason code if they
+     *     report one
+     * @param text the message for the user
      */
     public record Blocked(String reason, String text) {}
 }

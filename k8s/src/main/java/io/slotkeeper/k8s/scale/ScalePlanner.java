@@ -12,26 +12,27 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * One step at a time towards the size of the spec:
+ * Plans one step at a time towards the size in the spec. The first matching rule applies:
  *
  * <pre>
- * 1 while an operation is under way nothing is begun; one that paused itself blocks, with its reason
- * 2 a StatefulSet whose pods are in no shard becomes one (add-shard), when all its pods are there
- * 3 a pod that is in no shard joins that of its StatefulSet (add-replica)
- * 4 a shard of a StatefulSet that is too much is removed (remove-shard), the last one first
- * 5 a pod with too high an ordinal leaves its shard (remove-replica), after a switchover when it is the primary;
- *   not while the primary is in doubt, since the pod's volume goes with it
- * 6 a pod that is too much and still holds keys blocks
+ * 1  While an operation is in progress, no other is started. A paused operation blocks scaling.
+ * 2  A StatefulSet whose pods are in no shard becomes a shard once all its pods are up (add-shard).
+ * 3  A pod that is in no shard joins the shard of its StatefulSet (add-replica).
+ * 4  The shard of a surplus StatefulSet is removed, highest number first (remove-shard).
+ * 5  A pod with a surplus ordinal leaves its shard (remove-replica), after a switchover if it is
+ *    the primary. The pod stays while the primary is in doubt, because its volume is deleted with it.
+ * 6  A surplus pod that still holds keys blocks scaling.
  * </pre>
  *
- * StatefulSets and pods are made before they are used, and removed once the coordinators know them no more; that is the work of
- * whoever renders them. Everything is decided from what is there, so it goes on after the operator was away. Pure.
+ * <p>The planner does not create or delete StatefulSets and pods. The reconciliation creates them before they are used,
+ * and removes them once the coordinators no longer know them. Every decision follows from the current state, so scaling
+ * resumes after a restart of the Kubernetes operator. The planner performs no I/O.
  *
- * @param shards that the spec asks for
- * @param podsPerShard that the spec asks for
+ * @param shards the number of shards in the spec
+ * @param podsPerShard the number of pods per shard in the spec
  */
 public record ScalePlanner(int shards, int podsPerShard, CoordinatorsView view, Instant now) {
-    /** How long an operation that was aborted is not begun again. */
+    /** The delay before an aborted operation is started again. */
     private static final Duration PATIENCE = Duration.ofMinutes(1);
 
     private static final String ADD_SHARD = "add-shard";
@@ -39,7 +40,7 @@ public record ScalePlanner(int shards, int podsPerShard, CoordinatorsView view, 
     private static final String REMOVE_SHARD = "remove-shard";
     private static final String REMOVE_REPLICA = "remove-replica";
 
-    /** What to do next, with the StatefulSets that are there. */
+    /** Returns the next step, given the existing StatefulSets. */
     public Scale plan(List<RedisSet> sets) {
         if (view.shards().isEmpty()) {
             return staying(sets).orElse(Scale.NONE);
@@ -67,32 +68,32 @@ public record ScalePlanner(int shards, int podsPerShard, CoordinatorsView view, 
                 : Optional.empty();
     }
 
-    /** Rule 2. */
+    /** Applies rule 2. */
     private Optional<Scale> growing(List<RedisSet> sets) {
         for (int number = 0; number < shards; number++) {
             Optional<RedisSet> set = set(sets, number);
             if (set.isEmpty()) {
-                return Optional.of(Scale.waiting("StatefulSet " + number + " is not there yet"));
+                return Optional.of(Scale.waiting("waiting for StatefulSet " + number + " to be created"));
             }
             if (shardsOf(set.get()).isEmpty()) {
                 List<String> spares = spares(set.get());
                 if (spares.size() < podsPerShard) {
-                    return Optional.of(Scale.waiting("a new shard waits for its pods: " + spares.size() + " of "
-                            + podsPerShard + " are known to the coordinators"));
+                    return Optional.of(Scale.waiting("a new shard is waiting for its pods: " + spares.size() + " of " + podsPerShard + " are ready and registered with the coordinators"));
                 }
-                // The coordinators form no shard that is smaller than all others.
+                // The coordinators refuse to form a shard that is smaller than all others, so remove surplus replicas
+                // first.
                 boolean smallest = view.shards().stream()
                         .allMatch(shard -> view.nodesOf(shard.id()).size() > podsPerShard);
                 return leaving(sets)
                         .filter(first -> smallest)
                         .or(() -> Optional.of(
-                                Scale.step(new Begin(ADD_SHARD, "", spares), "a new shard is formed of " + spares)));
+                                Scale.step(new Begin(ADD_SHARD, "", spares), "forming a new shard from " + spares)));
             }
         }
         return Optional.empty();
     }
 
-    /** Rule 3. */
+    /** Applies rule 3. */
     private Optional<Scale> joining(List<RedisSet> sets) {
         for (int number = 0; number < shards; number++) {
             RedisSet set = set(sets, number).orElseThrow();
@@ -107,14 +108,14 @@ public record ScalePlanner(int shards, int podsPerShard, CoordinatorsView view, 
             String shard = shardsOf(set).get(0);
             return Optional.of(
                     spares.isEmpty()
-                            ? Scale.waiting("shard " + shard + " waits for a pod of StatefulSet " + number)
+                            ? Scale.waiting("shard " + shard + " is waiting for a new pod of StatefulSet " + number)
                             : Scale.step(
-                                    new Begin(ADD_REPLICA, shard, spares), spares + " become replicas of " + shard));
+                                    new Begin(ADD_REPLICA, shard, spares), "adding " + spares + " as replicas of " + shard));
         }
         return Optional.empty();
     }
 
-    /** Rule 4. */
+    /** Applies rule 4. */
     private Optional<Scale> shrinking(List<RedisSet> sets) {
         return sets.stream()
                 .filter(set -> set.number() >= shards && !shardsOf(set).isEmpty())
@@ -127,48 +128,49 @@ public record ScalePlanner(int shards, int podsPerShard, CoordinatorsView view, 
                             .findFirst();
                     return stranger.map(node -> Scale.blocked(
                                     "ShardOfSeveralSets",
-                                    "shard " + shard + " cannot go with StatefulSet " + set.number() + ": "
-                                            + node.agent() + " belongs to it, too; remove that one from it first"))
+                                    "shard " + shard + " cannot be removed together with StatefulSet " + set.number() + ": its node " + node.agent() + " is not a pod of that StatefulSet; remove that node from the shard first"))
                             .orElseGet(() -> Scale.step(
                                     new Begin(REMOVE_SHARD, shard, List.of()),
-                                    "shard " + shard + " is emptied and removed"));
+                                    "migrating all slots off shard " + shard + " and removing it"));
                 });
     }
 
-    /** Rule 5. */
+    /** Applies rule 5. */
     private Optional<Scale> leaving(List<RedisSet> sets) {
         for (RedisSet set : sets) {
-            List<Node> leaving = set.pods().stream()
+            List<Node> surplus = set.pods().stream()
                     .filter(pod -> pod.ordinal() >= podsPerShard)
                     .flatMap(pod -> view.node(pod.name()).stream())
                     .filter(node -> node.shard().isPresent())
                     .toList();
-            if (leaving.isEmpty()) {
+            if (surplus.isEmpty()) {
                 continue;
             }
-            Optional<Node> primary = leaving.stream().filter(Node::primary).findFirst();
-            List<String> names = leaving.stream().map(Node::agent).toList();
+            Optional<Node> primary = surplus.stream().filter(Node::primary).findFirst();
+            List<String> names = surplus.stream().map(Node::agent).toList();
             return primary.map(node -> handOver(node, names))
-                    .or(() -> lastCopy(leaving))
+                    .or(() -> lastCopy(surplus))
                     .or(() -> Optional.of(
-                            Scale.step(new Begin(REMOVE_REPLICA, "", names), names + " leave their shard")));
+                            Scale.step(new Begin(REMOVE_REPLICA, "", names), "removing the replicas " + names + " from their shard")));
         }
         return Optional.empty();
     }
 
-    /** The coordinators let a replica go that is down, whatever it holds: they count on its disk to stay. */
-    private Optional<Scale> lastCopy(List<Node> leaving) {
-        return leaving.stream()
+    /**
+     * Blocks the removal of a replica that may hold the only copy of the data. The coordinators do not check this for a
+     * replica that is down, because they assume that its disk is kept.
+     */
+    private Optional<Scale> lastCopy(List<Node> surplus) {
+        return surplus.stream()
                 .filter(node -> !view.hasSoundPrimary(node.shard().orElseThrow()))
                 .findFirst()
                 .map(node -> Scale.blocked(
                         "ShardNotSafe",
                         "the primary of shard " + node.shard().orElseThrow()
-                                + " is not known to serve all its data, so " + node.agent()
-                                + " may hold the only copy, and stays: see slotkeeper status"));
+                                + " may be unavailable or missing data, so " + node.agent() + " may hold the only copy and is not removed: see slotkeeper status"));
     }
 
-    /** Rule 6. */
+    /** Applies rule 6. */
     private Optional<Scale> staying(List<RedisSet> sets) {
         return sets.stream()
                 .flatMap(set ->
@@ -181,21 +183,21 @@ public record ScalePlanner(int shards, int podsPerShard, CoordinatorsView view, 
 
     private static String whyItStays(Node node) {
         return node.holdsStrayKeys()
-                ? " is in no shard and holds keys, so it stays: see slotkeeper status; if nobody needs"
-                        + " them, run FLUSHALL there, or CLUSTER RESET on a replica, or delete the volume claim and the pod"
-                : " is in no shard and may hold keys, so it stays until it answers; if nobody needs them, delete the volume claim"
-                        + " and the pod, or run slotkeeper forget " + node.agent();
+                ? " is in no shard and holds keys, so it is not removed: see slotkeeper"
+                        + " status; if the keys are not needed, run FLUSHALL on the node (CLUSTER"
+                        + " RESET on a replica), or delete its volume claim and the pod"
+                : " is in no shard and may hold keys, so it is not removed until it responds; if the"
+                        + " keys are not needed, delete its volume claim and the pod, or run slotkeeper forget " + node.agent();
     }
 
-    private Scale handOver(Node primary, List<String> leaving) {
+    private Scale handOver(Node primary, List<String> surplus) {
         String shard = primary.shard().orElseThrow();
         return view.nodesOf(shard).stream()
-                .filter(node -> node.well() && !leaving.contains(node.agent()))
+                .filter(node -> node.well() && !surplus.contains(node.agent()))
                 .findFirst()
                 .map(node -> Scale.step(
-                        new HandOver(shard, node.agent()), primary.agent() + " hands over to " + node.agent()))
-                .orElseGet(() -> Scale.waiting("shard " + shard + " waits for a replica that can take over from "
-                        + primary.agent() + ", which is to go"));
+                        new HandOver(shard, node.agent()), "switching over from " + primary.agent() + " to " + node.agent()))
+                .orElseGet(() -> Scale.waiting("shard " + shard + " is waiting for a replica that can take over from " + primary.agent() + ", which will be removed"));
     }
 
     private Scale unlessJustAborted(Scale next) {
@@ -213,7 +215,7 @@ public record ScalePlanner(int shards, int podsPerShard, CoordinatorsView view, 
                 .map(aborted -> Scale.blocked(
                         aborted.code(),
                         "operation " + aborted.id() + " (" + aborted.text() + ") was aborted: " + aborted.reason()
-                                + "; it is begun again a minute later, unless the spec is changed back"))
+                                + "; it is retried after a minute, unless the spec is changed back"))
                 .orElse(next);
     }
 
@@ -221,7 +223,7 @@ public record ScalePlanner(int shards, int podsPerShard, CoordinatorsView view, 
         return sets.stream().filter(set -> set.number() == number).findFirst();
     }
 
-    /** Pods that are ready and whose nodes the coordinators know, but in no shard. */
+    /** Returns the ready pods whose nodes are registered and up but in no shard. */
     private List<String> spares(RedisSet set) {
         return set.pods().stream()
                 .filter(pod -> pod.ready() && pod.ordinal() < podsPerShard)

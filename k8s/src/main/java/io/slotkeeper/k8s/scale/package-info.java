@@ -1,2 +1,2 @@
-/** How a cluster gets the size that its spec asks for: by operations of the coordinators. Pure: no clock, no I/O. */
+/** Plans the coordinator operations that scale a cluster to the size in its spec. Uses no clock and performs no I/O. */
 package io.slotkeeper.k8s.scale;

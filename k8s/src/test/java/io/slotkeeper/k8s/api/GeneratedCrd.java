@@ -29,31 +29,31 @@ final class GeneratedCrd {
 
     /** Descriptions of fields whose types are those of Kubernetes, by the name of the field around them and their own. */
     private static final Map<String, String> FOREIGN = Map.ofEntries(
-            Map.entry(".spec", "What the cluster is to be."),
-            Map.entry(".status", "What the operator last saw and did."),
+            Map.entry(".spec", "Desired state of the cluster."),
+            Map.entry(".status", "Observed state of the cluster, as of the last reconciliation."),
             Map.entry("imagePullSecrets.name", "Name of the Secret."),
             Map.entry(
                     "resources.claims",
-                    "Devices that the container uses, of the pod's resource claims. Without any: none."),
+                    "Resource claims of the pod that this container uses. Default: none."),
             Map.entry("claims.name", "Name of the resource claim."),
-            Map.entry("claims.request", "One request of the claim. Without it: all of them."),
-            Map.entry("resources.limits", "The most that it may use, such as memory: 2Gi. Without any: no limit."),
+            Map.entry("claims.request", "Name of one request in the claim. Default: all requests."),
+            Map.entry("resources.limits", "Resource limits, such as memory: 2Gi. Default: no limits."),
             Map.entry(
                     "resources.requests",
-                    "What its machine sets aside for it, such as cpu: 500m. Without any: as much as the limits."),
-            Map.entry("tolerations.effect", "NoSchedule, PreferNoSchedule or NoExecute. Without it: all of them."),
-            Map.entry("tolerations.key", "Key of the taint. Without it, and with the operator Exists: every taint."),
+                    "Resource requests, such as cpu: 500m. Default: the same as the limits."),
+            Map.entry("tolerations.effect", "NoSchedule, PreferNoSchedule or NoExecute. Default: all effects."),
+            Map.entry("tolerations.key", "Key of the taint. Default: empty, which with Exists matches every taint."),
             Map.entry(
                     "tolerations.operator",
-                    "Equal: the taint has the value. Exists: it may have any. Without it: Equal."),
+                    "Equal matches a taint with the given value, and Exists matches any value. Default: Equal."),
             Map.entry(
                     "tolerations.tolerationSeconds",
-                    "How long a pod stays on a machine that gets a taint with the effect NoExecute. Without it: for ever."),
-            Map.entry("tolerations.value", "Value of the taint. Without it: an empty one."),
-            Map.entry("conditions.lastTransitionTime", "When the status last changed, in UTC."),
-            Map.entry("conditions.message", "What it is about, for people."),
-            Map.entry("conditions.observedGeneration", "Generation of the spec that this is about."),
-            Map.entry("conditions.reason", "Why, in one word; docs/kubernetes.md lists them."),
+                    "How long a pod stays on a Kubernetes node that gets a NoExecute taint. Default: forever."),
+            Map.entry("tolerations.value", "Value of the taint. Default: empty."),
+            Map.entry("conditions.lastTransitionTime", "Time at which the status last changed, in UTC."),
+            Map.entry("conditions.message", "Human-readable details."),
+            Map.entry("conditions.observedGeneration", "Generation of the spec that this condition describes."),
+            Map.entry("conditions.reason", "Machine-readable reason; docs/kubernetes.md lists the values."),
             Map.entry("conditions.status", "True or False."),
             Map.entry(
                     "conditions.type", "Ready, Progressing, Degraded, ScalingBlocked, UpdateBlocked or BackupFailed."));
@@ -84,7 +84,7 @@ final class GeneratedCrd {
                 .get("redis")
                 .getProperties()
                 .get("config"));
-        root.setDescription("A sharded Redis with its coordinators.");
+        root.setDescription("A sharded Redis cluster and its Slotkeeper coordinators.");
         describe("", root);
         root.setRequired(List.of("spec"));
         return crd;
@@ -119,9 +119,9 @@ final class GeneratedCrd {
         root.setXKubernetesValidations(List.of(new ValidationRuleBuilder()
                 .withRule("has(self.status) || self.metadata.name.matches('^[a-z]([-a-z0-9]{0,"
                         + (ResourceNames.LONGEST - 2) + "}[a-z0-9])?$')")
-                .withMessage("a RedisCluster is named with at most " + ResourceNames.LONGEST
+                .withMessage("the name of a RedisCluster must have at most " + ResourceNames.LONGEST
                         + " lower-case letters, digits and dashes, beginning with a letter, so that Services and pods can"
-                        + " have its name: choose another one")
+                        + " have its name: choose another name")
                 .withReason("FieldValueInvalid")
                 .build()));
     }
