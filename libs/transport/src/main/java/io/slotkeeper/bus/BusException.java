@@ -1,6 +1,9 @@
 package io.slotkeeper.bus;
 
-/** The cluster bus cannot be started with these options. Fatal until the named cause is removed. */
+/**
+ * Thrown when the cluster bus cannot start with the given options. Retrying does not help until the cause in the
+ * message is fixed.
+ */
 public final class BusException extends RuntimeException {
     public BusException(String message, Throwable cause) {
         super(message, cause);

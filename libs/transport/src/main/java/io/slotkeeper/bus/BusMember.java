@@ -1,18 +1,18 @@
 package io.slotkeeper.bus;
 
 /**
- * A member of the cluster as Hazelcast sees it.
+ * A member of the Hazelcast cluster.
  *
- * @param name stable name: coordinator id or agent name
- * @param role what it is
- * @param zone failure domain, empty when unknown
+ * @param name the stable name: a coordinator ID or an agent name
+ * @param role the kind of process
+ * @param zone the failure domain; empty if unknown
  */
 public record BusMember(String name, Role role, String zone) {
-    /** What a member is. */
+    /** The kind of process that a member is. */
     public enum Role {
         COORDINATOR,
         AGENT,
-        /** A clustered Vert.x application of a user. */
+        /** A user's clustered Vert.x application. */
         APPLICATION
     }
 }

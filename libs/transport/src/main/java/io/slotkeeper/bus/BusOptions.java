@@ -7,15 +7,16 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * How a process joins the cluster.
+ * The settings with which a process joins the cluster.
  *
- * @param self who it is
- * @param host address to bind to and to be reached at
- * @param port Hazelcast port, 1 to 65535
- * @param seeds {@code host:port} of members to look for; never empty
- * @param registry where Vert.x reports its metrics, if anywhere
- * @param eventBusPort where a coordinator's event bus listens for applications; 0 for any free port
- * @param identity by which members know each other; absent: whoever reaches the ports is believed. The caller closes it
+ * @param self the name, role and zone of this process
+ * @param host the address to bind to and to advertise
+ * @param port the Hazelcast port, 1 to 65535
+ * @param seeds the {@code host:port} addresses of members to join through; never empty
+ * @param registry the registry for Vert.x metrics; empty to disable them
+ * @param eventBusPort the port on which a coordinator's event bus accepts applications; 0 for any free port
+ * @param identity the certificates for mutual TLS, which the caller must close; if empty, every process that reaches
+ *     the ports is trusted
  */
 public record BusOptions(
         BusMember self,
@@ -25,7 +26,7 @@ public record BusOptions(
         Optional<MeterRegistry> registry,
         int eventBusPort,
         Optional<ClusterIdentity> identity) {
-    /** Without certificates. */
+    /** Creates options without mutual TLS. */
     public BusOptions(BusMember self, String host, int port, List<String> seeds, Optional<MeterRegistry> registry) {
         this(self, host, port, seeds, registry, 0, Optional.empty());
     }

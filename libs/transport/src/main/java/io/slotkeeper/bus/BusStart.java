@@ -21,17 +21,18 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Starts what a process needs to talk to the others.
+ * Starts the components that a process needs to communicate with the others.
  *
- * <pre>
- * coordinator  takes lines and dials the others; member with data; clustered Vert.x for applications, unless there are certificates
- * agent        dials the coordinators; lite member as soon and as long as there is a coordinator
- * </pre>
+ * <ul>
+ *   <li>A coordinator accepts control connections and connects to the other coordinators. It is a Hazelcast data
+ *       member. Unless mutual TLS is configured, it runs a clustered Vert.x for applications.
+ *   <li>An agent connects to the coordinators. It is a Hazelcast lite member whenever a coordinator is available.
+ * </ul>
  */
 final class BusStart {
     private static final Logger LOG = LoggerFactory.getLogger(BusStart.class);
     private static final long LEAVE_MILLIS = 2000;
-    /** Hazelcast gives up a merge after 30 s. */
+    /** How long to retry joining. Hazelcast abandons a merge after 30 s. */
     private static final long MERGE_NANOS = TimeUnit.SECONDS.toNanos(40);
 
     private static final long PAUSE_MILLIS = 500;
@@ -43,7 +44,7 @@ final class BusStart {
         this.options = options;
     }
 
-    /** Blocks until the bus is usable. */
+    /** Starts the bus and completes the promise. Blocks until the bus is usable or has failed. */
     void run(Promise<ClusterBus> promise) {
         try {
             options.seeds().forEach(HostAddress::parse);
@@ -63,12 +64,15 @@ final class BusStart {
         LiteMember member = LiteMember.begin(options, membership);
         return new HazelcastBus(vertx, station, membership, () -> {
             seeds.end();
-            // Joining cannot be interrupted, and may wait for a coordinator that does not answer.
+            // Limit the wait: a join cannot be interrupted, and may be waiting for a coordinator that does not respond.
             return TimeLimit.within(vertx, LEAVE_MILLIS, member.leave()).eventually(vertx::close);
         });
     }
 
-    /** Its lines share an event loop with the control loop alone: no application, request or map can hold up a report. */
+    /**
+     * Starts a coordinator's bus. The control connections share their event loop only with the control loop, so no
+     * application, REST request or slot map update can delay a heartbeat.
+     */
     private ClusterBus coordinator(SeedFinder seeds) throws ExecutionException, InterruptedException {
         Vertx carrier = Vertx.vertx(VertxConfiguration.ofLines());
         try {
@@ -77,7 +81,8 @@ final class BusStart {
             int port = await(station.listen(options.host(), wish));
             if (port != wish) {
                 LOG.warn(
-                        "Something listens at {}:{} already, so agents and coordinators reach this one at port {}.",
+                        "The control port {}:{} is already in use. Agents and"
+                                + " coordinators reach this coordinator on port {} instead.",
                         options.host(),
                         wish,
                         port);
@@ -99,12 +104,12 @@ final class BusStart {
         }
     }
 
-    /** A member, and how it leaves. */
+    /** A member that has joined, and the action that makes it leave. */
     private record Joined(Vertx vertx, HazelcastInstance member, Supplier<Future<Void>> leave) {}
 
     /**
-     * Clusters that find each other again take nobody in until they are one, and Hazelcast gives a process up that comes just
-     * then: it tries again.
+     * Joins the cluster, with retries. Hazelcast clusters accept no new member while they merge after a split-brain,
+     * and Hazelcast fails a process that tries to join at that moment.
      */
     private Joined join(Config config) throws ExecutionException, InterruptedException {
         long deadline = System.nanoTime() + MERGE_NANOS;
@@ -116,10 +121,10 @@ final class BusStart {
                     throw e;
                 }
                 LOG.info(
-                        "{} is not taken into the cluster yet and tries again: {}",
+                        "{} could not join the membership cluster yet and is retrying: {}",
                         options.self().name(),
                         e.getMessage());
-                // Only another attempt shows whether the others take it in now.
+                // There is no notification when the merge completes, so poll.
                 Thread.sleep(PAUSE_MILLIS);
             }
         }
@@ -169,7 +174,7 @@ final class BusStart {
         return builder.with(vertx);
     }
 
-    /** Those that the seeds name, and those that membership has found. */
+    /** Returns the control addresses of the coordinators that the seeds name or that membership has discovered. */
     private Set<SocketAddress> coordinators(SeedFinder seeds) {
         Set<SocketAddress> all = new HashSet<>(membership.lines());
         all.addAll(seeds.lines());

@@ -4,21 +4,28 @@ import io.slotkeeper.bus.line.Lines;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 
-/** Membership and connections of one process. Methods may be called from any thread. */
+/** The membership and the control connections of one process. Methods may be called from any thread. */
 public interface ClusterBus extends MemberRegistry {
-    /** Runs the process. */
+    /** Returns the main Vert.x instance of the process. */
     Vertx vertx();
 
     /**
-     * Whether the event bus of {@link #vertx()} is one with that of the other coordinators and of applications. Where members know each other
-     * by certificates it is not: a clustered event bus cannot tell who may give orders, so applications come through a coordinator's bridge.
+     * Returns whether the event bus of {@link #vertx()} is clustered with the other coordinators and with applications.
+     *
+     * <p>With mutual TLS it is not, because a clustered event bus cannot check who may send commands. Applications then
+     * connect through a coordinator's TCP bridge.
      */
     boolean isEventBusShared();
 
-    /** Reports, leases, orders and whatever else agents and coordinators tell each other. */
+    /**
+     * Returns the transport for heartbeats, leases, commands and all other messages between agents and coordinators.
+     */
     Lines lines();
 
-    /** Has one event loop, which carries the lines: what runs there hears and says without waiting for another thread. */
+    /**
+     * Returns the Vert.x instance whose single event loop runs the control connections. Code on that event loop sends
+     * and receives without a thread switch.
+     */
     Vertx carrier();
 
     /** Leaves the cluster and closes Vert.x. */

@@ -8,18 +8,20 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The members that a coordinator is with, in short. Immutable.
+ * A summary of the Hazelcast cluster that a coordinator belongs to. Immutable.
  *
- * @param oldest {@code host:port} of the member that speaks for them
- * @param teller that of the coordinator
+ * @param coordinators the number of coordinators in that cluster
+ * @param members the total number of members in that cluster
+ * @param oldest the {@code host:port} of the oldest member, which identifies the cluster
+ * @param teller the {@code host:port} of the coordinator that sends the summary
  */
 record Company(int coordinators, int members, String oldest, String teller) {
-    /** As Hazelcast chooses, so that two never go to each other. */
+    /** Orders clusters as Hazelcast's own merge does, so that two clusters never try to join each other. */
     private static final Comparator<Company> BY_RANK = Comparator.comparingInt(Company::coordinators)
             .thenComparingInt(Company::members)
             .thenComparing(Company::oldest, Comparator.reverseOrder());
 
-    /** Empty while the member is in no cluster. */
+    /** Returns the summary of a cluster, or empty while the local member belongs to none. */
     static Optional<Company> of(Cluster cluster) {
         Set<Member> all = cluster.getMembers();
         int coordinators =
@@ -33,7 +35,7 @@ record Company(int coordinators, int members, String oldest, String teller) {
         return member.getAddress().getHost() + ":" + member.getAddress().getPort();
     }
 
-    /** Whether these are to go over to the others. */
+    /** Returns whether the members of this cluster must join the other cluster. */
     boolean yieldsTo(Company other) {
         return !oldest.equals(other.oldest) && BY_RANK.compare(this, other) < 0;
     }
@@ -42,7 +44,9 @@ record Company(int coordinators, int members, String oldest, String teller) {
         return (coordinators + " " + members + " " + oldest + " " + teller).getBytes(StandardCharsets.UTF_8);
     }
 
-    /** Passes over words that a later release may add; empty for what it cannot read. */
+    /**
+     * Decodes a summary, and ignores extra fields that a later release may add. Returns empty for a malformed message.
+     */
     static Optional<Company> decode(byte[] message) {
         String[] words = new String(message, StandardCharsets.UTF_8).split(" ", -1);
         return (words.length >= 4 && words[0].matches("[0-9]{1,9}") && words[1].matches("[0-9]{1,9}"))

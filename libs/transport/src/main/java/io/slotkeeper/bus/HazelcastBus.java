@@ -10,10 +10,13 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/** Lines to the others, the Hazelcast member that finds them, and the Vert.x instance of one process. */
+/**
+ * Implements {@link ClusterBus} with the control connections, the Hazelcast member and the Vert.x instance of one
+ * process.
+ */
 public final class HazelcastBus implements ClusterBus {
     static {
-        // Hazelcast writes its first lines before it has read its configuration.
+        // Hazelcast logs its first messages before it has read its configuration.
         if (System.getProperty("hazelcast.logging.type") == null) {
             System.setProperty("hazelcast.logging.type", "slf4j");
         }
@@ -25,7 +28,7 @@ public final class HazelcastBus implements ClusterBus {
     private final Supplier<Future<Void>> leave;
     private final boolean eventBusShared;
 
-    /** Puts together what {@link BusStart} has started. */
+    /** Assembles the components that {@link BusStart} has started. */
     HazelcastBus(Vertx vertx, LineStation station, MemberWatch membership, Supplier<Future<Void>> leave) {
         this.vertx = vertx;
         this.eventBusShared = vertx.isClustered();
@@ -35,13 +38,14 @@ public final class HazelcastBus implements ClusterBus {
     }
 
     /**
-     * Joins the cluster. Returns at once; the work is done on a thread of its own.
+     * Joins the cluster on a new thread, and returns immediately.
      *
-     * <p>Neither a coordinator nor an agent waits for others. An agent becomes a member when a seed answers, for as long as that
-     * takes, and again when every coordinator was lost; its lines find the coordinators beside that.
+     * <p>Neither a coordinator nor an agent waits for other processes. An agent becomes a member as soon as a seed
+     * responds, however long that takes, and joins again after losing all coordinators. Its control connections are
+     * established independently of membership.
      *
-     * @return completes, on the starting thread, when the bus is usable. Fails with {@link BusException} when
-     *     the port is taken or an address is malformed
+     * @return a future that completes on the new thread when the bus is usable; it fails with {@link BusException} if
+     *     the port is in use or an address is malformed
      */
     public static Future<ClusterBus> start(BusOptions options) {
         Promise<ClusterBus> promise = Promise.promise();

@@ -13,16 +13,16 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * Hazelcast's settings, all in code: no file, system property or multicast packet of the surroundings decides who
- * joins. Coordinators hold data, everyone else is a lite member. Stateless.
+ * Builds Hazelcast's configuration entirely in code, so that no file, system property or multicast packet can influence
+ * who joins. Coordinators are data members, and all other processes are lite members.
  */
 final class HazelcastConfiguration {
-    /** Members of another cluster name are refused. */
+    /** Members with a different cluster name are rejected. */
     static final String CLUSTER_NAME = "slotkeeper";
 
     /**
-     * What may be instantiated from bytes of the network: Vert.x's subscription entries, and what Hazelcast itself
-     * sends, which are its exceptions and plain values of the JDK.
+     * The classes that Java deserialization may instantiate: Vert.x's subscription entries, and the exceptions and
+     * plain JDK values that Hazelcast itself sends.
      */
     private static final List<String> ALLOWED_PREFIXES = List.of(
             "io.vertx.spi.cluster.hazelcast.impl.",
@@ -34,7 +34,7 @@ final class HazelcastConfiguration {
             "java.time.",
             "[");
 
-    /** The parts of the allowed packages that known attacks are built from. */
+    /** The subpackages of the allowed packages that known deserialization attacks use. */
     private static final List<String> REFUSED_PREFIXES = List.of(
             "java.lang.reflect.",
             "java.lang.invoke.",
@@ -43,10 +43,13 @@ final class HazelcastConfiguration {
             "java.util.zip.",
             "java.util.prefs.");
 
-    /** An hour: what nobody uses has nothing to do. */
+    /** An interval of one hour, which keeps the periodic tasks of unused Hazelcast features idle. */
     private static final int NEVER_MILLIS = 3_600_000;
 
-    /** Every member holds two on its heap for each other one, which by default take a quarter of a MiB. What is said fits into a fraction. */
+    /**
+     * The socket buffer size. A member keeps two buffers on its heap for every other member, which take a quarter of a
+     * MiB by default. Membership messages need only a fraction of that.
+     */
     private static final int BUFFER_KIB = 16;
 
     private static final Map<String, String> PROPERTIES = Map.ofEntries(
@@ -57,26 +60,29 @@ final class HazelcastConfiguration {
             Map.entry("hazelcast.socket.bind.any", "false"),
             Map.entry("hazelcast.prefer.ipv4.stack", "false"),
             Map.entry("hazelcast.wait.seconds.before.join", "0"),
-            // A member that has joined would sleep for a second at a time until it is connected with every other.
+            // Otherwise a member that has joined sleeps in steps of one second until it is connected to all other
+            // members.
             Map.entry("hazelcast.connect.all.wait.seconds", "0"),
-            // A member whose connection is gone and cannot be opened again is dead: two attempts, 50 ms apart.
+            // A member counts as dead if its connection is lost and two reconnection attempts, 50 ms apart, fail.
             Map.entry("hazelcast.connection.monitor.interval", "50"),
             Map.entry("hazelcast.connection.monitor.max.faults", "2"),
-            // Silence is the slow, sure evidence; the reports of agents are the fast one.
+            // Hazelcast's heartbeat timeout is the slow but reliable failure signal. The agents' own heartbeats are the
+            // fast one.
             Map.entry("hazelcast.heartbeat.interval.seconds", "1"),
             Map.entry("hazelcast.max.no.heartbeat.seconds", "10"),
-            // Also how often the oldest member asks the others to accept it when the one before it has died. Who has
-            // not noticed that death yet refuses, and the first five questions follow at once: few would split the
-            // cluster.
+            // This value also limits how often the oldest member repeats its mastership claim after its predecessor has
+            // died. A member that has not noticed the death yet rejects the claim, and the first five attempts are made
+            // without a delay. A small value would therefore split the cluster.
             Map.entry("hazelcast.mastership.claim.timeout.seconds", "120"),
-            // Only for coordinators that were cut off from each other: LiteMember is faster for agents.
+            // These merge settings matter only for coordinators after a network partition. Agents rejoin faster through
+            // LiteMember.
             Map.entry("hazelcast.merge.first.run.delay.seconds", "30"),
             Map.entry("hazelcast.merge.next.run.delay.seconds", "10"),
             Map.entry("hazelcast.max.join.merge.target.seconds", "5"),
             Map.entry("hazelcast.invocation.retry.pause.millis", "50"),
             Map.entry("hazelcast.tcp.join.previously.joined.member.address.retention.seconds", "0"),
-            // A partition holds a few addresses of the event bus. Each goes in one piece when a coordinator
-            // comes or goes, which is when the others have least time.
+            // A partition holds only a few event bus addresses, so migrate it in one piece. Migrations happen when a
+            // coordinator joins or leaves, which is when the other coordinators are busiest.
             Map.entry("hazelcast.partition.migration.fragments.enabled", "false"),
             Map.entry("hazelcast.partition.migration.chunks.enabled", "false"),
             Map.entry("hazelcast.graceful.shutdown.max.wait", "2"),
@@ -101,13 +107,13 @@ final class HazelcastConfiguration {
         config.setClusterName(CLUSTER_NAME);
         config.setLiteMember(self.role() != BusMember.Role.COORDINATOR);
         config.getMetricsConfig().setEnabled(false);
-        // Even where it is disabled its flow control wakes three threads ten times a second.
+        // Even when Jet is disabled, its flow control wakes three threads ten times per second.
         config.getJetConfig().setEnabled(false).setFlowControlPeriodMs(NEVER_MILLIS);
         config.getCRDTReplicationConfig().setReplicationPeriodMillis(NEVER_MILLIS);
         PROPERTIES.forEach(config::setProperty);
         FEW_THREADS.forEach(config::setProperty);
         if (self.role() == BusMember.Role.AGENT) {
-            // Each goes to every member.
+            // Agents send Hazelcast heartbeats less often, because each one goes to every member.
             config.setProperty("hazelcast.heartbeat.interval.seconds", "2");
         }
         config.getMemberAttributeConfig()
@@ -127,7 +133,7 @@ final class HazelcastConfiguration {
                 .setBlacklist(new ClassFilter().addPrefixes(REFUSED_PREFIXES.toArray(String[]::new)));
     }
 
-    /** The maps of Vert.x's cluster manager, as its own default file has them. */
+    /** Configures the maps of Vert.x's cluster manager as its default configuration file does. */
     private static void addVertxMaps(Config config) {
         config.addMultiMapConfig(new MultiMapConfig("__vertx.subs")
                 .setBackupCount(1)
@@ -137,9 +143,10 @@ final class HazelcastConfiguration {
     }
 
     /**
-     * A port for members alone. On one that takes clients and REST too, whoever has something to send to a member that has accepted the
-     * connection but does not answer yet tries it again and again without a pause: when all members started together each took
-     * a whole core, for 10 s and more.
+     * Configures a port that serves only members, and not Hazelcast clients or REST.
+     *
+     * <p>On a shared port, a sender retries in a busy loop while the receiving member has accepted the connection but
+     * does not respond yet. If all members start together, each then uses a whole core for 10 s or more.
      */
     private static void addNetwork(Config config, BusOptions options) {
         AdvancedNetworkConfig network = config.getAdvancedNetworkConfig().setEnabled(true);
@@ -150,7 +157,8 @@ final class HazelcastConfiguration {
                 .setSocketRcvBufferSizeKb(BUFFER_KIB)
                 .setSocketSendBufferSizeKb(BUFFER_KIB)
                 .setSocketConnectTimeoutSeconds(1));
-        // Not as an interface: Hazelcast drops seeds that are given by name and lie outside its interfaces.
+        // Set the local address instead of an interface: Hazelcast drops seeds that are given by name and lie outside
+        // its interfaces.
         config.setProperty("hazelcast.local.localAddress", HostAddress.numeric(options.host()));
         JoinConfig join = network.getJoin();
         join.getAutoDetectionConfig().setEnabled(false);

@@ -13,35 +13,43 @@ import java.util.Optional;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 
-/** What no public method of Hazelcast does. Beside {@link MemberStart} and {@link PatientJoiner} this is the one place that uses its internal classes. Stateless. */
+/**
+ * Provides operations that Hazelcast's public API lacks. Only this class, {@link MemberStart} and {@link PatientJoiner}
+ * use Hazelcast's internal classes.
+ */
 final class HazelcastInternals {
     private static final String LOOK_AT_FUTURES = "CompletableFutureTask{}";
 
     private HazelcastInternals() {}
 
-    /** Membership, with the steps of which a merge consists. */
+    /** Returns the internal cluster service, which exposes the steps of a merge. */
     static ClusterServiceImpl clusterService(HazelcastInstance member) {
         return node(member).getClusterService();
     }
 
     /**
-     * Ends what a member does at rest for nobody, and what no setting turns off: ten times a second it looks whether futures are done that only the Management
-     * Center and maps with a store behind them make, which wakes three threads each time; and it gathers figures that nobody reads. Returns at once.
+     * Cancels background tasks that are useless here and that no setting disables. Returns immediately.
+     *
+     * <p>One task polls, ten times per second, for futures that only the Management Center and maps with a backing
+     * store create. Each poll wakes three threads. The other tasks collect metrics that nothing reads.
      */
     static void endIdleWork(HazelcastInstance member) {
         ScheduledThreadPoolExecutor scheduler = scheduler(member);
-        // On its only thread: no task is run just then, so all are in the queue.
+        // Run on the scheduler's only thread: no other task is executing then, so all tasks are in the queue.
         scheduler.execute(() -> List.copyOf(scheduler.getQueue()).stream()
                 .filter(task -> task.toString().contains(LOOK_AT_FUTURES))
                 .forEach(task -> ((Future<?>) task).cancel(false)));
         metricsScheduler(member).ifPresent(metrics -> {
-            // It stays usable: a member that joins again plans its tasks anew.
+            // Keep the scheduler usable, because a member that rejoins schedules its tasks again.
             metrics.setCorePoolSize(1);
             metrics.execute(() -> List.copyOf(metrics.getQueue()).forEach(task -> ((Future<?>) task).cancel(false)));
         });
     }
 
-    /** Where figures are gathered each second, also when metrics are off; empty if a release of Hazelcast keeps it elsewhere. */
+    /**
+     * Returns the scheduler that collects metrics every second, even if metrics are disabled. Returns empty if this
+     * Hazelcast release does not have the expected field.
+     */
     static Optional<ScheduledThreadPoolExecutor> metricsScheduler(HazelcastInstance member) {
         try {
             Field field = MetricsRegistryImpl.class.getDeclaredField("scheduler");
@@ -53,7 +61,7 @@ final class HazelcastInternals {
         }
     }
 
-    /** Where a member's regular tasks wait for their time. */
+    /** Returns the scheduler of a member's periodic tasks. */
     static ScheduledThreadPoolExecutor scheduler(HazelcastInstance member) {
         return ((ExecutionServiceImpl) node(member).getNodeEngine().getExecutionService())
                 .getScheduledExecutorService();

@@ -13,7 +13,10 @@ import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Carries the {@link Heartbeat}s of agents to all coordinators, in the protocol that each of them speaks. A sender is for one thread. */
+/**
+ * Sends the {@link Heartbeat}s of an agent to all coordinators, in the protocol version that each coordinator supports.
+ * An instance is not thread-safe.
+ */
 public final class Heartbeats {
     private static final Logger LOG = LoggerFactory.getLogger(Heartbeats.class);
 

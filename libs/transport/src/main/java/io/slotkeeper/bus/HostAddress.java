@@ -7,29 +7,30 @@ import java.net.Socket;
 import java.net.UnknownHostException;
 import java.util.regex.Pattern;
 
-/** Hosts and {@code host:port} pairs as sockets see them. Stateless; methods may block on name resolution. */
+/** Parses, resolves and probes host names and {@code host:port} pairs. Methods may block on DNS lookups. */
 final class HostAddress {
-    /** IPv4, or IPv6 with its colons. */
+    /** Matches an IPv4 or IPv6 address followed by a port. */
     private static final Pattern NUMERIC = Pattern.compile("[0-9.]+:[0-9]+|.*:.*:[0-9]+");
 
     private HostAddress() {}
 
-    /** The numeric form of a host name, which Hazelcast needs to pick its interface. */
+    /** Resolves a host name to the IP address that Hazelcast needs to select its interface. */
     static String numeric(String host) {
         try {
             return InetAddress.getByName(host).getHostAddress();
         } catch (UnknownHostException e) {
-            throw new BusException("cannot resolve host " + host + " to bind to; give an address of this machine", e);
+            throw new BusException("cannot resolve host " + host + " to bind to; use an address of this machine", e);
         }
     }
 
     /**
      * Checks that a port can be bound.
      *
-     * @throws BusException naming the port and the remedy
+     * @throws BusException if it cannot; the message names the port and the remedy
      */
     static void requireFree(String host, int port) {
-        // Not one that listens: a process that is just being started would inherit it, and hold the port for a moment.
+        // Do not use a listening socket: a child process that is just starting would inherit it and hold the port
+        // briefly.
         try (Socket socket = new Socket()) {
             socket.setReuseAddress(true);
             socket.bind(new InetSocketAddress(host, port));
@@ -41,11 +42,11 @@ final class HostAddress {
         }
     }
 
-    /** Whether something accepts connections at {@code host:port}; waits for at most {@code timeoutMillis}. */
+    /** Returns whether a TCP connection to {@code host:port} succeeds within {@code timeoutMillis}. */
     static boolean accepts(String hostAndPort, int timeoutMillis) {
         try (Socket socket = new Socket()) {
             socket.connect(parse(hostAndPort), timeoutMillis);
-            // Where the system gives out that port for outgoing connections, too, this may be one to itself.
+            // If the port is in the ephemeral range, the socket may have connected to itself.
             return !socket.getLocalSocketAddress().equals(socket.getRemoteSocketAddress());
         } catch (IOException e) {
             return false;
@@ -53,9 +54,9 @@ final class HostAddress {
     }
 
     /**
-     * Reads {@code host:port}.
+     * Parses {@code host:port} and resolves the host.
      *
-     * @throws BusException if it is something else
+     * @throws BusException if the string is malformed
      */
     static InetSocketAddress parse(String hostAndPort) {
         int colon = hostAndPort.lastIndexOf(':');
@@ -70,7 +71,7 @@ final class HostAddress {
         throw malformed(hostAndPort, null);
     }
 
-    /** Whether {@code host:port} names its host by an address, which no name server can change. */
+    /** Returns whether the host in {@code host:port} is an IP address, so that it does not depend on DNS. */
     static boolean isNumeric(String hostAndPort) {
         return NUMERIC.matcher(hostAndPort).matches();
     }

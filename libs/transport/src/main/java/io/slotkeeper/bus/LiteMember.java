@@ -15,19 +15,19 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps an agent's process a member of the cluster while there is a coordinator. Membership finds coordinators that no seed names,
- * and tells them when the process is gone.
+ * Keeps an agent in the Hazelcast cluster as long as a coordinator is available. Through membership, the agent
+ * discovers coordinators that are not among its seeds, and the coordinators learn when the agent's process has exited.
  *
- * <p>A member that has lost every coordinator looks at the seeds' ports ten times a second and joins the first that answers.
- * Hazelcast would merge the two clusters by itself, but only after agreeing on it with all lite members over a partition table
- * whose owners are dead: that took 11 to 30 s. So every member joins on its own, by the same steps that Hazelcast's merge runs on
- * each.
+ * <p>After losing all coordinators, the member probes the seeds ten times per second and joins the first one that
+ * responds. Hazelcast would merge the two clusters by itself, but it first coordinates with all lite members over a
+ * partition table whose owners are dead, which takes 11 to 30 s. So each member rejoins on its own, with the same steps
+ * that Hazelcast's merge runs on each member.
  */
 final class LiteMember {
     private static final Logger LOG = LoggerFactory.getLogger(LiteMember.class);
     private static final int CONNECT_TIMEOUT_MILLIS = 500;
     private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
-    /** While a coordinator is a member too; whoever comes or leaves ends it. */
+    /** The check interval while a coordinator is a member. Any membership change ends the wait early. */
     private static final long REST_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     private final BusOptions options;
@@ -37,7 +37,7 @@ final class LiteMember {
     private final Thread thread;
     private volatile boolean leaving;
     private boolean told;
-    /** Where the coordinators were last: they may have moved since somebody wrote down the seeds. */
+    /** The last known coordinator addresses. They may differ from the configured seeds if coordinators have moved. */
     private Set<String> found = Set.of();
 
     private LiteMember(BusOptions options, MemberWatch membership) {
@@ -47,7 +47,7 @@ final class LiteMember {
         this.thread = new Thread(this::run, "member-" + name);
     }
 
-    /** Begins on a thread of its own. */
+    /** Starts the member on a new thread. */
     static LiteMember begin(BusOptions options, MemberWatch membership) {
         LiteMember member = new LiteMember(options, membership);
         membership.onLeft(gone -> LockSupport.unpark(member.thread));
@@ -57,7 +57,7 @@ final class LiteMember {
         return member;
     }
 
-    /** Leaves the cluster; done when the port is free again. */
+    /** Leaves the cluster. The future completes when the port has been released. */
     Future<Void> leave() {
         leaving = true;
         LockSupport.unpark(thread);
@@ -81,13 +81,13 @@ final class LiteMember {
                     pause = REST_NANOS;
                 }
             } catch (HazelcastInstanceNotActiveException e) {
-                LOG.warn("{} has lost its membership and joins anew.", name, e);
+                LOG.warn("{} has lost its cluster membership and is rejoining.", name, e);
                 hazelcast = Optional.empty();
             } catch (RuntimeException e) {
-                // The coordinator died or merged with others meanwhile.
-                LOG.info("{} could not join the cluster and tries again: {}", name, e.getMessage());
+                // The coordinator has died or merged with another cluster in the meantime.
+                LOG.info("{} could not join the cluster and is retrying: {}", name, e.getMessage());
             }
-            // Only another look shows whether coordinators are there, and whether they take it in.
+            // There is no notification when a coordinator starts to accept members, so poll.
             LockSupport.parkNanos(pause);
         }
         hazelcast.ifPresent(instance -> instance.getLifecycleService().terminate());
@@ -102,13 +102,13 @@ final class LiteMember {
         return joined;
     }
 
-    /** A seed that takes connections, if any does. */
+    /** Returns a seed that accepts connections, if there is one. */
     private Optional<String> seed() {
         Optional<String> seed = Stream.concat(options.seeds().stream(), found.stream())
                 .filter(s -> HostAddress.accepts(s, CONNECT_TIMEOUT_MILLIS))
                 .findFirst();
         if (seed.isEmpty() && !told) {
-            LOG.info("{} waits for a coordinator at {}.", name, options.seeds());
+            LOG.info("{} is waiting for a coordinator at {}.", name, options.seeds());
             told = true;
         }
         return seed;

@@ -17,18 +17,21 @@ import javax.net.ssl.SSLException;
 import javax.net.ssl.TrustManager;
 
 /**
- * Lets nobody become a member who has no certificate: each connection between members begins with a TLS handshake, both ways. What follows
- * is not encrypted, and holds no order and no secret. The free edition of Hazelcast has a place for such a gate, but none of its own.
+ * Admits only members that have a valid certificate: every connection between members begins with a mutual TLS
+ * handshake.
+ *
+ * <p>The traffic after the handshake is not encrypted, and contains no commands or secrets. Hazelcast's free edition
+ * has a hook for such an interceptor but no implementation.
  */
 final class MemberGate implements MemberSocketInterceptor {
     private static final int TIMEOUT_MILLIS = 5000;
     private static final ByteBuffer NOTHING = ByteBuffer.allocate(0);
-    /** Of a record: its kind, two bytes of version and two of length. */
+    /** The size of a TLS record header: one byte for the content type, two for the version and two for the length. */
     private static final int HEADER = 5;
 
     private static final int FIRST_KIND = 20;
     private static final int LAST_KIND = 23;
-    /** In later versions messages may follow the handshake, and would be taken for Hazelcast's. */
+    /** TLS 1.3 may send messages after the handshake, which Hazelcast would mistake for its own protocol. */
     private static final String PROTOCOL = "TLSv1.2";
 
     private final ClusterIdentity identity;
@@ -41,13 +44,13 @@ final class MemberGate implements MemberSocketInterceptor {
             context.init(
                     new KeyManager[] {identity.keys()}, new TrustManager[] {identity.trust(ClusterRole.AGENT)}, null);
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("every Java has " + PROTOCOL, e);
+            throw new IllegalStateException("cannot initialize " + PROTOCOL, e);
         }
     }
 
     @Override
     public void init(Properties properties) {
-        // All it needs it has.
+        // The constructor has already supplied everything.
     }
 
     @Override
@@ -69,7 +72,7 @@ final class MemberGate implements MemberSocketInterceptor {
         try {
             engine.beginHandshake();
             run(engine, socket);
-            // The next one is checked anew.
+            // Prevent session resumption, so that the next connection's certificate is checked again.
             engine.getSession().invalidate();
         } catch (SSLException e) {
             identity.refused(e);
@@ -102,15 +105,15 @@ final class MemberGate implements MemberSocketInterceptor {
         socket.getOutputStream().write(record.array(), 0, record.position());
     }
 
-    /** One record and not a byte more: what follows the handshake is Hazelcast's. */
+    /** Reads exactly one TLS record, because the bytes after the handshake belong to Hazelcast. */
     private static ByteBuffer record(DataInputStream in) throws IOException {
         byte[] header = in.readNBytes(HEADER);
         ByteBuffer read = ByteBuffer.wrap(header);
         if (header.length < HEADER) {
-            throw new IOException("the other end closed the connection");
+            throw new IOException("the remote process closed the connection");
         }
         if (header[0] < FIRST_KIND || header[0] > LAST_KIND) {
-            throw new SSLException("somebody wants to be a member and has no certificate");
+            throw new SSLException("a process tried to join the cluster without a certificate");
         }
         int length = Short.toUnsignedInt(read.getShort(HEADER - Short.BYTES));
         ByteBuffer record = ByteBuffer.allocate(HEADER + length).put(header);

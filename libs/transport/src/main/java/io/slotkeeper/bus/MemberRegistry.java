@@ -18,6 +18,9 @@ public interface MemberRegistry {
     /** Calls the listener for every other member: at once for the current ones, and on a membership thread for those that join later. */
     void onJoined(Consumer<BusMember> listener);
 
-    /** Calls the listener, on a membership thread, when a member has left or was found dead. Its successor of the same name may have joined before. */
+    /**
+     * Calls the listener on a membership thread when a member has left or is declared dead. A successor with the same
+     * name may already have joined by then.
+     */
     void onLeft(Consumer<BusMember> listener);
 }

@@ -14,11 +14,11 @@ import com.hazelcast.nio.MemberSocketInterceptor;
 import io.slotkeeper.bus.access.ClusterIdentity;
 import java.util.Optional;
 
-/** Starts Hazelcast members, behind a {@link MemberGate} where there are certificates. Stateless. */
+/** Starts Hazelcast members. With mutual TLS, a {@link MemberGate} authenticates their connections. */
 final class MemberStart {
     private MemberStart() {}
 
-    /** Joins or begins a cluster; blocks. */
+    /** Joins an existing cluster or starts a new one. Blocks. */
     static HazelcastInstance run(Config config, Optional<ClusterIdentity> identity) {
         DefaultNodeContext context = identity.isEmpty() ? new Patient() : new Guarded(new MemberGate(identity.get()));
         identity.ifPresent(present -> config.getAdvancedNetworkConfig()
@@ -28,7 +28,7 @@ final class MemberStart {
         return HazelcastInstanceFactory.newHazelcastInstance(config, config.getInstanceName(), context);
     }
 
-    /** As usual, but with our joiner. */
+    /** The default node context, with {@link PatientJoiner} as the joiner. */
     private static class Patient extends DefaultNodeContext {
         @Override
         public Joiner createJoiner(Node node) {
@@ -36,7 +36,7 @@ final class MemberStart {
         }
     }
 
-    /** With a gate too. */
+    /** A node context that also authenticates every connection. */
     private static final class Guarded extends Patient {
         private final MemberGate gate;
 

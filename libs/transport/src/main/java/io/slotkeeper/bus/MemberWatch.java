@@ -21,8 +21,11 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /**
- * Turns Hazelcast's events into joins and leaves. It compares member lists instead of trusting single events, because
- * a merge of two clusters replaces the whole list and gives this member a new id, which is nobody's news. Listeners are called one at a time, on Hazelcast threads.
+ * Translates Hazelcast's membership events into join and leave notifications.
+ *
+ * <p>The class compares member lists instead of relying on single events. A merge of two clusters replaces the whole
+ * list and gives the local member a new ID, and listeners must not see that as a change. Listeners are called one at a
+ * time, on Hazelcast threads.
  */
 final class MemberWatch implements MembershipListener {
     private final List<Consumer<BusMember>> joined = new CopyOnWriteArrayList<>();
@@ -32,10 +35,13 @@ final class MemberWatch implements MembershipListener {
     private volatile Optional<Cluster> cluster = Optional.empty();
     private volatile KnownLines knownLines = new KnownLines(Set.of(), Set.of());
 
-    /** They are asked for all the time, and a large cluster has a thousand members. */
+    /**
+     * Caches the control addresses for a member list. They are requested constantly, and a large cluster has a thousand
+     * members.
+     */
     private record KnownLines(Set<Member> members, Set<SocketAddress> lines) {}
 
-    /** Tells of this member's cluster from now on. */
+    /** Starts tracking the cluster of this Hazelcast instance. */
     void follow(HazelcastInstance hazelcast) {
         cluster = Optional.of(hazelcast.getCluster());
         hazelcast.getCluster().addMembershipListener(this);
@@ -47,7 +53,7 @@ final class MemberWatch implements MembershipListener {
         update();
     }
 
-    /** Tells of those that are members already at once, on this thread. */
+    /** Adds a listener, and calls it immediately on this thread for each current member. */
     synchronized void onJoined(Consumer<BusMember> listener) {
         joined.add(listener);
         known.values().forEach(listener);
@@ -61,7 +67,7 @@ final class MemberWatch implements MembershipListener {
         return current().stream().map(MemberWatch::describe).toList();
     }
 
-    /** Where the coordinators among the members take lines. */
+    /** Returns the control addresses of the coordinators among the members. */
     Set<SocketAddress> lines() {
         Set<Member> members = current();
         KnownLines last = knownLines;
@@ -81,7 +87,7 @@ final class MemberWatch implements MembershipListener {
                 .collect(Collectors.toUnmodifiableSet());
     }
 
-    /** Where the coordinators among the members are, as seeds name them. */
+    /** Returns the Hazelcast addresses of the coordinators among the members, in the format of seeds. */
     Set<String> seeds() {
         return current().stream()
                 .filter(member -> member.getAttribute(AddressNames.MEMBER_LINES) != null)
@@ -123,7 +129,10 @@ final class MemberWatch implements MembershipListener {
         });
     }
 
-    /** A member without our attributes is an application that configured Hazelcast by itself. */
+    /**
+     * Describes a member. A member without Slotkeeper's attributes is an application with its own Hazelcast
+     * configuration.
+     */
     private static BusMember describe(Member member) {
         String name = member.getAttribute(AddressNames.MEMBER_NAME);
         String role = member.getAttribute(AddressNames.MEMBER_ROLE);

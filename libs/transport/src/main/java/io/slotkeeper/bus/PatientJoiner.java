@@ -9,8 +9,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Joins as Hazelcast does, but waits idly for a member that has accepted the connection and does not answer yet, as a coordinator
- * that starts or is stopped. Hazelcast looks again and again without a pause, which takes a whole core beside every node.
+ * A Hazelcast joiner that sleeps while the target member has accepted the connection but does not respond yet. That
+ * happens while a coordinator is starting or suspended. Hazelcast's own joiner polls in a busy loop, which uses a whole
+ * core on every Redis host.
  */
 final class PatientJoiner extends TcpIpJoiner {
     private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
@@ -19,7 +20,10 @@ final class PatientJoiner extends TcpIpJoiner {
         super(node);
     }
 
-    /** The member to join through, once it answers; null, as if none were named, has the seeds asked. */
+    /**
+     * Returns the member to join through once it responds. Otherwise returns null, which makes Hazelcast try the seeds
+     * as if no target were set.
+     */
     @Override
     protected Address getTargetAddress() {
         Address target = super.getTargetAddress();
@@ -28,12 +32,12 @@ final class PatientJoiner extends TcpIpJoiner {
 
     private boolean answers(Address target) {
         long end = System.nanoTime() + node.getProperties().getNanos(ClusterProperty.MAX_JOIN_MERGE_TARGET_SECONDS);
-        // A refused connection puts its address on the blacklist.
+        // Hazelcast blacklists an address that refuses the connection.
         while (shouldRetry() && !isBlacklisted(target) && System.nanoTime() - end < 0) {
             if (node.getServer().getConnectionManager(EndpointQualifier.MEMBER).getOrConnect(target) != null) {
                 return true;
             }
-            // Nothing tells of the answer.
+            // There is no notification when the member responds, so poll.
             LockSupport.parkNanos(PAUSE_NANOS);
         }
         return false;

@@ -15,15 +15,17 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
 /**
- * Asks who answers at a node's address. Any answer tells something, a refused password too; so neither a password nor a certificate is
- * needed, nor to know whether the node speaks TLS. Use on one event loop.
+ * Probes which server, if any, responds at a node's address. Use an instance on one event loop only.
+ *
+ * <p>Any reply is informative, even an authentication error. So the probe needs no password or certificate, and does
+ * not need to know whether the node uses TLS.
  */
 public final class RedisPing {
     private static final int TIMEOUT_MILLIS = 400;
     private static final Buffer QUESTION = Buffer.buffer("CLUSTER MYID\r\n");
     private static final String NAME_FOLLOWS = "$40\r\n";
     private static final int NAME_LENGTH = 40;
-    /** A TLS handshake that begins with an empty greeting: a server that speaks TLS answers with an alert. */
+    /** An empty TLS ClientHello. A TLS server responds to it with an alert. */
     private static final Buffer GREETING = Buffer.buffer(new byte[] {22, 3, 1, 0, 4, 1, 0, 0, 0});
 
     private static final int TLS_ALERT = 21;
@@ -35,14 +37,14 @@ public final class RedisPing {
         this.client = vertx.createNetClient(new NetClientOptions().setConnectTimeout(TIMEOUT_MILLIS));
     }
 
-    /** Who answers where a node should be; fails when nobody says anything in time. */
+    /** Returns what responds at the address of the expected node. The future fails if nothing responds in time. */
     public Future<Presence> at(String host, int port, NodeId expected) {
         Future<Presence> named = say(QUESTION, host, port, heard -> named(heard, expected));
         Future<Presence> encrypted = say(GREETING, host, port, RedisPing::encrypted);
         return Future.any(named, encrypted).map(any -> named.succeeded() ? named.result() : encrypted.result());
     }
 
-    /** Absent as long as more is to come. */
+    /** Interprets the reply to {@code CLUSTER MYID}. Returns empty while the reply is incomplete. */
     private static Optional<Presence> named(Buffer heard, NodeId expected) {
         if (isTls(heard)) {
             return Optional.of(Presence.SOMEBODY);
@@ -57,7 +59,7 @@ public final class RedisPing {
                 : Optional.of(Presence.of(expected, text.substring(begin, begin + NAME_LENGTH)));
     }
 
-    /** What a server without TLS makes of the greeting tells nothing. */
+    /** Interprets the reply to the ClientHello. A reply that is not TLS is ignored. */
     private static Optional<Presence> encrypted(Buffer heard) {
         return isTls(heard) ? Optional.of(Presence.SOMEBODY) : Optional.empty();
     }
@@ -79,8 +81,8 @@ public final class RedisPing {
             heard.appendBuffer(bytes);
             meaning.apply(heard).ifPresent(answered::tryComplete);
         });
-        socket.closeHandler(closed -> answered.tryFail("it closed the connection"));
-        // A server that speaks the other language may reset it.
+        socket.closeHandler(closed -> answered.tryFail("the server closed the connection"));
+        // A TLS server may reset a plain-text connection, and vice versa.
         socket.exceptionHandler(answered::tryFail);
         return socket.write(words)
                 .compose(written -> answered.future().timeout(TIMEOUT_MILLIS, TimeUnit.MILLISECONDS))

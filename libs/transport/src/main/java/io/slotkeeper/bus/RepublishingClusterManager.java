@@ -19,20 +19,22 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The event bus of applications, as coordinators carry it. They hold the subscriptions of all in shared maps, and so lose some when
- * several of them die at once; a member that merges also cleans up by a member list that may be old. So whoever is left publishes its
- * own subscriptions again some seconds after coordinators have come or gone. Agents are members, too, but have no part in this.
- * Called on Hazelcast's threads.
+ * The coordinators' cluster manager for the event bus that applications use. Hazelcast's threads call it.
+ *
+ * <p>The coordinators store all subscriptions in distributed maps, and lose some if several coordinators die at once. A
+ * merging member may also remove subscriptions based on an outdated member list. So each remaining member publishes its
+ * own subscriptions again a few seconds after a coordinator has joined or left. Agents are members too, but do not take
+ * part in the event bus.
  */
 final class RepublishingClusterManager extends HazelcastClusterManager {
     private static final Logger LOG = LoggerFactory.getLogger(RepublishingClusterManager.class);
-    /** Until the member lists agree. */
+    /** The delays after which subscriptions are republished, to give the member lists time to converge. */
     private static final List<Long> SETTLE_MILLIS = List.of(500L, 2_000L, 6_000L, 15_000L);
 
     private static final String VERTX_MEMBER = "__vertx.nodeId";
 
     private final AtomicLong changes = new AtomicLong();
-    /** Whose subscribers Vert.x may have cached. */
+    /** The addresses whose subscribers Vert.x may have cached. */
     private final Set<String> askedFor = ConcurrentHashMap.newKeySet();
 
     private RegistrationListener registrations;
@@ -70,9 +72,12 @@ final class RepublishingClusterManager extends HazelcastClusterManager {
         }
     }
 
-    /** A merge holds the member's lifecycle lock and would wait for this object; who leaves takes the two in the other order. */
+    /**
+     * Not synchronized, to avoid a deadlock. A merge holds the member's lifecycle lock and would wait for this object's
+     * monitor, while a leaving member takes the two locks in the opposite order.
+     */
     @Override
-    @SuppressWarnings("UnsynchronizedOverridesSynchronized") // For that reason.
+    @SuppressWarnings("UnsynchronizedOverridesSynchronized") // See the Javadoc.
     public void stateChanged(LifecycleEvent event) {
         if (event.getState() == LifecycleState.MERGED) {
             republishSoon();
@@ -80,14 +85,14 @@ final class RepublishingClusterManager extends HazelcastClusterManager {
     }
 
     private void republishSoon() {
-        vertx.executeBlocking(this::republish, false).onFailure(e -> LOG.debug("Publishing again failed", e));
+        vertx.executeBlocking(this::republish, false).onFailure(e -> LOG.debug("Republishing the event bus subscriptions failed", e));
     }
 
     private static boolean hasEventBus(Member member) {
         return member.getAttribute(VERTX_MEMBER) != null;
     }
 
-    /** A later change starts anew. */
+    /** Schedules the republishing. A later membership change supersedes the schedule. */
     private void settle() {
         long current = changes.incrementAndGet();
         for (long delay : SETTLE_MILLIS) {
@@ -99,7 +104,10 @@ final class RepublishingClusterManager extends HazelcastClusterManager {
         }
     }
 
-    /** The superclass does after a merge of clusters just what is needed: drop who is gone, tell again who is here. */
+    /**
+     * Republishes by simulating a merge. After a merge, the superclass removes the subscriptions of departed members
+     * and registers the local ones again.
+     */
     private Void republish() {
         if (getHazelcastInstance().getLifecycleService().isRunning() && getNodeInfo() != null) {
             super.stateChanged(new LifecycleEvent(LifecycleState.MERGED));
@@ -115,8 +123,9 @@ final class RepublishingClusterManager extends HazelcastClusterManager {
     }
 
     /**
-     * Vert.x 5.0 caches the subscribers of an address until it hears of a change, and does nothing when told that all are
-     * lost. An application that subscribed before this member found it would never get a message.
+     * Invalidates Vert.x's subscriber cache. Vert.x 5.0 caches the subscribers of an address until it is notified of a
+     * change, and ignores the notification that all registrations are lost. An application that subscribed before this
+     * member discovered it would otherwise never receive a message.
      */
     private void forgetSubscribers() {
         for (String address : List.copyOf(askedFor)) {

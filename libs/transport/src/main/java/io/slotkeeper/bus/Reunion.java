@@ -14,20 +14,27 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Brings a coordinator back among the other members where Hazelcast does not. Two of its clusters merge only if the oldest member of one has that of
- * the other among its seeds. The oldest is often an agent, whose seeds lack the coordinators that were added later: such a one would stay alone
- * once it was cut off, no agent would dial it, and it might lead all the same. So coordinators tell each other over their lines whom they are with.
- * All on the event loop of the lines.
+ * Merges a coordinator back into the main Hazelcast cluster after a split-brain that Hazelcast does not heal.
+ *
+ * <p>Hazelcast merges two clusters only if the oldest member of one has the oldest member of the other among its seeds.
+ * The oldest member is often an agent, whose seeds lack the coordinators that were added later. Such a coordinator
+ * would stay isolated after a network partition: no agent would connect to it, and it might still become the leader.
+ *
+ * <p>So the coordinators exchange a {@link Company} over their control connections, and a coordinator in the smaller
+ * cluster joins the larger one. The class runs on the event loop of the control connections.
  */
 final class Reunion {
     private static final Logger LOG = LoggerFactory.getLogger(Reunion.class);
     private static final long TELL_MILLIS = 2000;
-    /** Lists of members differ for a moment whenever the oldest one leaves. */
+    /**
+     * How long a split must last before this coordinator merges. Member lists differ briefly whenever the oldest member
+     * leaves.
+     */
     private static final long APART_NANOS = TimeUnit.SECONDS.toNanos(5);
 
     private final LineStation station;
     private final HazelcastInstance member;
-    /** By the coordinator that tells of a larger company. */
+    /** The observed splits, keyed by the address of the coordinator that reports a larger cluster. */
     private final Map<String, Apart> apart = new HashMap<>();
 
     private Optional<Rhythm> telling = Optional.empty();
@@ -51,7 +58,7 @@ final class Reunion {
         return reunion;
     }
 
-    /** On any thread. */
+    /** Stops the merger. May be called from any thread. */
     void end() {
         ended = true;
     }
@@ -65,7 +72,7 @@ final class Reunion {
         own().ifPresent(own -> station.lines().send(AddressNames.COMPANY, own.encode()));
     }
 
-    /** Empty while Hazelcast merges by itself. */
+    /** Returns the summary of the local cluster, or empty while a merge is in progress. */
     private Optional<Company> own() {
         boolean settled = !ended
                 && !joining
@@ -95,13 +102,16 @@ final class Reunion {
         return member.getCluster().getMembers().stream().map(Company::at).anyMatch(address::equals);
     }
 
-    /** By the steps that Hazelcast's merge runs on each member. Agents that are left behind follow by themselves. */
+    /**
+     * Joins the other cluster with the steps that Hazelcast's merge runs on each member. Agents that are left behind
+     * rejoin by themselves.
+     */
     private void join(String oldest) {
-        LOG.info("This coordinator was apart from the other members, and joins them at {}.", oldest);
+        LOG.info("This coordinator is split from the main membership cluster and is rejoining it at {}.", oldest);
         try {
             HazelcastInternals.clusterService(member).merge(new Address(HostAddress.parse(oldest)));
         } catch (RuntimeException e) {
-            LOG.warn("This coordinator could not join the other members, and tries again: {}", e.getMessage());
+            LOG.warn("This coordinator could not rejoin the main membership cluster and will retry: {}", e.getMessage());
         } finally {
             joining = false;
         }

@@ -11,14 +11,16 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Where the coordinators are that the seeds name. Names are looked up again and again on a thread of its own: a name server that
- * does not answer must never hold up the event loop that guards a node. Thread-safe.
+ * Resolves the seeds to the control addresses of coordinators. Thread-safe.
+ *
+ * <p>A dedicated thread resolves the host names periodically, because an unresponsive DNS server must never block the
+ * event loop that fences a node.
  */
 final class SeedFinder {
     private static final long PAUSE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private final List<String> seeds;
-    /** The last address of each seed stays while its name is unknown. */
+    /** The last resolved address of each seed. It is kept while the name does not resolve. */
     private final Map<String, SocketAddress> found = new ConcurrentHashMap<>();
 
     private volatile boolean over;
@@ -28,9 +30,9 @@ final class SeedFinder {
     }
 
     /**
-     * Looks the seeds up; blocks for as long as that takes.
+     * Resolves the seeds once, which blocks, and keeps resolving host names in the background.
      *
-     * @param seeds each {@code host:port}, with the port of the cluster
+     * @param seeds the seeds as {@code host:port}, with the Hazelcast port
      */
     static SeedFinder begin(List<String> seeds) {
         SeedFinder finder = new SeedFinder(seeds);
@@ -43,7 +45,7 @@ final class SeedFinder {
         return finder;
     }
 
-    /** Where they take lines, as numeric addresses. */
+    /** Returns the control addresses of the seeds, as IP addresses. */
     Set<SocketAddress> lines() {
         return Set.copyOf(found.values());
     }
@@ -54,7 +56,7 @@ final class SeedFinder {
 
     private void run() {
         while (!over) {
-            // Name servers tell nobody of a change.
+            // DNS has no change notification, so poll.
             LockSupport.parkNanos(PAUSE_NANOS);
             look();
         }

@@ -4,9 +4,12 @@ import io.vertx.core.VertxOptions;
 import io.vertx.core.metrics.MetricsOptions;
 import io.vertx.micrometer.MicrometerMetricsOptions;
 
-/** Vert.x's settings: few threads beside a Redis node, some more in a coordinator. Stateless. */
+/**
+ * Builds the Vert.x options: few threads for an agent, which shares its host with a Redis server, and more for a
+ * coordinator.
+ */
 final class VertxConfiguration {
-    /** It only warns of a thread that is stuck, and each look wakes a process at rest. */
+    /** The blocked-thread check runs rarely, because it only logs a warning and each check wakes an idle process. */
     private static final long BLOCKED_CHECK_MILLIS = 5000;
 
     private VertxConfiguration() {}
@@ -15,7 +18,7 @@ final class VertxConfiguration {
         return small().setWorkerPoolSize(2).setInternalBlockingPoolSize(2);
     }
 
-    /** For lines and the control loop. */
+    /** Returns the options for the instance that runs the control connections and the control loop. */
     static VertxOptions ofLines() {
         return small().setWorkerPoolSize(1).setInternalBlockingPoolSize(1);
     }
@@ -24,7 +27,7 @@ final class VertxConfiguration {
         return withoutFiles().setEventLoopPoolSize(1);
     }
 
-    /** Nothing here is served from files: no cache directory that a SIGKILL would leave behind. */
+    /** Disables file caching. Nothing is served from files, and SIGKILL would leave the cache directory behind. */
     private static VertxOptions withoutFiles() {
         VertxOptions vertx = new VertxOptions().setBlockedThreadCheckInterval(BLOCKED_CHECK_MILLIS);
         vertx.getFileSystemOptions().setFileCachingEnabled(false).setClassPathResolvingEnabled(false);

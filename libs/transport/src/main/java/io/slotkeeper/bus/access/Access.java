@@ -15,8 +15,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Guards the interfaces as its files say, and follows them when they are replaced. Files that cannot be used any more are
- * logged, and what they said before stays. Thread-safe.
+ * Provides authentication and TLS for the coordinator's client interfaces, based on the token, password and certificate
+ * files. Thread-safe.
+ *
+ * <p>The files are reloaded when they change. If a reload fails, the error is logged and the previous contents stay in
+ * effect.
  */
 public final class Access {
     private static final Logger LOG = LoggerFactory.getLogger(Access.class);
@@ -27,7 +30,7 @@ public final class Access {
     private Optional<ServedIdentity> identity = Optional.empty();
     private volatile Optional<AccessTokens> tokens = Optional.empty();
     private volatile Optional<AccessPasswords> passwords = Optional.empty();
-    /** When the files were last changed; touched by one worker at a time. */
+    /** The modification times of the files at the last load. Only one worker thread accesses this field at a time. */
     private List<FileTime> changed = List.of();
 
     private volatile String problem = "";
@@ -38,7 +41,7 @@ public final class Access {
         this.options = options;
     }
 
-    /** Reads the files. Fails with a sentence for the user when one is missing or wrong. */
+    /** Loads the files. If one is missing or invalid, the future fails with a message for the user. */
     public static Future<Access> open(Vertx vertx, AccessOptions options) {
         Access access = new Access(vertx, options);
         if (access.files().isEmpty()) {
@@ -72,7 +75,7 @@ public final class Access {
         return times;
     }
 
-    /** The tokens first: one that was taken away must not count because a certificate is broken. */
+    /** Loads the tokens first, so that a revoked token does not stay valid because the certificate is broken. */
     private void read() throws Exception {
         if (options.tokens().isPresent()) {
             tokens = Optional.of(AccessTokens.read(options.tokens().get()));
@@ -98,32 +101,32 @@ public final class Access {
                         read();
                         changed = now;
                         problem = "";
-                        LOG.info("{} were read again.", files());
+                        LOG.info("Reloaded {}.", files());
                     }
                     return null;
                 })
                 .onFailure(this::keep);
     }
 
-    /** Tried again at the next look; told once. */
+    /** Logs a failed reload once. The next check tries again. */
     private void keep(Throwable failure) {
         if (!failure.toString().equals(problem)) {
             problem = failure.toString();
-            LOG.warn("What guards the API cannot be read again, and stays as it was: {}", problem);
+            LOG.warn("Cannot reload the API tokens, passwords or certificate; the previous ones stay in effect: {}", problem);
         }
     }
 
-    /** Whether tokens are asked for. */
+    /** Returns whether a token file is configured. */
     public boolean isGuarded() {
         return options.tokens().isPresent();
     }
 
-    /** Whether servers speak TLS. */
+    /** Returns whether the servers use TLS. */
     public boolean isEncrypted() {
         return options.identity().isPresent();
     }
 
-    /** Whether whoever shows this may do what needs the role. */
+    /** Checks whether an {@code Authorization} header grants the required role. */
     public Verdict check(Optional<String> authorization, Role needed) {
         if (tokens.isEmpty()) {
             return Verdict.ALLOWED;
@@ -138,13 +141,16 @@ public final class Access {
         return role.get().includes(needed) ? Verdict.ALLOWED : Verdict.NOT_ENOUGH;
     }
 
-    /** Whether clients that speak the Redis protocol have to show a password. */
+    /** Returns whether clients that use the Redis protocol must authenticate. */
     public boolean asksForPassword() {
         return passwords.isPresent()
                 || tokens.filter(known -> !known.mayAnybodyRead()).isPresent();
     }
 
-    /** Whether such a client may read: it shows one of the passwords or, where there are none, a token. */
+    /**
+     * Returns whether a Redis protocol client may read. The client must send one of the passwords or, if none are
+     * configured, a token.
+     */
     public boolean admits(String password) {
         return passwords
                 .map(known -> known.contain(password))
@@ -159,22 +165,22 @@ public final class Access {
                 : Optional.empty();
     }
 
-    /** What becomes of a request. */
+    /** The result of an authorization check. */
     public enum Verdict {
         ALLOWED,
-        /** No token, or none that is accepted. */
+        /** The request has no token, or an unknown one. */
         UNKNOWN,
-        /** The token is accepted, but not for this. */
+        /** The token is valid but lacks the required role. */
         NOT_ENOUGH
     }
 
-    /** Has a server speak TLS, if there is a certificate. */
+    /** Enables TLS in the options of a server if a certificate is configured. */
     public void secure(TCPSSLOptions server) {
         identity.ifPresent(own ->
                 server.setSsl(true).setSslEngineOptions(new TlsEngine()).setKeyCertOptions(KeyCertOptions.wrap(own)));
     }
 
-    /** Stops looking at the files. */
+    /** Stops checking the files for changes. */
     public void close() {
         vertx.cancelTimer(timer);
     }

@@ -4,27 +4,27 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * How REST, the stream, the TCP bridge and the topology port are guarded.
+ * The authentication and TLS settings for REST, the stream, the TCP bridge and the topology port.
  *
- * @param tokens file with the tokens that are accepted, see {@link AccessTokens}; without it everybody may do everything
- * @param identity certificate and key for TLS; without it nothing is encrypted
- * @param passwords file, or directory of files, with the passwords that are accepted in place of tokens where clients speak the
- *     Redis protocol
+ * @param tokens the token file, see {@link AccessTokens}; if empty, every request is allowed
+ * @param identity the TLS certificate and key; if empty, connections are not encrypted
+ * @param passwords a file, or a directory of files, with the passwords that Redis protocol clients use instead of
+ *     tokens
  */
 public record AccessOptions(Optional<Path> tokens, Optional<Identity> identity, Optional<Path> passwords) {
-    /** Neither tokens nor TLS. */
+    /** Options with neither tokens nor TLS. */
     public static final AccessOptions OPEN = new AccessOptions(Optional.empty(), Optional.empty());
 
-    /** Without passwords. */
+    /** Creates options without passwords. */
     public AccessOptions(Optional<Path> tokens, Optional<Identity> identity) {
         this(tokens, identity, Optional.empty());
     }
 
     /**
-     * What a coordinator shows its clients, in PEM format.
+     * The PEM files of the certificate that a coordinator presents to its clients.
      *
-     * @param certificate may be followed by those between it and the authority
-     * @param key private key, without a password
+     * @param certificate the certificate, optionally followed by intermediate certificates
+     * @param key the unencrypted private key
      */
     public record Identity(Path certificate, Path key) {}
 }

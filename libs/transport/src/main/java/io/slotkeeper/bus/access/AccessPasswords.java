@@ -12,8 +12,10 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * The passwords of a file, one in a line. Of a directory every file counts whose name does not begin with a dot, as in a mounted
- * Secret of Kubernetes. Immutable; keeps digests only, as {@link AccessTokens}.
+ * The passwords from a file that has one password per line. For a directory, all files whose names do not start with a
+ * dot are read, which suits a mounted Kubernetes Secret.
+ *
+ * <p>Immutable. Like {@link AccessTokens}, this class stores only digests.
  */
 public final class AccessPasswords {
     private final Set<String> digests;
@@ -25,8 +27,8 @@ public final class AccessPasswords {
     /**
      * Reads a file or a directory.
      *
-     * @throws IOException if it cannot be read
-     * @throws IllegalArgumentException if it holds no password
+     * @throws IOException if the path cannot be read
+     * @throws IllegalArgumentException if the path contains no password
      */
     public static AccessPasswords read(Path path) throws IOException {
         Set<String> digests = new HashSet<>();
@@ -38,7 +40,7 @@ public final class AccessPasswords {
                     .forEach(line -> digests.add(AccessTokens.digest(asSent(line))));
         }
         if (digests.isEmpty()) {
-            throw new IllegalArgumentException(path + " holds no password; write one in a line");
+            throw new IllegalArgumentException(path + " contains no password; write one password per line");
         }
         return new AccessPasswords(digests);
     }
@@ -51,7 +53,7 @@ public final class AccessPasswords {
         }
     }
 
-    /** The files whose lines count. */
+    /** Returns the password files at a path. */
     static List<Path> files(Path path) throws IOException {
         if (!Files.isDirectory(path)) {
             return List.of(path);
@@ -64,7 +66,7 @@ public final class AccessPasswords {
         }
     }
 
-    /** The Redis protocol hands bytes on, one character for each. */
+    /** Converts a password to the form in which the Redis protocol parser delivers it: one character per UTF-8 byte. */
     private static String asSent(String password) {
         return new String(password.getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1);
     }

@@ -16,11 +16,13 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * The tokens of a file, one in a line: {@code admin TOKEN} or {@code read TOKEN}; {@code read *} lets everybody read. Empty lines and those that begin with {@code #} are
- * passed over. Immutable; keeps digests only: how long it takes to look one up tells nothing of the tokens.
+ * The API tokens from a token file. Each line is {@code admin TOKEN} or {@code read TOKEN}. The line {@code read *}
+ * allows anonymous reads. Empty lines and lines that start with {@code #} are ignored.
+ *
+ * <p>Immutable. The class stores only digests, so the duration of a lookup reveals nothing about the tokens.
  */
 public final class AccessTokens {
-    /** What RFC 6750 allows, and too long to be guessed. */
+    /** The token syntax of RFC 6750, with a minimum length that prevents guessing. */
     private static final Pattern TOKEN = Pattern.compile("[A-Za-z0-9._~+/-]{16,512}=*");
 
     private static final List<String> ANYBODY = List.of("read", "*");
@@ -33,16 +35,17 @@ public final class AccessTokens {
         this.open = open;
     }
 
-    /** Whether everybody may read. */
+    /** Returns whether reads are allowed without a token. */
     boolean mayAnybodyRead() {
         return open;
     }
 
     /**
-     * Reads a file.
+     * Reads a token file.
      *
-     * @throws IOException if it cannot be read
-     * @throws IllegalArgumentException if a line is wrong or there is none; names the line, never what it says
+     * @throws IOException if the file cannot be read
+     * @throws IllegalArgumentException if a line is invalid or the file has no token; the message gives the line number
+     *     but never the line's contents
      */
     public static AccessTokens read(Path file) throws IOException {
         Map<String, Role> roles = new HashMap<>();
@@ -65,18 +68,19 @@ public final class AccessTokens {
                         "must be `admin TOKEN` or `read TOKEN`, with a token of 16 to 512 letters, digits and ._~+/-");
             }
             if (roles.put(digest(words[1]), role(words[0], file, i)) != null) {
-                throw wrong(file, i, "has a token that stands in another line already; give each line its own");
+                throw wrong(file, i, "repeats the token of another line; each token may appear only once");
             }
         }
         if (roles.isEmpty()) {
             throw new IllegalArgumentException(
                     file
-                            + " holds no token; write a line `admin TOKEN`, for example with what `openssl rand -hex 32` prints");
+                            + " contains no token; add a line `admin TOKEN`, for"
+                                    + " example with a token from `openssl rand -hex 32`");
         }
         return new AccessTokens(roles, open);
     }
 
-    /** Comments may be in any encoding; tokens hold nothing but ASCII. */
+    /** Decodes the file leniently: comments may be in any encoding, and tokens are ASCII. */
     private static String text(byte[] bytes) {
         try {
             return SavedText.decode(bytes);
@@ -97,7 +101,7 @@ public final class AccessTokens {
         return new IllegalArgumentException("line " + (line + 1) + " of " + file + " " + rule);
     }
 
-    /** What a token allows; empty when it is not accepted. */
+    /** Returns the role of a token, or empty if the token is unknown. */
     public Optional<Role> roleOf(String token) {
         return Optional.ofNullable(roles.get(digest(token)));
     }
@@ -108,7 +112,7 @@ public final class AccessTokens {
                     .formatHex(
                             MessageDigest.getInstance("SHA-256").digest(token.getBytes(StandardCharsets.ISO_8859_1)));
         } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java has SHA-256", e);
+            throw new IllegalStateException("this JDK does not support SHA-256", e);
         }
     }
 }

@@ -4,11 +4,11 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * What agents and coordinators know each other by, in PEM format.
+ * The PEM files for mutual TLS between agents and coordinators.
  *
- * @param authority certificates of the authorities whose certificates are accepted
- * @param certificate of this process; may be followed by those between it and the authority
- * @param key its private key, without a password
+ * @param authority the certificates of the trusted CAs
+ * @param certificate the certificate of this process, optionally followed by intermediate certificates
+ * @param key the unencrypted private key of this process
  */
 public record ClusterFiles(Path authority, Path certificate, Path key) {
     List<Path> all() {

@@ -30,13 +30,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * By what a process proves to the others who it is, and knows them: mutual TLS for all that agents and coordinators tell each other. New
- * connections use the files as they are now; what cannot be used is logged, and what counted before stays. Thread-safe.
+ * The certificate and the trusted CAs of a process, for mutual TLS on all connections between agents and coordinators.
+ * Thread-safe.
+ *
+ * <p>The files are reloaded when they change, and new connections use the new contents. If a reload fails, the error is
+ * logged and the previous contents stay in effect.
  */
 public final class ClusterIdentity implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ClusterIdentity.class);
     private static final long LOOK_NANOS = TimeUnit.SECONDS.toNanos(2);
-    /** As TLS 1.3 calls the kind of key exchange. */
+    /** The {@code authType} that the JDK passes to trust managers for TLS 1.3. */
     private static final String ANY_KEY = "UNKNOWN";
 
     private static final String ALERT = "Received fatal alert: ";
@@ -50,7 +53,7 @@ public final class ClusterIdentity implements AutoCloseable {
     private volatile X509TrustManager authority;
     private volatile Instant end;
     private volatile boolean over;
-    /** When the files were last changed; of one thread at a time. */
+    /** The modification times of the files at the last load. Only one thread accesses this field at a time. */
     private List<FileTime> changed;
 
     private String problem = "";
@@ -64,10 +67,10 @@ public final class ClusterIdentity implements AutoCloseable {
     }
 
     /**
-     * Reads the files; blocks.
+     * Loads the files. Blocks.
      *
-     * @param role what this process is; its certificate has to allow it
-     * @throws IllegalArgumentException with the reason when they cannot be used
+     * @param role the role of this process, which its certificate must grant
+     * @throws IllegalArgumentException if the files cannot be used; the message gives the reason
      */
     public static ClusterIdentity read(ClusterFiles files, ClusterRole role) {
         try {
@@ -88,7 +91,10 @@ public final class ClusterIdentity implements AutoCloseable {
         return times;
     }
 
-    /** Both or none: an authority that does not know this certificate would cut the process off. */
+    /**
+     * Loads the certificate and the CAs together, or neither: a CA that does not trust this certificate would isolate
+     * the process.
+     */
     private PemPair read() throws IOException, GeneralSecurityException {
         PemPair pair = PemPair.read(files.certificate(), files.key());
         X509TrustManager trusted = PemPair.authority(files.authority());
@@ -108,13 +114,14 @@ public final class ClusterIdentity implements AutoCloseable {
         return pair;
     }
 
-    /** Follows the files from now on, until it is closed. */
+    /** Starts reloading the files when they change, until this identity is closed. */
     public void watch() {
         Thread thread = new Thread(
                 () -> {
                     while (!over) {
                         look();
-                        // Mounted secrets are links that change: no file system tells of that on every platform.
+                        // Poll, because mounted Secrets change through symbolic links, which not every platform's file
+                        // watcher reports.
                         LockSupport.parkNanos(LOOK_NANOS);
                     }
                 },
@@ -130,17 +137,17 @@ public final class ClusterIdentity implements AutoCloseable {
                 own.replace(read().keys());
                 changed = now;
                 problem = "";
-                LOG.info("{} and {} were read again.", files.certificate(), files.authority());
+                LOG.info("Reloaded {} and {}.", files.certificate(), files.authority());
             }
             if (Instant.now().plus(SOON).isAfter(end)) {
-                tell(files.certificate() + " ends at " + end + "; replace it");
+                tell(files.certificate() + " expires at " + end + "; replace it");
             }
         } catch (IOException | GeneralSecurityException e) {
-            tell("the certificates cannot be read again, and those from before stay: " + e);
+            tell("the files cannot be reloaded, so the previous certificates stay in effect: " + e);
         }
     }
 
-    /** Once for each. */
+    /** Logs a warning unless it repeats the previous one. */
     private void tell(String text) {
         if (!text.equals(problem)) {
             problem = text;
@@ -148,16 +155,16 @@ public final class ClusterIdentity implements AutoCloseable {
         }
     }
 
-    /** When the certificate of this process ends. */
+    /** Returns the expiry time of this process's certificate. */
     public Instant end() {
         return end;
     }
 
-    /** Has a registry tell how long the certificate of this process is still valid. */
+    /** Registers a gauge for the remaining validity of this process's certificate. */
     public void measure(MeterRegistry registry) {
         Gauge.builder("slotkeeper.certificate.left.seconds", () -> Duration.between(Instant.now(), end)
                         .toSeconds())
-                .description("until the certificate towards agents and coordinators ends")
+                .description("Seconds until the certificate for connections between agents and coordinators expires")
                 .register(registry);
     }
 
@@ -168,7 +175,7 @@ public final class ClusterIdentity implements AutoCloseable {
 
     // --- connections ---------------------------------------------------------------------------------------------
 
-    /** Has a server take connections of those only that have the role. */
+    /** Configures a server to accept only clients whose certificate grants the role. */
     public NetServerOptions secure(NetServerOptions server, ClusterRole needed) {
         return server.setSsl(true)
                 .setSslEngineOptions(new TlsEngine())
@@ -177,7 +184,7 @@ public final class ClusterIdentity implements AutoCloseable {
                 .setTrustOptions(TrustOptions.wrap(trust(needed)));
     }
 
-    /** Has a client talk to those only that have the role. */
+    /** Configures a client to accept only servers whose certificate grants the role. */
     public NetClientOptions secure(NetClientOptions client, ClusterRole needed) {
         return client.setSsl(true)
                 .setSslEngineOptions(new TlsEngine())
@@ -186,21 +193,21 @@ public final class ClusterIdentity implements AutoCloseable {
                 .setTrustOptions(TrustOptions.wrap(trust(needed)));
     }
 
-    /** What this process shows. */
+    /** Returns the key manager with this process's certificate. */
     public X509KeyManager keys() {
         return own;
     }
 
-    /** Accepts those that have the role. */
+    /** Returns a trust manager that accepts the certificates that grant the role. */
     public X509ExtendedTrustManager trust(ClusterRole needed) {
         return new ClusterTrust(() -> authority, needed, refusals::tell);
     }
 
     /**
-     * The role of whoever has connected to a server of {@link #secure(NetServerOptions, ClusterRole)}. Its certificate is checked anew: TLS
-     * does not do so when it goes on with a session from before.
+     * Returns the role of a client of a server that was configured with {@link #secure(NetServerOptions, ClusterRole)}.
+     * Validates the client's certificate again, because TLS skips that when it resumes a session.
      *
-     * @throws SSLException if it has none any more
+     * @throws SSLException if the certificate is no longer valid or grants no role
      */
     public ClusterRole roleOf(NetSocket client) throws SSLException {
         try {
@@ -212,20 +219,23 @@ public final class ClusterIdentity implements AutoCloseable {
         }
     }
 
-    /** A handshake has failed. Whoever merely looks whether somebody listens is no news, and certificates that do not count were told of. */
+    /**
+     * Logs a failed handshake. Ignores plain port probes, and rejected certificates, which the trust manager has
+     * already logged.
+     */
     public void refused(Throwable failure) {
         Throwable cause = failure;
         while (cause.getCause() != null) {
             cause = cause.getCause();
         }
         if (cause instanceof NotSslRecordException) {
-            // Its message has what was sent.
-            refusals.tell("the other end speaks without TLS, so it shows no certificate");
+            // Do not log the exception's message, because it contains the received bytes.
+            refusals.tell("the remote process does not use TLS, so it presents no certificate");
         } else if (cause instanceof SSLException) {
             String text = String.valueOf(cause.getMessage());
             refusals.tell(
                     text.startsWith(ALERT)
-                            ? "the other end does not accept the certificate of this process ("
+                            ? "the remote process does not accept the certificate of this process ("
                                     + text.substring(ALERT.length()) + ")"
                             : text);
         }

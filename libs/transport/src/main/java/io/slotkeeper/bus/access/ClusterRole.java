@@ -11,11 +11,14 @@ import javax.naming.directory.Attribute;
 import javax.naming.ldap.LdapName;
 import javax.naming.ldap.Rdn;
 
-/** What a process may be to the others. Its certificate says so by an organizational unit of the subject; each includes the one before. */
+/**
+ * The role of a process in mutual TLS. An organizational unit (OU) in the certificate's subject grants the role. Each
+ * role includes the one before it.
+ */
 public enum ClusterRole {
-    /** To report, and to do what coordinators order. */
+    /** May send heartbeats and execute the commands of coordinators. */
     AGENT("slotkeeper-agent", "an agent"),
-    /** To decide, and to give orders. */
+    /** May also make decisions and send commands. */
     COORDINATOR("slotkeeper-coordinator", "a coordinator");
 
     private static final String UNIT = "OU";
@@ -28,22 +31,25 @@ public enum ClusterRole {
         this.text = text;
     }
 
-    /** The organizational unit that stands for it. */
+    /** Returns the organizational unit that grants this role. */
     public String unit() {
         return unit;
     }
 
-    /** Who has it, with an article. */
+    /** Returns the role's name for messages, with an article. */
     String text() {
         return text;
     }
 
-    /** Whether it allows what needs the other one. */
+    /** Returns whether this role includes the required one. */
     public boolean includes(ClusterRole needed) {
         return compareTo(needed) >= 0;
     }
 
-    /** The highest role that a certificate names; empty when it names none, as one made for something else. */
+    /**
+     * Returns the highest role that a certificate grants, or empty if it grants none, for example because it was issued
+     * for another purpose.
+     */
     public static Optional<ClusterRole> of(X509Certificate certificate) {
         try {
             return new LdapName(certificate.getSubjectX500Principal().getName())
@@ -56,7 +62,7 @@ public enum ClusterRole {
         }
     }
 
-    /** Some authorities write all units into one part of the name. */
+    /** Returns the OUs in one part of a distinguished name. Some CAs put several OUs into the same part. */
     private static Stream<String> units(Rdn part) {
         Attribute units = part.toAttributes().get(UNIT);
         try {

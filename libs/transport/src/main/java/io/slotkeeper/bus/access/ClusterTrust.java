@@ -10,8 +10,8 @@ import javax.net.ssl.X509ExtendedTrustManager;
 import javax.net.ssl.X509TrustManager;
 
 /**
- * Accepts certificates of the authority that name a role. Host names are not compared: members know each other by addresses, which change,
- * and the role says what each may do.
+ * Accepts certificates that a trusted CA has signed and that grant the required role. Host names are not verified:
+ * members connect to IP addresses, which change, and the role alone determines the permissions.
  */
 final class ClusterTrust extends X509ExtendedTrustManager {
     private final Supplier<X509TrustManager> authority;
@@ -72,13 +72,13 @@ final class ClusterTrust extends X509ExtendedTrustManager {
         try {
             signature.run();
             ClusterRole role = ClusterRole.of(chain[0])
-                    .orElseThrow(() -> new CertificateException("it names no role, such as OU=" + needed.unit()));
+                    .orElseThrow(() -> new CertificateException("its subject names no role, such as OU=" + needed.unit()));
             if (!role.includes(needed)) {
-                throw new CertificateException("it has OU=" + role.unit() + ", and this needs OU=" + needed.unit());
+                throw new CertificateException("its subject has OU=" + role.unit() + ", but OU=" + needed.unit() + " is required");
             }
         } catch (CertificateException e) {
             refusals.accept(
-                    "the certificate of " + chain[0].getSubjectX500Principal() + " does not count: " + e.getMessage());
+                    "the certificate of " + chain[0].getSubjectX500Principal() + " is not accepted: " + e.getMessage());
             throw e;
         }
     }

@@ -23,19 +23,20 @@ import javax.net.ssl.X509ExtendedKeyManager;
 import javax.net.ssl.X509TrustManager;
 
 /**
- * A certificate and its private key.
+ * A certificate and its private key, loaded from PEM files.
  *
- * @param keys hands them out
- * @param chain the certificate, and those between it and the authority
+ * @param keys the key manager that supplies both
+ * @param chain the certificate, followed by its intermediate certificates
  */
 record PemPair(X509ExtendedKeyManager keys, List<X509Certificate> chain) {
     private static final Map<String, String> SIGNATURES =
             Map.of("EC", "SHA256withECDSA", "RSA", "SHA256withRSA", "EdDSA", "EdDSA");
 
     /**
-     * Reads them; blocks.
+     * Loads a certificate and its key. Blocks.
      *
-     * @throws GeneralSecurityException with a sentence when the files hold something else, or do not belong together
+     * @throws GeneralSecurityException if a file has the wrong contents or the key does not match the certificate; the
+     *     message is suitable for users
      */
     static PemPair read(Path certificate, Path key) throws IOException, GeneralSecurityException {
         String certificateText = text(certificate);
@@ -50,7 +51,7 @@ record PemPair(X509ExtendedKeyManager keys, List<X509Certificate> chain) {
         return new PemPair(keys, chain);
     }
 
-    /** Without a byte-order mark; what stands between the blocks may be in any encoding. */
+    /** Reads a file and strips a byte order mark. Text between the PEM blocks may be in any encoding. */
     private static String text(Path file) throws IOException {
         byte[] bytes = Files.readAllBytes(file);
         try {
@@ -63,7 +64,7 @@ record PemPair(X509ExtendedKeyManager keys, List<X509Certificate> chain) {
     private static X509ExtendedKeyManager keys(Path key, String certificateText, String keyText)
             throws GeneralSecurityException {
         try {
-            // Files were read above; it asks Vert.x for nothing else.
+            // The Vert.x argument can be null, because it is needed only to read files.
             return (X509ExtendedKeyManager) new PemKeyCertOptions()
                     .addCertValue(Buffer.buffer(certificateText))
                     .addKeyValue(Buffer.buffer(keyText))
@@ -71,11 +72,14 @@ record PemPair(X509ExtendedKeyManager keys, List<X509Certificate> chain) {
                     .getKeyManagers()[0];
         } catch (Exception e) {
             throw new GeneralSecurityException(
-                    key + " holds no private key in PEM format without a password (" + e.getMessage() + ")", e);
+                    key + " contains no unencrypted private key in PEM format (" + e.getMessage() + ")", e);
         }
     }
 
-    /** What one signs the other knows; always so for keys of unusual kinds. */
+    /**
+     * Returns whether the certificate verifies a signature that the key has made. Keys of other algorithms than EC, RSA
+     * and EdDSA are assumed to match.
+     */
     private static boolean belong(PrivateKey key, X509Certificate certificate) throws GeneralSecurityException {
         String signing = SIGNATURES.get(key.getAlgorithm());
         if (signing == null) {
@@ -91,7 +95,7 @@ record PemPair(X509ExtendedKeyManager keys, List<X509Certificate> chain) {
         return signature.verify(signed);
     }
 
-    /** Trusts the certificates of a file, and what they have signed. Blocks. */
+    /** Returns a trust manager for the CA certificates in a file. Blocks. */
     static X509TrustManager authority(Path file) throws IOException, GeneralSecurityException {
         KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
         store.load(null, null);

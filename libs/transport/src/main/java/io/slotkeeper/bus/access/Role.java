@@ -1,13 +1,13 @@
 package io.slotkeeper.bus.access;
 
-/** What a token allows; each includes the one before. */
+/** The role that an API token grants. Each role includes the one before it. */
 public enum Role {
-    /** To look at everything. */
+    /** May read everything. */
     READ,
-    /** To change everything. */
+    /** May also change everything. */
     ADMIN;
 
-    /** Whether it allows what needs the other one. */
+    /** Returns whether this role includes the required one. */
     public boolean includes(Role needed) {
         return compareTo(needed) >= 0;
     }

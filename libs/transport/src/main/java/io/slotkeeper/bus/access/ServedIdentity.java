@@ -7,7 +7,9 @@ import java.security.cert.X509Certificate;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.X509ExtendedKeyManager;
 
-/** A certificate that can be replaced while servers and clients show it: each new connection gets the present one. */
+/**
+ * A key manager whose certificate can be replaced while it is in use. Each new connection gets the current certificate.
+ */
 final class ServedIdentity extends X509ExtendedKeyManager {
     private volatile X509ExtendedKeyManager current;
 

@@ -14,12 +14,14 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
 
 /**
- * The JDK's TLS as servers need it, which run without the optimising compiler. Only that uses the processor's instructions for AES and large
- * numbers, so:
+ * The JDK's TLS engine, tuned for processes that run without the optimising JIT compiler. Only that compiler uses the
+ * CPU's instructions for AES and big integers. Therefore:
  *
  * <ul>
- *   <li>of the JDK's cipher suites those with ChaCha20 come first: they are eight times as fast as AES-GCM then;
- *   <li>the arithmetic of a handshake, which takes tens of milliseconds, is left to another thread: heartbeats and leases must not wait for it.
+ *   <li>ChaCha20 cipher suites are preferred, because they are eight times as fast as AES-GCM without those
+ *       instructions.
+ *   <li>The handshake computations run on a worker thread. They take tens of milliseconds, and must not delay
+ *       heartbeats or leases.
  * </ul>
  */
 public final class TlsEngine extends JdkSSLEngineOptions {
@@ -34,7 +36,7 @@ public final class TlsEngine extends JdkSSLEngineOptions {
         return new TlsEngine();
     }
 
-    /** Vert.x forgets the order of the suites that its options name. */
+    /** Sets the cipher suites directly, because Vert.x does not preserve the order of the suites in its options. */
     @Override
     public SslContextFactory sslContextFactory() {
         return new DefaultSslContextFactory(SslProvider.JDK, false) {
@@ -48,13 +50,13 @@ public final class TlsEngine extends JdkSSLEngineOptions {
     private static Set<String> suites() {
         try {
             SSLContext context = SSLContext.getInstance("TLS");
-            // With null it would read all authorities of the system.
+            // Pass an empty array: with null, the JDK would load all CA certificates of the system.
             context.init(null, new TrustManager[0], null);
             return Arrays.stream(context.createSSLEngine().getEnabledCipherSuites())
                     .sorted(Comparator.comparing(suite -> !suite.contains("CHACHA20")))
                     .collect(Collectors.toCollection(LinkedHashSet::new));
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("this Java has no TLS", e);
+            throw new IllegalStateException("this JDK does not support TLS", e);
         }
     }
 }

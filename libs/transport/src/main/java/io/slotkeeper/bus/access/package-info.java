@@ -1,2 +1,5 @@
-/** Who may use the interfaces for people and programs, and how their connections are encrypted. */
+/**
+ * Authentication and TLS: tokens and passwords for the client interfaces, and mutual TLS between agents and
+ * coordinators.
+ */
 package io.slotkeeper.bus.access;

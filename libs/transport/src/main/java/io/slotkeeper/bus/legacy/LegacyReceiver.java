@@ -18,7 +18,10 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
-/** Turns each report of a 0.2.0 agent into a heartbeat, with the sections that the agent has sent before it. Runs on one context. */
+/**
+ * Converts each node report of a 0.2.0 agent into a heartbeat, together with the sections that the agent sent before
+ * the report. Runs on one Vert.x context.
+ */
 public final class LegacyReceiver {
     private final Map<String, String> instances = new HashMap<>();
     private final Map<String, AgentNote> notes = new HashMap<>();
@@ -69,7 +72,7 @@ public final class LegacyReceiver {
         String instance = report.identity().instance();
         String previous = instances.put(agent, instance);
         if (previous != null && !previous.equals(instance)) {
-            // These two do not name their process, and may be from long ago.
+            // These two sections do not identify the agent process, so they may be from the previous one.
             data.remove(agent);
             outside.remove(agent);
         }

@@ -15,12 +15,18 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** Sends the sections of a heartbeat as separate messages to the coordinators that do not accept heartbeats. For one thread. */
+/**
+ * Sends the sections of a heartbeat as separate messages to the 0.2.0 coordinators, which do not accept heartbeats. Not
+ * thread-safe.
+ */
 public final class LegacySender {
-    /** A leader of 0.2.0 lets notes expire and proposes an outside address only when it receives one, so sections are repeated. */
+    /**
+     * The interval at which unchanged sections are repeated. A 0.2.0 leader lets the {@code AgentNote} section expire,
+     * and proposes an outside address only when it receives one.
+     */
     private static final long REPEAT_NANOS = 900_000_000L;
 
-    /** A condition can be large. */
+    /** The node condition is repeated less often, because it can be large. */
     private static final long REPEAT_CONDITION_NANOS = 5_000_000_000L;
 
     private final Lines lines;
@@ -43,7 +49,10 @@ public final class LegacySender {
         return lines.series(address).unlessServed(AddressNames.HEARTBEATS);
     }
 
-    /** Sends the report last: the leader decides when it arrives, and needs the other sections by then. */
+    /**
+     * Sends the sections and then the node report. The leader makes its decisions when the report arrives, and needs
+     * the sections by then.
+     */
     public void send(Heartbeat heartbeat, Optional<Heartbeat> previous) {
         sections.forEach(section -> section.send(heartbeat));
         AgentReport report = heartbeat.report();

@@ -17,20 +17,32 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps one line open to each coordinator that it is told of. A coordinator may be known by several addresses, and one of them may
- * be this process. All on the switchboard's context.
+ * Keeps one control connection open to each known coordinator. A coordinator may have several addresses, and an address
+ * may belong to this process. Runs on the context of the {@link Switchboard}.
  */
 final class Dialer {
     private static final Logger LOG = LoggerFactory.getLogger(Dialer.class);
     private static final int CONNECT_TIMEOUT_MILLIS = 500;
     private static final long REDIAL_MILLIS = 100;
-    /** Little more than a second: whoever dials can dial again. */
+    /**
+     * The idle timeout of an outgoing connection, a little more than a second. It can be short because this side can
+     * reconnect.
+     */
     private static final int PATIENCE_TICKS = 4;
-    /** The other end takes connections and says nothing: it has no processor, and to dial again would only cost it more. */
+    /**
+     * The idle timeout for a coordinator that accepts connections but sends nothing. That coordinator is starved of
+     * CPU, and frequent reconnects would only add to its load.
+     */
     private static final int PATIENCE_WITH_THE_SLOW_TICKS = 10;
-    /** Something else listens there, or nobody reads. */
+    /**
+     * The backoff after a connection closed without a greeting. Another program may be listening there, or the
+     * coordinator is not reading.
+     */
     private static final int REST_TICKS = 10;
-    /** Once or twice may be chance: the coordinator was ending. */
+    /**
+     * The number of connections without a greeting after which a warning is logged. One or two are normal while a
+     * coordinator shuts down.
+     */
     private static final int REBUFFS = 3;
 
     private final Optional<ClusterIdentity> identity;
@@ -39,17 +51,17 @@ final class Dialer {
     private final Supplier<Set<SocketAddress>> coordinators;
     private final NetClient client;
     private final Map<SocketAddress, Attempt> attempts = new HashMap<>();
-    /** Processes that need no further line. */
+    /** The IDs of the processes that need no further connection. */
     private final Set<String> reached = new HashSet<>();
 
     private boolean complete;
     private boolean ended;
 
-    /** What is known of one address. */
+    /** The connection state of one address. */
     private static final class Attempt {
         private boolean open;
         private int restTicks;
-        /** The last line was lost, and no attempt has failed since. */
+        /** Whether the last connection was lost and no connection attempt has failed since. */
         private boolean silent;
 
         private String process = "";
@@ -57,11 +69,11 @@ final class Dialer {
     }
 
     /**
-     * Dials nobody yet.
+     * Creates a dialer. It connects only when {@link #tick} is called.
      *
-     * @param identity by which it knows coordinators
-     * @param process the id of this one
-     * @param coordinators where they can be reached as far as is known now
+     * @param identity the certificates for mutual TLS
+     * @param process the ID of this process
+     * @param coordinators supplies the currently known addresses of the coordinators
      */
     Dialer(
             Vertx vertx,
@@ -80,17 +92,17 @@ final class Dialer {
         reached.add(process);
     }
 
-    /** Dials nobody any more. */
+    /** Stops opening connections. */
     void end() {
         ended = true;
     }
 
-    /** Whether there is a line to everybody that it was told of last. */
+    /** Returns whether every address that was known at the last tick is connected. */
     boolean isComplete() {
         return complete;
     }
 
-    /** Dials whoever is not connected; to be called in a steady rhythm. */
+    /** Connects to every coordinator that has no connection. Must be called periodically. */
     void tick() {
         if (ended) {
             return;
@@ -120,7 +132,7 @@ final class Dialer {
                     Optional<SSLSession> session = Optional.ofNullable(socket.sslSession());
                     switchboard.connected(
                             socket, Rights.ALL, patience, process -> introduced(address, attempt, process), () -> {
-                                // To go on with it would show the certificate of then, which may count no more.
+                                // A resumed session would present the old certificate, which may no longer be valid.
                                 session.ifPresent(SSLSession::invalidate);
                                 closed(address, attempt);
                             });
@@ -138,7 +150,7 @@ final class Dialer {
         if (wanted) {
             LOG.debug("Connected to the coordinator at {}", address);
         } else {
-            // The line that there is already stands for this address, too.
+            // The existing connection to that process covers this address too.
             attempt.open = false;
         }
         attempt.process = process;
@@ -157,15 +169,16 @@ final class Dialer {
             attempt.rebuffs++;
             if (attempt.rebuffs == REBUFFS && identity.isEmpty()) {
                 LOG.warn(
-                        "{} takes connections and says nothing that a coordinator says: something else listens there, or it wants"
-                                + " a certificate (--cluster-ca-file, --cluster-cert-file, --cluster-key-file).",
+                        "{} accepts connections but does not respond as a coordinator. Either"
+                                + " another program listens there, or the coordinator requires a certificate"
+                                + " (--cluster-ca-file, --cluster-cert-file, --cluster-key-file).",
                         address);
             }
         } else {
-            LOG.debug("The line to the coordinator at {} is lost", address);
+            LOG.debug("Lost the connection to the coordinator at {}", address);
             reached.remove(attempt.process);
             attempt.process = "";
-            // Not at once: the other end may close every line that it takes.
+            // Reconnect after a delay, because the coordinator may be closing every connection that it accepts.
             vertx.setTimer(REDIAL_MILLIS, timer -> tick());
         }
     }

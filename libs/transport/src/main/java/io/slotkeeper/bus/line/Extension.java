@@ -7,7 +7,7 @@ import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** What is served in this process at one address, and the context on which it runs. */
+/** A local handler for one address, and the Vert.x context on which it runs. */
 record Extension(Context context, Function<byte[], Future<byte[]>> answers) {
     private static final Logger LOG = LoggerFactory.getLogger(Extension.class);
     private static final byte[] NO_ANSWER = {};
@@ -19,10 +19,10 @@ record Extension(Context context, Function<byte[], Future<byte[]>> answers) {
         });
     }
 
-    /** Nobody waits for an answer, so the caller's context is not woken again. */
+    /** Delivers a one-way message. No reply is expected, so the caller's context is not woken again. */
     void tell(byte[] message) {
         context.runOnContext(v -> Future.succeededFuture(message)
                 .compose(answers)
-                .onFailure(e -> LOG.error("A message could not be taken in", e)));
+                .onFailure(e -> LOG.error("A message handler failed", e)));
     }
 }

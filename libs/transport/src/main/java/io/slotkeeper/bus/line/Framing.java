@@ -6,33 +6,36 @@ import io.vertx.core.net.NetSocket;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Cuts a connection into messages: four bytes of length, big-endian, and as many bytes. */
+/** Splits a TCP stream into messages. Each message has a four-byte big-endian length prefix. */
 public final class Framing {
     private static final int HEADER = 4;
 
     private Framing() {}
 
-    /** Hears every message on the socket's context; closes the connection when a length is impossible or above the longest, and when the handler fails. */
+    /**
+     * Delivers every message to the handler on the socket's context. Closes the connection if a length is not positive
+     * or exceeds the maximum, or if the handler throws.
+     */
     public static void read(NetSocket socket, int longest, Handler<byte[]> messages) {
         socket.handler(new Reader(socket, longest, messages));
     }
 
-    /** Sends one message, in order with those before. */
+    /** Sends one message. Messages arrive in the order in which they are written. */
     public static void write(NetSocket socket, byte[] message) {
         socket.write(append(Buffer.buffer(HEADER + message.length), message));
     }
 
-    /** Adds one message to those that are to be sent together. */
+    /** Appends one message to a buffer of messages that are sent together. */
     static Buffer append(Buffer messages, byte[] message) {
         return messages.appendInt(message.length).appendBytes(message);
     }
 
-    /** Copies each byte once; a {@code RecordParser} would make two buffers of every message first. */
+    /** Copies each byte only once. A {@code RecordParser} would first create two buffers for every message. */
     private static final class Reader implements Handler<Buffer> {
         private final NetSocket socket;
         private final int longest;
         private final Handler<byte[]> messages;
-        /** The beginning of a message whose end has not come. */
+        /** The received part of an incomplete message. */
         private Buffer begun = Buffer.buffer();
 
         private boolean refused;
@@ -66,7 +69,8 @@ public final class Framing {
             try {
                 whole.forEach(messages::handle);
             } catch (RuntimeException e) {
-                // The rest is lost, and whoever sent it counts on a connection that has no gap.
+                // Close the connection: the remaining messages are lost, and the sender relies on delivery without
+                // gaps.
                 refused = true;
                 throw e;
             } finally {

@@ -5,12 +5,18 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/** A listener for each {@link Series} that comes over a line; it ends with that line. All on the context of the {@link Switchboard}. */
+/**
+ * Keeps a separate handler for each {@link Series} on each connection, until that connection closes. Runs on the
+ * context of the {@link Switchboard}.
+ */
 final class IncomingSeries {
     private final Map<String, Supplier<Extension>> byAddress = new HashMap<>();
     private final Map<Line, Map<Long, Extension>> byLine = new HashMap<>();
 
-    /** What a process serves beside an address, to say that it reads brief messages there. Nothing is sent to it. */
+    /**
+     * Returns the marker address that a process serves to announce that it accepts deltas at the given address. No
+     * message is sent to the marker address.
+     */
     static String sign(String address) {
         return address + ".brief";
     }
@@ -19,7 +25,10 @@ final class IncomingSeries {
         byAddress.put(address, listeners);
     }
 
-    /** Empty for a message that is of no series, or of one that is heard as single messages. */
+    /**
+     * Returns the handler for a message. Returns empty if the message belongs to no series, or if its address was
+     * subscribed for single messages only.
+     */
     Optional<Extension> listenerOf(Line line, LineFrame message) {
         Supplier<Extension> listeners = message.number() == 0 ? null : byAddress.get(message.address());
         if (listeners == null) {

@@ -13,7 +13,7 @@ import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** One connection to another process, and what is known of it. All on the context of its {@link Switchboard}. */
+/** One control connection to another process, and its state. Runs on the context of its {@link Switchboard}. */
 final class Line {
     private static final int SILENT_TICKS = 4;
 
@@ -27,20 +27,25 @@ final class Line {
     private final Map<Long, Promise<byte[]>> questions = new HashMap<>();
     private String process = "";
     private int silentTicks;
-    /** Something was sent since the last tick, which says as much as {@link LineFrame#ALIVE}. */
+    /**
+     * Whether a frame was sent since the last tick. Any frame makes a {@link LineFrame#ALIVE} keepalive unnecessary.
+     */
     private boolean hasSpoken;
 
-    /** Messages of this turn of the event loop: a write costs both ends more than all else that they do with one. */
+    /**
+     * The frames of the current event loop turn. They are written together, because a socket write costs both ends more
+     * than all other processing of a message.
+     */
     private Buffer unsent = Buffer.buffer();
 
     private boolean closing;
     private boolean refused;
 
     /**
-     * A connection that has just been opened.
+     * Wraps a newly opened socket.
      *
-     * @param rights of whoever is at the other end
-     * @param patience ticks without a word after which nobody is there any more
+     * @param rights the permissions of the remote process
+     * @param patience the number of ticks without a received frame after which the connection is closed
      */
     Line(Context context, NetSocket socket, Rights rights, int patience) {
         this.context = context;
@@ -49,7 +54,7 @@ final class Line {
         this.patience = patience;
     }
 
-    /** The id of the process at the other end; empty until it has introduced itself. */
+    /** Returns the ID of the remote process, or an empty string until its greeting has arrived. */
     String process() {
         return process;
     }
@@ -58,7 +63,7 @@ final class Line {
         process = id;
     }
 
-    /** The addresses that the other end serves; for the switchboard to change. */
+    /** Returns the addresses that the remote process serves. The router modifies this set. */
     Set<String> served() {
         return served;
     }
@@ -69,7 +74,10 @@ final class Line {
         flush();
     }
 
-    /** Sends what may as well be lost, unless the other end does not even read what it got before. Returns whether it is sent. */
+    /**
+     * Sends a frame that may be lost. Drops it if the write queue is full because the remote process is not reading.
+     * Returns whether the frame is sent.
+     */
     boolean writeOrDrop(byte[] encoded) {
         if (socket.writeQueueFull()) {
             return false;
@@ -99,7 +107,7 @@ final class Line {
         questions.remove(question);
     }
 
-    /** The answer to a question, unless nobody waits for it any more. */
+    /** Completes a pending request with its reply. Ignores a reply whose request is no longer pending. */
     void answered(LineFrame frame) {
         Promise<byte[]> answer = questions.remove(frame.number());
         if (answer == null) {
@@ -110,11 +118,14 @@ final class Line {
         } else if (frame.kind() == Kind.FAILURE) {
             answer.tryFail(new LineException(frame.text(), true));
         } else {
-            answer.tryFail(new LineException("the other process serves it no more", false));
+            answer.tryFail(new LineException("the remote process no longer serves this address", false));
         }
     }
 
-    /** Whether the other end may say this. What it may not is passed over, and told of once: a newer release may say more. */
+    /**
+     * Returns whether the remote process may send this frame. A forbidden frame is ignored instead of closing the
+     * connection, because a newer release may send more kinds of messages. Only the first one is logged.
+     */
     boolean may(LineFrame frame) {
         if (rights.allow(frame)) {
             return true;
@@ -133,14 +144,16 @@ final class Line {
         silentTicks = 0;
     }
 
-    /** Nothing has come for more than a second, although every end says something at each tick. */
+    /**
+     * Returns whether nothing has arrived for more than a second, although both ends send at least one frame per tick.
+     */
     boolean isSilent() {
         return silentTicks > SILENT_TICKS;
     }
 
     /**
-     * Says that this end is alive unless it has said something anyway, and gives up an end that said nothing for some ticks. Between two ticks the event loop has read what
-     * was there, so a pause of this process is not held against the other.
+     * Closes the connection after the idle timeout, and otherwise sends a keepalive if nothing else was sent. The event
+     * loop reads pending data between two ticks, so a pause of this process does not count against the remote one.
      */
     void tick() {
         silentTicks++;
@@ -158,17 +171,17 @@ final class Line {
         socket.close();
     }
 
-    /** What still comes in is of no interest. */
+    /** Returns whether the connection is being closed, so that further frames must be ignored. */
     boolean isClosing() {
         return closing;
     }
 
-    /** Whoever waits for an answer is told that none will come. */
+    /** Fails all pending requests after the connection has closed. */
     void closed() {
         List<Promise<byte[]>> open = List.copyOf(questions.values());
         questions.clear();
         open.forEach(
-                answer -> answer.tryFail(new LineException("the connection broke before there was an answer", true)));
+                answer -> answer.tryFail(new LineException("the connection closed before the reply arrived", true)));
     }
 
     @Override

@@ -1,6 +1,6 @@
 package io.slotkeeper.bus.line;
 
-/** A question without an answer. */
+/** Signals that a request over a control connection got no successful reply. */
 public final class LineException extends RuntimeException {
     private final boolean delivered;
 
@@ -9,12 +9,15 @@ public final class LineException extends RuntimeException {
         this.delivered = delivered;
     }
 
-    /** Whether somebody may have got the question: then its outcome is unknown, else nothing was done. */
+    /**
+     * Returns whether the request may have reached a handler. If so, its outcome is unknown. If not, it has certainly
+     * had no effect.
+     */
     public boolean delivered() {
         return delivered;
     }
 
-    /** Whether a failed question has certainly reached nobody. */
+    /** Returns whether a failed request has certainly not reached any handler. */
     public static boolean isUndelivered(Throwable failure) {
         return failure instanceof LineException line && !line.delivered();
     }

@@ -5,26 +5,27 @@ import io.slotkeeper.core.codec.BinaryOutput;
 import java.nio.charset.StandardCharsets;
 
 /**
- * What goes over a line.
+ * One frame on a control connection.
  *
  * <pre>
- * GREETING  address: process id    body: format of the frames that follow
- * SERVES    address: served from now on
- * SERVES_NO address: served no more
- * MESSAGE   address, body          number: of its series, if it is of one
- * QUESTION  address, body          number: drawn by the asker
- * ANSWER    body                   number: of the question
- * FAILURE   body: text             number: of the question
- * NOBODY                           number: of a question that nobody here answers
- * ALIVE     nothing: the line is not silent
+ * kind       meaning                             address     number           body
+ * GREETING   first frame of a connection         process ID                   wire format version
+ * SERVES     the sender serves an address        address
+ * SERVES_NO  the sender no longer serves it      address
+ * MESSAGE    one-way message                     address     series ID, or 0  payload
+ * QUESTION   request                             address     request ID       payload
+ * ANSWER     successful reply                                request ID       payload
+ * FAILURE    the request's handler failed                    request ID       error message
+ * NOBODY     no handler serves the address                   request ID
+ * ALIVE      keepalive
  * </pre>
  */
 final class LineFrame {
-    /** Changes when the release before could not read the frames. */
+    /** The wire format version. It changes whenever the previous release could not read the frames. */
     static final byte[] FORMAT = {1};
 
     private static final byte[] NOTHING = {};
-    /** Says that the sender is there. */
+    /** The encoded keepalive frame. */
     static final byte[] ALIVE = about(Kind.ALIVE, "").encode();
 
     private final Kind kind;
@@ -33,10 +34,10 @@ final class LineFrame {
     private final byte[] body;
 
     /**
-     * Wraps its parts.
+     * Creates a frame.
      *
-     * @param number of a question and its answer, or of a series; else 0
-     * @param address what it is for, may be empty
+     * @param number the request ID or the series ID; otherwise 0
+     * @param address the destination address; may be empty
      */
     LineFrame(Kind kind, long number, String address, byte[] body) {
         this.kind = kind;
@@ -45,7 +46,7 @@ final class LineFrame {
         this.body = body;
     }
 
-    /** Known by their names on the wire. */
+    /** The frame kinds. They are sent by name, so they must never be renamed. */
     enum Kind {
         GREETING,
         SERVES,
@@ -86,12 +87,12 @@ final class LineFrame {
         return address;
     }
 
-    /** Not to be changed. */
+    /** Returns the body, which the caller must not modify. */
     byte[] body() {
         return body;
     }
 
-    /** The body of a {@link Kind#FAILURE}. */
+    /** Returns the error message of a {@link Kind#FAILURE}. */
     String text() {
         return new String(body, StandardCharsets.UTF_8);
     }
@@ -108,7 +109,7 @@ final class LineFrame {
     /**
      * Decodes a frame.
      *
-     * @throws io.slotkeeper.core.codec.MalformedEncodingException if the bytes are none
+     * @throws io.slotkeeper.core.codec.MalformedEncodingException if the bytes are not a valid frame
      */
     static LineFrame decode(byte[] bytes) {
         return new BinaryInput(bytes)

@@ -18,15 +18,24 @@ import java.util.UUID;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLException;
 
-/** The lines of one process: a port where coordinators take them, and the search for other coordinators. */
+/**
+ * Manages the control connections of one process. It connects to the coordinators and, in a coordinator, accepts
+ * incoming connections.
+ */
 public final class LineStation {
     private static final long DIAL_MILLIS = 100;
-    /** While there is a line to everybody: how soon one to a coordinator is opened that has just come. */
+    /**
+     * The dial interval while all known coordinators are connected. It bounds the delay until a new coordinator is
+     * connected.
+     */
     private static final long DIAL_AT_REST_MILLIS = 2 * Rhythm.AT_REST_MILLIS;
 
-    /** Half a minute: an agent that was paused goes on with its line, and needs its lease at once. */
+    /**
+     * The idle timeout of an incoming connection, half a minute. An agent that was paused can then keep using its
+     * connection, and it needs a lease immediately.
+     */
     private static final int PATIENCE_TICKS = 100;
-    /** As Redis derives the port of its cluster bus. */
+    /** The offset from the Hazelcast port to the control port. Redis derives its cluster bus port in the same way. */
     private static final int OFFSET = 10_000;
 
     private static final int LAST_PORT = 65_535;
@@ -40,16 +49,16 @@ public final class LineStation {
     private Optional<Dialer> dialer = Optional.empty();
     private final List<Rhythm> rhythms = new ArrayList<>();
 
-    /** Lines that are open to everybody who reaches them. */
+    /** Creates a manager without mutual TLS, which trusts every process that connects. */
     public LineStation(Vertx vertx) {
         this(vertx, Optional.empty());
     }
 
     /**
-     * Connects what is served within this process and nobody else yet.
+     * Creates a manager. Until it listens or dials, it routes messages only within this process.
      *
-     * @param vertx whose event loop carries all lines
-     * @param identity by which the ends of each line know each other; absent: they believe what they are told
+     * @param vertx the instance whose event loop runs all connections
+     * @param identity the certificates for mutual TLS; if empty, remote processes are not authenticated
      */
     public LineStation(Vertx vertx, Optional<ClusterIdentity> identity) {
         this.vertx = vertx;
@@ -59,26 +68,29 @@ public final class LineStation {
         context.runOnContext(v -> rhythms.add(Rhythm.join(vertx, Rhythm.AT_REST_MILLIS, switchboard::tick)));
     }
 
-    /** Where a coordinator with that cluster port takes lines, unless something else has the port. */
+    /**
+     * Returns the control port of a coordinator with the given Hazelcast port. The coordinator uses another port if
+     * this one is taken.
+     */
     public static int portFor(int clusterPort) {
         return clusterPort + OFFSET <= LAST_PORT ? clusterPort + OFFSET : clusterPort - OFFSET;
     }
 
-    /** Whose event loop carries the lines. */
+    /** Returns the Vert.x instance whose event loop runs the connections. */
     public Vertx vertx() {
         return vertx;
     }
 
-    /** What the process sends and serves. */
+    /** Returns the messaging API of this process. */
     public Lines lines() {
         return switchboard;
     }
 
     /**
-     * Takes lines of others.
+     * Starts accepting connections.
      *
-     * @param wish the port; another free one is taken when somebody has it
-     * @return the port
+     * @param wish the preferred port; if it is in use, any free port is chosen
+     * @return the actual port
      */
     public Future<Integer> listen(String host, int wish) {
         Promise<Integer> port = Promise.promise();
@@ -114,9 +126,9 @@ public final class LineStation {
     }
 
     /**
-     * Keeps a line open to each coordinator from now on.
+     * Starts keeping a connection open to each coordinator.
      *
-     * @param coordinators where they can be reached as far as is known; asked up to ten times a second on the event loop
+     * @param coordinators supplies the currently known addresses; called on the event loop up to ten times per second
      */
     public void dial(Supplier<Set<SocketAddress>> coordinators) {
         context.runOnContext(v -> {
@@ -130,7 +142,10 @@ public final class LineStation {
         rhythms.add(Rhythm.start(vertx, () -> caller.isComplete() ? DIAL_AT_REST_MILLIS : DIAL_MILLIS, caller::tick));
     }
 
-    /** Closes all lines; whatever is sent from now on is lost. To be called before the contexts of those who listen end. */
+    /**
+     * Closes all connections. Messages that are sent afterwards are lost. Must be called before the contexts of the
+     * subscribers are closed.
+     */
     public Future<Void> close() {
         Promise<Void> done = Promise.promise();
         context.runOnContext(v -> {

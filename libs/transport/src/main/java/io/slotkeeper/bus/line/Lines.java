@@ -6,62 +6,65 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * Messages between the processes of one cluster, over connections of their own. Every agent and every coordinator keeps one to
- * each coordinator, so agents and coordinators reach each other, but no agent another agent.
+ * Sends messages between the processes of one cluster over dedicated TCP connections, the control connections. Every
+ * agent and every coordinator keeps a connection to each coordinator. So agents can reach coordinators and vice versa,
+ * but not other agents.
  *
- * <p>Nothing is kept for later: what is sent while there is no connection is lost, and a connection that is silent for a
- * second is given up and opened anew. Methods may be called from any thread.
+ * <p>Messages are not queued: a message that is sent while there is no connection is lost. A connection on which
+ * nothing arrives for a second is closed and reopened. Methods may be called from any thread.
  */
 public interface Lines {
     /**
-     * Hears messages that are sent to an address. In one process an address is served once: a later call takes the place of an earlier
-     * one.
+     * Subscribes to the messages that are sent to an address. A process has one handler per address, so a later call
+     * replaces an earlier one.
      *
-     * @param listener called on the caller's context, in the order in which one process sent them
+     * @param listener called on the caller's context; messages from the same process arrive in order
      */
     Registration hear(String address, Consumer<byte[]> listener);
 
     /**
-     * As {@link #hear}, and lets the senders of a {@link Series} be brief. It lasts as long as the process, and is not to be called twice for an
-     * address.
+     * Subscribes like {@link #hear}, and also lets the senders of a {@link Series} send deltas. The subscription lasts
+     * as long as the process. Call this method only once per address.
      *
-     * @param listeners makes one for each series and connection, whose first message is a whole one; and one for all other messages
+     * @param listeners creates one listener for each series and connection, whose first message is always a full one,
+     *     and one more listener for all other messages
      */
     void hearSeries(String address, Supplier<Consumer<byte[]>> listeners);
 
     /**
-     * Answers questions that are asked at an address.
+     * Registers the handler for requests to an address.
      *
-     * @param answers called on the caller's context; when its future fails, the asker gets the failure's message
+     * @param answers called on the caller's context; if its future fails, the requester receives the failure's message
      */
     Registration answer(String address, Function<byte[], Future<byte[]>> answers);
 
-    /** Sends a message to everybody who hears the address now, this process included. */
+    /** Sends a message to all current subscribers of the address, including this process. */
     void send(String address, byte[] message);
 
-    /** Begins a series of such messages. */
+    /** Starts a series of messages to an address. */
     Series series(String address);
 
     /**
-     * Asks one process that answers at the address.
+     * Sends a request to one process that handles the address.
      *
-     * @param timeoutMillis how long to wait for the answer, at least 1
-     * @return completes on the caller's context; fails with {@link LineException}, which knows whether somebody may have got the
-     *     question
+     * @param timeoutMillis how long to wait for the reply; at least 1
+     * @return a future that completes on the caller's context; it fails with {@link LineException}, which tells whether
+     *     the request may have been delivered
      */
     Future<byte[]> ask(String address, byte[] question, long timeoutMillis);
 
     /**
-     * Tells when another process can be reached that serves an address: one that has just started, or one that was cut off.
+     * Registers a callback for when another process that serves the address becomes reachable, after it has started or
+     * after a network partition.
      *
      * @param arrived called on the caller's context
      */
     void watch(String address, Runnable arrived);
 
-    /** What was registered at an address. */
+    /** A subscription or request handler that is registered at an address. */
     @FunctionalInterface
     interface Registration {
-        /** Ends it; what is on its way may still arrive. */
+        /** Cancels the registration. Messages that are already in flight may still be delivered. */
         void end();
     }
 }

@@ -8,18 +8,25 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * Chooses the form of a {@link Series}' message for each line. A line keeps the order and loses nothing that it has taken, so to have written a
- * whole message is to know that the other end reads it before any brief one. All on the context of the {@link Switchboard}.
+ * Chooses for each connection whether a {@link Series} sends the delta or the full message. Runs on the context of the
+ * {@link Switchboard}.
+ *
+ * <p>A connection preserves order and does not lose a frame that it has accepted. So once a full message is written,
+ * the receiver is certain to read it before any later delta.
  */
 final class OutgoingSeries {
     private final String address;
     private final String sign;
     private final long number;
     private final Optional<String> successor;
-    /** The lines that took the previous message and can read a brief one. */
+    /** The connections that accepted the previous message and whose remote process can read deltas. */
     private List<Line> informed = List.of();
 
-    /** @param number tells it from other series of this process; not 0 */
+    /**
+     * Creates the sending side of a series.
+     *
+     * @param number the series ID, which is unique within this process and not 0
+     */
     OutgoingSeries(String address, long number, Optional<String> successor) {
         this.address = address;
         this.sign = IncomingSeries.sign(address);

@@ -5,13 +5,19 @@ import io.vertx.core.Vertx;
 import java.util.function.LongSupplier;
 
 /**
- * Runs something again and again on the context where it was started. Beats that fall into a time in which the process is not run are left
- * out: a periodic timer of Vert.x makes up for all of them at once, when there is least time for it.
+ * Runs a task periodically on the Vert.x context on which the timer was started.
  *
- * <p>All rhythms of a process count from one moment, so that their beats fall together: at rest, to be woken costs more than the work.
+ * <p>Ticks that are missed while the process is paused are skipped. A periodic Vert.x timer would run them all at once,
+ * just when the process is busiest.
+ *
+ * <p>All timers of a process are aligned to the same origin, so that their ticks coincide. In an idle process, a
+ * wake-up costs more than the work itself.
  */
 public final class Rhythm {
-    /** From one report of an agent at rest to the next. Whatever else an idle process does, it does at a multiple of this. */
+    /**
+     * The heartbeat interval of an idle agent. All other periodic work of an idle process runs at a multiple of this
+     * interval.
+     */
     public static final long AT_REST_MILLIS = ReportRhythm.LONGEST_MILLIS;
 
     private static final long NANOS_PER_MILLI = 1_000_000;
@@ -33,18 +39,18 @@ public final class Rhythm {
     }
 
     /**
-     * Begins with a beat almost at once.
+     * Starts a timer whose first tick comes almost immediately.
      *
-     * @param everyMillis from one to the next, at least 1
+     * @param everyMillis the interval between ticks; at least 1
      */
     public static Rhythm start(Vertx vertx, long everyMillis, Runnable beat) {
         return start(vertx, () -> everyMillis, beat);
     }
 
     /**
-     * The same in a rhythm that may change.
+     * Starts a timer with a variable interval, whose first tick comes almost immediately.
      *
-     * @param everyMillis asked at each beat for the time to the next
+     * @param everyMillis called at each tick for the interval until the next one
      */
     public static Rhythm start(Vertx vertx, LongSupplier everyMillis, Runnable beat) {
         Rhythm rhythm = new Rhythm(vertx, everyMillis, beat, System.nanoTime());
@@ -53,9 +59,9 @@ public final class Rhythm {
     }
 
     /**
-     * Begins with a beat within the time that lies between two.
+     * Starts a timer whose first tick comes at the next aligned time, within one interval.
      *
-     * @param everyMillis from one to the next, at least 1
+     * @param everyMillis the interval between ticks; at least 1
      */
     public static Rhythm join(Vertx vertx, long everyMillis, Runnable beat) {
         Rhythm rhythm = new Rhythm(vertx, () -> everyMillis, beat, after(System.nanoTime(), everyMillis));
@@ -79,17 +85,17 @@ public final class Rhythm {
         }
         lastDueNanos = dueNanos;
         dueNanos = after(dueNanos + Math.max(0, System.nanoTime() - dueNanos), everyMillis.getAsLong());
-        // First: a beat that fails must not be the last.
+        // Schedule the next tick first, so that a task that throws does not stop the timer.
         plan();
         beat.run();
     }
 
-    /** Milliseconds since the last beat was due. */
+    /** Returns the milliseconds since the last tick was due. */
     public long lateMillis() {
         return (System.nanoTime() - lastDueNanos) / NANOS_PER_MILLI;
     }
 
-    /** No beat follows. */
+    /** Stops the timer. */
     public void stop() {
         ended = true;
         vertx.cancelTimer(timer);

@@ -2,11 +2,11 @@ package io.slotkeeper.bus.line;
 
 import io.slotkeeper.core.protocol.AddressNames;
 
-/** What the process at the other end of a line may do. */
+/** The frames that the remote process of a control connection may send. */
 enum Rights {
-    /** Of a coordinator, and of everybody where nobody has a certificate. */
+    /** All frames. Applies to coordinators, and to every process if mutual TLS is off. */
     ALL,
-    /** To report, and to take orders and leases. */
+    /** Only the frames that an agent needs to send heartbeats and to receive commands and leases. */
     OF_AGENT;
 
     boolean allow(LineFrame frame) {

@@ -3,21 +3,21 @@ package io.slotkeeper.bus.line;
 import java.util.function.Supplier;
 
 /**
- * Messages of one sender to one address, most of which say little that the one before has not. They go to everybody who hears the address, as
- * those of {@link Lines#send} do, and may be lost as those may. For one thread at a time.
+ * A sequence of messages from one sender to one address, in which most messages differ little from the previous one.
+ * Like messages of {@link Lines#send}, they go to all subscribers and may be lost. Not thread-safe.
  */
 public interface Series {
-    /** Sends a message that stands for itself. */
+    /** Sends a full, self-contained message. */
     void send(byte[] whole);
 
     /**
-     * Sends a message that has a brief form, which only a reader of the previous message understands.
+     * Sends a message as a delta where possible. Only a receiver of the previous message can decode the delta.
      *
-     * @param brief for those who {@link Lines#hearSeries hear series} and were sent the previous message
-     * @param whole for all others; may be called on another thread
+     * @param brief the delta, for receivers that use {@link Lines#hearSeries} and were sent the previous message
+     * @param whole supplies the full message for all other receivers; may be called on another thread
      */
     void repeat(byte[] brief, Supplier<byte[]> whole);
 
-    /** Returns a new series to the same address that skips the processes that serve another one. */
+    /** Returns a new series to the same address that skips every process that serves the {@code successor} address. */
     Series unlessServed(String successor);
 }

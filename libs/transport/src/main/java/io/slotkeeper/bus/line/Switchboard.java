@@ -26,10 +26,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Connects what is served in this process with the lines to others. Each end tells the other what it serves, at once and
- * whenever that changes. Two processes may have two lines between them: the newest is used.
+ * Routes messages between the handlers of this process and the control connections to other processes.
  *
- * <p>Its state belongs to one context; public methods may be called from any thread.
+ * <p>Each end of a connection announces the addresses that it serves, when it connects and whenever they change. If two
+ * processes have two connections between them, the newest one is used.
+ *
+ * <p>The state is confined to one Vert.x context. Public methods may be called from any thread.
  */
 final class Switchboard implements Lines {
     private static final Logger LOG = LoggerFactory.getLogger(Switchboard.class);
@@ -39,22 +41,22 @@ final class Switchboard implements Lines {
     private final String process;
     private final Map<String, Extension> extensions = new HashMap<>();
     private final List<Line> lines = new ArrayList<>();
-    /** The lines on which an address can be reached, the newest last. */
+    /** The connections through which each address is reachable, newest last. */
     private final Map<String, List<Line>> routes = new HashMap<>();
 
     private final Map<String, Watcher> watchers = new HashMap<>();
     private final IncomingSeries incoming = new IncomingSeries();
     private final AtomicLong seriesBegun = new AtomicLong();
     private long lastNumber;
-    /** That of the context, once it has run. */
+    /** The event loop thread of the context; null until the context has first run. */
     private volatile Thread thread;
 
     private record Watcher(Context context, Runnable arrived) {}
 
     /**
-     * No lines yet.
+     * Creates a router without connections.
      *
-     * @param process names this process among all, also after a restart
+     * @param process the ID of this process, which is unique across processes and restarts
      */
     Switchboard(Context context, String process) {
         this.context = context;
@@ -62,7 +64,7 @@ final class Switchboard implements Lines {
         context.runOnContext(v -> thread = Thread.currentThread());
     }
 
-    // --- what this process serves -------------------------------------------------------------------------------
+    // --- local handlers -----------------------------------------------------------------------------------------
 
     @Override
     public Registration hear(String address, Consumer<byte[]> listener) {
@@ -120,7 +122,7 @@ final class Switchboard implements Lines {
         lines.forEach(line -> line.write(frame));
     }
 
-    // --- sending and asking -------------------------------------------------------------------------------------
+    // --- messages and requests ----------------------------------------------------------------------------------
 
     @Override
     public void send(String address, byte[] message) {
@@ -204,7 +206,10 @@ final class Switchboard implements Lines {
         return limited(answer.future(), timeoutMillis).onComplete(result -> line.forget(number));
     }
 
-    /** The process that came last, unless it is silent: who served the address before may have died without a word. */
+    /**
+     * Selects the connection for a request: the newest one, preferring those that are not silent. A process that served
+     * the address earlier may have died without closing its connection.
+     */
     private Optional<Line> best(String address) {
         List<Line> all = List.copyOf(reach(address));
         return all.stream()
@@ -221,7 +226,7 @@ final class Switchboard implements Lines {
                                 : failure));
     }
 
-    /** One line to each process that serves the address. */
+    /** Returns one connection to each process that serves the address. */
     private Collection<Line> reach(String address) {
         List<Line> known = routes.getOrDefault(address, List.of());
         if (known.size() < 2) {
@@ -232,7 +237,7 @@ final class Switchboard implements Lines {
         return newest.values();
     }
 
-    /** Runs what is served here on its own context, and completes on this one. */
+    /** Runs a local handler on the handler's context. The future completes on the router's context. */
     private Future<byte[]> serve(Extension extension, byte[] message) {
         Promise<byte[]> promise = Promise.promise();
         extension.context().runOnContext(v -> Future.succeededFuture(message)
@@ -241,15 +246,16 @@ final class Switchboard implements Lines {
         return promise.future();
     }
 
-    // --- lines --------------------------------------------------------------------------------------------------
+    // --- connections --------------------------------------------------------------------------------------------
 
     /**
-     * Takes a new connection. Only on the context.
+     * Adds a newly opened connection. Must be called on the router's context.
      *
-     * @param rights what the other end may do
-     * @param patience ticks without a word after which it is given up
-     * @param introduced told once which process is at the other end, maybe this one; returns whether the line is wanted
-     * @param closed called when the line is gone, also when it never was of use
+     * @param rights the permissions of the remote process
+     * @param patience the number of ticks without a received frame after which the connection is closed
+     * @param introduced called once with the ID of the remote process, which may be this process; returns whether to
+     *     keep the connection
+     * @param closed called when the connection has closed, even if no greeting ever arrived
      */
     void connected(NetSocket socket, Rights rights, int patience, Predicate<String> introduced, Runnable closed) {
         Line line = new Line(context, socket, rights, patience);
@@ -258,7 +264,7 @@ final class Switchboard implements Lines {
             disconnected(line);
             closed.run();
         });
-        socket.exceptionHandler(e -> LOG.debug("The line to {} broke: {}", line, e.getMessage()));
+        socket.exceptionHandler(e -> LOG.debug("The connection to {} failed: {}", line, e.getMessage()));
         Framing.read(socket, LONGEST, bytes -> received(line, bytes, introduced));
         line.write(new LineFrame(Kind.GREETING, 0, process, LineFrame.FORMAT));
         extensions.keySet().forEach(address -> line.write(LineFrame.about(Kind.SERVES, address)));
@@ -276,7 +282,7 @@ final class Switchboard implements Lines {
                     received(line, frame);
                 }
             } else if (frame.kind() != Kind.GREETING || !Arrays.equals(frame.body(), LineFrame.FORMAT)) {
-                LOG.warn("{} speaks another protocol; run agents and coordinators of neighbouring releases", line);
+                LOG.warn("{} uses an incompatible protocol; agents and coordinators must be at most one release apart", line);
                 line.close();
             } else if (!introduced.test(frame.address())) {
                 line.close();
@@ -284,7 +290,7 @@ final class Switchboard implements Lines {
                 line.introduced(frame.address());
             }
         } catch (MalformedEncodingException e) {
-            LOG.warn("A message from {} could not be read: {}", line, e.getMessage());
+            LOG.warn("Closing the connection to {}, which sent a malformed message: {}", line, e.getMessage());
             line.close();
         }
     }
@@ -305,7 +311,7 @@ final class Switchboard implements Lines {
             case QUESTION -> question(line, frame);
             case ANSWER, FAILURE, NOBODY -> line.answered(frame);
             case GREETING, ALIVE -> {
-                // That it came is all it says.
+                // These frames only show that the connection is alive.
             }
         }
     }
@@ -345,18 +351,21 @@ final class Switchboard implements Lines {
         routes.computeIfPresent(address, (a, known) -> known.remove(line) && known.isEmpty() ? null : known);
     }
 
-    /** Serves and reaches nobody from now on. Only on the context. */
+    /** Removes all handlers and closes all connections. Must be called on the router's context. */
     void close() {
         extensions.clear();
         List.copyOf(lines).forEach(Line::close);
     }
 
-    /** Looks after all lines; to be called in a steady rhythm, on the context. */
+    /** Sends keepalives and closes idle connections. Must be called periodically on the router's context. */
     void tick() {
         List.copyOf(lines).forEach(Line::tick);
     }
 
-    /** Another context of the same event loop is as good: an order must not wait for the end of the turn in which it is given. */
+    /**
+     * Runs a task on the router's event loop. If the caller is already on that event loop, even on another context, the
+     * task runs immediately: a command must not wait for the end of the current turn.
+     */
     private void onContext(Runnable work) {
         if (Vertx.currentContext() == context || Thread.currentThread().equals(thread)) {
             work.run();

@@ -5,20 +5,23 @@ import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import java.util.concurrent.TimeoutException;
 
-/** Bounds for work of an event loop. Stateless. */
+/** Adds a timeout to a future without leaving the Vert.x event loop. */
 public final class TimeLimit {
     private TimeLimit() {}
 
     /**
-     * The same result, where the work ends, or a {@link TimeoutException} on the caller's event loop when it takes longer; {@link
-     * Future#timeout} may end on a thread of Netty's, and with it everything that follows.
+     * Returns a future with the result of the work, or one that fails with a {@link TimeoutException} on the caller's
+     * event loop if the work takes too long.
      *
-     * @param millis at least 1
+     * <p>{@link Future#timeout} is not used because it may complete on a Netty thread, where all dependent callbacks
+     * would then run.
+     *
+     * @param millis the timeout; at least 1
      */
     public static <T> Future<T> within(Vertx vertx, long millis, Future<T> work) {
         Promise<T> promise = Promise.promise();
         long timer = vertx.setTimer(
-                millis, id -> promise.tryFail(new TimeoutException("there was no end within " + millis + " ms")));
+                millis, id -> promise.tryFail(new TimeoutException("timed out after " + millis + " ms")));
         work.onComplete(result -> {
             vertx.cancelTimer(timer);
             if (result.succeeded()) {

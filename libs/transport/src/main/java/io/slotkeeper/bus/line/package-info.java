@@ -1,5 +1,6 @@
 /**
- * Connections between agents and coordinators that carry reports, leases, orders and answers. Whom a process serves is told
- * over the connection itself, so no shared map has to answer first.
+ * The control connections between agents and coordinators, which carry heartbeats, leases, commands and replies. Each
+ * process announces the addresses that it serves over the connection itself, so routing does not depend on a
+ * distributed map.
  */
 package io.slotkeeper.bus.line;
