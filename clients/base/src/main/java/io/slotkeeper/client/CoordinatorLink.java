@@ -14,10 +14,13 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** Opens streams and reads the map at one coordinator after the other. Methods block; used by one thread. */
+/** Opens the slot map stream, and fetches snapshots, from one coordinator at a time. Methods block. Not thread-safe. */
 final class CoordinatorLink {
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
-    /** Allows one lost SYN. A vanished coordinator drops packets, and the next one must be reached before commands give up after 5 s. */
+    /**
+     * Allows for one lost SYN. A coordinator whose host has disappeared drops packets, and the next coordinator must be
+     * reached before commands give up after 5 s.
+     */
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(2);
 
     private static final String SUBPROTOCOL = "slotkeeper.v1.json";
@@ -31,7 +34,7 @@ final class CoordinatorLink {
     private final Duration timeout;
     private final HttpClient http;
 
-    /** The coordinator does not serve now. */
+    /** Signals that a coordinator cannot serve the slot map at the moment. */
     static final class RefusedException extends Exception {
         private final transient Trouble trouble;
 
@@ -49,7 +52,7 @@ final class CoordinatorLink {
         this(coordinators, TIMEOUT);
     }
 
-    /** The headers of an answer may take as long as {@code timeout}, a whole answer twice that. */
+    /** Creates a link. The response headers may take up to {@code timeout}, and the whole response twice as long. */
     CoordinatorLink(Coordinators coordinators, Duration timeout) {
         this.coordinators = coordinators;
         this.timeout = timeout;
@@ -59,7 +62,7 @@ final class CoordinatorLink {
         this.http = builder.build();
     }
 
-    /** Opens the stream; {@code since} is -1 for a snapshot first. */
+    /** Opens the stream after version {@code since}, or with a snapshot if {@code since} is -1. */
     void open(URI coordinator, long since, StreamConnection connection) throws RefusedException, InterruptedException {
         String query = since < 0 ? "" : "?since=" + since;
         // http becomes ws, https becomes wss.
@@ -69,7 +72,7 @@ final class CoordinatorLink {
         answer(coordinator, socket.buildAsync(address, connection));
     }
 
-    /** Reads the map as it is there. */
+    /** Fetches the coordinator's current slot map. */
     SlotFrame snapshot(URI coordinator) throws RefusedException, InterruptedException {
         HttpRequest.Builder request =
                 HttpRequest.newBuilder(URI.create(coordinator + "/v1/slots")).timeout(timeout);
@@ -89,35 +92,35 @@ final class CoordinatorLink {
         return new Trouble(
                 coordinator,
                 Trouble.Kind.NOT_A_COORDINATOR,
-                "what answers there is no Slotkeeper coordinator, or speaks another version (" + detail + ")");
+                "the server is not a Slotkeeper coordinator, or uses an incompatible protocol version (" + detail + ")");
     }
 
     private Optional<String> token(URI coordinator) throws RefusedException {
         try {
             Optional<String> token = coordinators.token();
-            // Java would refuse such a header with a message that holds it.
+            // Validate the token here, because the JDK would reject the header with a message that contains the token.
             if (token.filter(text -> text.isEmpty() || !text.chars().allMatch(c -> c > ' ' && c < DELETE))
                     .isPresent()) {
-                String text = "the token is empty, or holds more than one word of plain characters";
+                String text = "the API token is empty, or contains whitespace or characters that are not printable ASCII";
                 throw new RefusedException(new Trouble(coordinator, Trouble.Kind.TOKEN, text), null);
             }
             return token.map(text -> "Bearer " + text);
         } catch (IOException e) {
-            String text = "the file of the token cannot be read (" + e + ")";
+            String text = "the token file cannot be read (" + e + ")";
             throw new RefusedException(new Trouble(coordinator, Trouble.Kind.TOKEN, text), e);
         }
     }
 
     private <T> T answer(URI coordinator, CompletableFuture<T> pending) throws RefusedException, InterruptedException {
         try {
-            // Java's own time limit ends with the headers.
+            // The timeout of the JDK's HTTP client covers only the response headers.
             return pending.get(2 * timeout.toMillis(), TimeUnit.MILLISECONDS);
         } catch (InterruptedException e) {
             pending.cancel(true);
             throw e;
         } catch (TimeoutException e) {
             pending.cancel(true);
-            String text = "its answer did not end within " + 2 * timeout.toMillis() + " ms";
+            String text = "the response did not complete within " + 2 * timeout.toMillis() + " ms";
             throw new RefusedException(new Trouble(coordinator, Trouble.Kind.UNREACHABLE, text), e);
         } catch (ExecutionException e) {
             if (e.getCause() instanceof WebSocketHandshakeException answered) {
@@ -130,12 +133,12 @@ final class CoordinatorLink {
 
     private static RefusedException refused(URI coordinator, int status, Throwable cause) {
         if (status == UNAUTHORIZED || status == FORBIDDEN) {
-            String text = "it wants a token that it knows (status " + status + ")";
+            String text = "the API token is missing or was rejected (status " + status + ")";
             return new RefusedException(new Trouble(coordinator, Trouble.Kind.TOKEN, text), cause);
         }
         return new RefusedException(
                 status >= SERVER_ERROR
-                        ? new Trouble(coordinator, Trouble.Kind.UNREACHABLE, "it is not ready (status " + status + ")")
+                        ? new Trouble(coordinator, Trouble.Kind.UNREACHABLE, "not ready (status " + status + ")")
                         : notSlotkeeper(coordinator, "status " + status),
                 cause);
     }

@@ -13,9 +13,17 @@ import java.util.Optional;
 import javax.net.ssl.SSLContext;
 
 /**
- * Where the coordinators of a cluster are, and what they want to see. Immutable; never prints its token.
+ * The addresses of a cluster's coordinators, and the credentials for connecting to them. Pass an instance to
+ * {@link SlotMapSubscription#to}.
  *
- * <pre>{@code Coordinators.at("https://10.0.0.1:8080", "https://10.0.0.2:8080").withTokenFile(Path.of("api-token"))}</pre>
+ * <pre>{@code
+ * Coordinators coordinators = Coordinators.at("https://10.0.0.1:8080", "https://10.0.0.2:8080")
+ *         .withTokenFile(Path.of("api-token"))
+ *         .withAuthorities(Path.of("ca.crt"));
+ * }</pre>
+ *
+ * <p>Instances are immutable and thread-safe: each {@code with} method returns a modified copy. {@link #toString} never
+ * includes the token.
  */
 public final class Coordinators {
     private final List<URI> addresses;
@@ -23,7 +31,7 @@ public final class Coordinators {
     private final Optional<SSLContext> trust;
     private final boolean outside;
 
-    /** Read for each connection, so that a token that was replaced is seen. */
+    /** Supplies the API token. It is called for each connection, so that a rotated token takes effect. */
     private interface Token {
         Optional<String> read() throws IOException;
     }
@@ -36,10 +44,12 @@ public final class Coordinators {
     }
 
     /**
-     * Names them; all should be named, for any of them may be away.
+     * Returns the coordinators at the given addresses. List all coordinators of the cluster, because any of them may be
+     * down.
      *
-     * @param addresses such as {@code http://10.0.0.1:8080} or {@code 10.0.0.1:8080}; one text may hold several, separated by commas
-     * @throws IllegalArgumentException if there is none, or one is not such an address
+     * @param addresses base URLs such as {@code http://10.0.0.1:8080}; the scheme defaults to {@code http}, and one
+     *     string may hold several addresses separated by commas
+     * @throws IllegalArgumentException if there is no address, or an address is not a valid HTTP or HTTPS URL
      */
     public static Coordinators at(String... addresses) {
         return at(Arrays.stream(addresses)
@@ -51,13 +61,15 @@ public final class Coordinators {
     }
 
     /**
-     * The same for addresses that were read already.
+     * Returns the coordinators at the given base URLs. List all coordinators of the cluster, because any of them may be
+     * down.
      *
-     * @throws IllegalArgumentException if there is none, or one has another scheme than http and https
+     * @throws IllegalArgumentException if the list is empty, or a URL has no host or a scheme other than {@code http}
+     *     and {@code https}
      */
     public static Coordinators at(List<URI> addresses) {
         if (addresses.isEmpty()) {
-            throw new IllegalArgumentException("no coordinator is named; write http://HOST:PORT");
+            throw new IllegalArgumentException("no coordinator address was given; use http://HOST:PORT");
         }
         List<URI> bases =
                 addresses.stream().map(address -> address(address.toString())).toList();
@@ -71,7 +83,7 @@ public final class Coordinators {
             URI address = URI.create(whole);
             return whole.endsWith("/") ? URI.create(whole.substring(0, whole.length() - 1)) : address;
         } catch (IllegalArgumentException e) {
-            throw new IllegalArgumentException("'" + text + "' is not an address; write http://HOST:PORT", e);
+            throw new IllegalArgumentException("'" + text + "' is not an address; use http://HOST:PORT", e);
         }
     }
 
@@ -79,17 +91,29 @@ public final class Coordinators {
         String scheme = address.getScheme() == null ? "" : address.getScheme().toLowerCase(Locale.ROOT);
         if (!(scheme.equals("http") || scheme.equals("https")) || address.getHost() == null) {
             throw new IllegalArgumentException("'" + address
-                    + "' is not the address of a coordinator; write http://HOST:PORT or https://HOST:PORT");
+                    + "' is not the address of a coordinator; use http://HOST:PORT or https://HOST:PORT");
         }
     }
 
-    /** With a token that is sent with every request. */
+    /**
+     * Returns a copy that sends an API token with every request. A token with the {@code read} role is sufficient.
+     *
+     * @param secret the token; surrounding whitespace is ignored
+     */
     public Coordinators withToken(String secret) {
         Optional<String> known = Optional.of(secret.strip());
         return new Coordinators(addresses, () -> known, trust, outside);
     }
 
-    /** With a token that stands in a file of one line, which is read for each connection. */
+    /**
+     * Returns a copy that reads its API token from a file. The file is read again for each connection, so the token can
+     * be rotated without restarting the application.
+     *
+     * <p>This method does not access the file. If the file cannot be read later, the connection attempt fails with
+     * {@link Trouble.Kind#TOKEN} and is retried.
+     *
+     * @param file a file that contains only the token, on one line
+     */
     public Coordinators withTokenFile(Path file) {
         return new Coordinators(addresses, () -> Optional.of(read(file)), trust, outside);
     }
@@ -102,29 +126,37 @@ public final class Coordinators {
         }
     }
 
-    /** With other authorities for {@code https} than those that Java knows. */
+    /**
+     * Returns a copy that uses the given TLS context for {@code https} addresses instead of the JVM's default context.
+     *
+     * @param authorities a context that trusts the CA of the coordinators' certificates
+     */
     public Coordinators withTrust(SSLContext authorities) {
         return new Coordinators(addresses, token, Optional.of(authorities), outside);
     }
 
     /**
-     * The same with a file of certificates in PEM format.
+     * Returns a copy that trusts only the CA certificates in a PEM file for {@code https} addresses. The file is read
+     * once, by this method.
      *
-     * @throws IOException if the file cannot be read, or holds none
+     * @param pem a file with one or more certificates in PEM format
+     * @throws IOException if the file cannot be read or contains no certificate
      */
     public Coordinators withAuthorities(Path pem) throws IOException {
         return withTrust(PemAuthorities.read(pem));
     }
 
     /**
-     * For applications behind NAT, a load balancer or the like: maps then have the addresses at which clients outside reach the nodes, where
-     * a node has one.
+     * Returns a copy for applications that reach the Redis nodes through NAT or a load balancer. Slot maps then contain
+     * the outside address of each node that has one, instead of the address that the nodes use among themselves.
+     *
+     * @see Node#inside
      */
     public Coordinators withOutsideAddresses() {
         return new Coordinators(addresses, token, trust, true);
     }
 
-    /** The base addresses, in the order in which they are tried. */
+    /** Returns the base URLs in the order in which they are tried. The list is unmodifiable. */
     public List<URI> addresses() {
         return addresses;
     }

@@ -2,26 +2,40 @@ package io.slotkeeper.client;
 
 import java.util.List;
 
-/** Tells error replies of Redis apart. */
+/** Classifies Redis error replies for the adapters' retry logic. */
 public final class ErrorReply {
     /**
-     * With these a node says that it did not run the command and may do so later, or that another node will: fenced or without enough
-     * replicas, no map of the cluster, slots on their way, no link to the primary, still reading its data, just demoted.
+     * The error codes with which a node rejects a command without running it, and after which a retry may succeed. In
+     * order: the node is fenced or has too few replicas, the cluster is down, the slot is being migrated, the
+     * replication link is down, the node is loading its data, and the node has just been demoted.
      */
     private static final List<String> PASSING =
             List.of("NOREPLICAS", "CLUSTERDOWN", "TRYAGAIN", "MASTERDOWN", "LOADING", "READONLY");
 
-    /** A blocking command whose node was demoted; {@code CLIENT UNBLOCK} gives another text. */
+    /** The error for a blocking command whose node was demoted. {@code CLIENT UNBLOCK} produces a different text. */
     private static final String DEMOTED = "UNBLOCKED force unblock";
 
     private ErrorReply() {}
 
-    /** Whether the node closes the connection behind this reply: the next command on it would get no answer. */
+    /**
+     * Returns whether the node closes the connection after this reply, so that the connection must not be reused. Redis
+     * does so when it demotes a node on which a command is blocked.
+     *
+     * @param message the error reply without the leading {@code -}; may be null
+     */
     public static boolean endsConnection(String message) {
         return message != null && message.startsWith(DEMOTED);
     }
 
-    /** Whether the command has not run, and the same may succeed in a moment. */
+    /**
+     * Returns whether an error is transient: the node did not run the command, and a retry may succeed shortly.
+     *
+     * <p>The transient errors are {@code NOREPLICAS}, {@code CLUSTERDOWN}, {@code TRYAGAIN}, {@code MASTERDOWN},
+     * {@code LOADING}, {@code READONLY}, and the {@code UNBLOCKED} error of a demoted node. Redirections
+     * ({@code MOVED}, {@code ASK}) are not included.
+     *
+     * @param message the error reply without the leading {@code -}; may be null
+     */
     public static boolean isPassing(String message) {
         return message != null
                 && (message.startsWith(DEMOTED)

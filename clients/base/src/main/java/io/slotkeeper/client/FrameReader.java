@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Reads the frames of docs/protocol.md. Fields and values that it does not know are left out, so that later coordinators may say
- * more. Used for one text.
+ * Parses the stream frames that docs/protocol.md describes. Unknown fields are skipped, so that later coordinator
+ * releases can add more. An instance parses one frame.
  */
 final class FrameReader {
     private static final JsonFactory JSON = new JsonFactory();
@@ -20,12 +20,12 @@ final class FrameReader {
     private final JsonParser json;
     private final boolean outside;
 
-    /** Reads one value, on which the parser stands; it must leave the parser on the value's last token. */
+    /** Parses the value at the parser's current token, and leaves the parser on the value's last token. */
     private interface Value<T> {
         T read() throws IOException;
     }
 
-    /** Reads the value of one field, on which the parser stands. */
+    /** Parses the value of one field, starting at the parser's current token. */
     private interface Field {
         void read(String name) throws IOException;
     }
@@ -36,17 +36,17 @@ final class FrameReader {
     }
 
     /**
-     * Reads a frame.
+     * Parses a frame.
      *
-     * @param outside whether nodes are wanted at the addresses for clients outside
-     * @throws IOException if it is not JSON, or not such a frame
+     * @param outside whether to use the nodes' outside addresses
+     * @throws IOException if the text is not JSON or not a valid frame
      */
     static SlotFrame read(String text, boolean outside) throws IOException {
         try (JsonParser json = JSON.createParser(text)) {
             json.nextToken();
             return new FrameReader(json, outside).frame(text);
         } catch (IllegalArgumentException e) {
-            // A slot out of range, for instance.
+            // For example, a slot number is out of range.
             throw new IOException(e.getMessage(), e);
         }
     }
@@ -70,7 +70,7 @@ final class FrameReader {
             }
         });
         if (type.name.isEmpty() || type.version < 0) {
-            throw new IOException("it has no type or no version");
+            throw new IOException("the frame has no type or no version");
         }
         return new SlotFrame(type.name, type.version, type.cause, type.shards, type.removed, text);
     }
@@ -135,7 +135,7 @@ final class FrameReader {
     private SlotRange range() throws IOException {
         List<Integer> ends = list(() -> scalar().getValueAsInt());
         if (ends.size() != 2) {
-            throw new IOException("a range of slots has two ends, not " + ends.size());
+            throw new IOException("a slot range must have 2 elements, but has " + ends.size());
         }
         return new SlotRange(ends.get(0), ends.get(1));
     }
@@ -144,17 +144,20 @@ final class FrameReader {
         return scalar().getValueAsString("");
     }
 
-    /** A later version that puts an object where a word was speaks another language: its map would be read wrongly. */
+    /**
+     * Checks that the current token is a scalar. If a later release sends an object here, its format is incompatible
+     * and its map would be misread.
+     */
     private JsonParser scalar() throws IOException {
         if (json.currentToken() == null || json.currentToken().isStructStart()) {
-            throw new IOException("a plain value was expected in place of " + json.currentToken());
+            throw new IOException("expected a scalar value but found " + json.currentToken());
         }
         return json;
     }
 
     private void object(Field field) throws IOException {
         if (json.currentToken() != JsonToken.START_OBJECT) {
-            throw new IOException("an object was expected in place of " + json.currentToken());
+            throw new IOException("expected an object but found " + json.currentToken());
         }
         while (json.nextToken() == JsonToken.FIELD_NAME) {
             String name = json.currentName();
@@ -165,12 +168,12 @@ final class FrameReader {
 
     private <T> List<T> list(Value<T> value) throws IOException {
         if (json.currentToken() != JsonToken.START_ARRAY) {
-            throw new IOException("an array was expected in place of " + json.currentToken());
+            throw new IOException("expected an array but found " + json.currentToken());
         }
         List<T> all = new ArrayList<>();
         while (json.nextToken() != JsonToken.END_ARRAY) {
             if (json.currentToken() == null) {
-                throw new IOException("it ends in the middle");
+                throw new IOException("the frame is truncated");
             }
             all.add(value.read());
         }

@@ -5,12 +5,12 @@ import java.io.UncheckedIOException;
 import java.util.Locale;
 
 /**
- * Takes a made-up failover in before a real one comes. That is the first change which most applications ever see, and the first run of this code costs
- * tens of milliseconds in which the JVM links it. Stateless.
+ * Warms up the JVM by processing a simulated failover. A failover is the first change that most applications ever see,
+ * and the first execution of this code spends tens of milliseconds on class loading and linking.
  */
 final class FrameRehearsal {
 
-    /** After so many the JVM has compiled what is done for each field. */
+    /** Enough rounds for the JIT to compile the code that runs for each field. */
     private static final int ROUNDS = 30;
 
     private static final String FAILING_OVER = change("failing-over", 1, 2);
@@ -18,7 +18,10 @@ final class FrameRehearsal {
 
     private FrameRehearsal() {}
 
-    /** Returns whether the map came out as the frames say, as it does unless the code is broken. */
+    /**
+     * Runs the warm-up. Returns whether the resulting maps were correct, which is always the case unless this library
+     * has a bug.
+     */
     static boolean play() {
         SlotMap map = SlotMap.empty();
         boolean noticed = true;

@@ -3,14 +3,14 @@ package io.slotkeeper.client;
 import java.util.Objects;
 
 /**
- * One Redis server process and where clients reach it.
+ * A Redis server and the address at which this application reaches it. Immutable.
  *
- * @param id its cluster node id, 40 hexadecimal digits
- * @param host name or address
- * @param port for clients
- * @param zone failure domain, empty when unknown
- * @param inside {@code host:port} that other nodes know, and name when they redirect; differs from {@link #address} only after
- *     {@link Coordinators#withOutsideAddresses}
+ * @param id the Redis Cluster node ID, 40 hexadecimal digits
+ * @param host the host name or IP address to connect to
+ * @param port the client port to connect to
+ * @param zone the failure domain, such as an availability zone; empty if unknown
+ * @param inside the {@code host:port} that the other nodes use, and that appears in {@code MOVED} and {@code ASK}
+ *     redirections; it differs from {@link #address} only with {@link Coordinators#withOutsideAddresses}
  */
 public record Node(String id, String host, int port, String zone, String inside) {
     public Node {
@@ -20,12 +20,12 @@ public record Node(String id, String host, int port, String zone, String inside)
         Objects.requireNonNull(inside);
     }
 
-    /** Has one address for all. */
+    /** Creates a node that applications and other nodes reach at the same address. */
     public Node(String id, String host, int port, String zone) {
         this(id, host, port, zone, host + ":" + port);
     }
 
-    /** {@code host:port}. */
+    /** Returns the address to connect to, as {@code host:port}. */
     public String address() {
         return host + ":" + port;
     }

@@ -11,14 +11,16 @@ import java.security.cert.CertificateFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
 
-/** Makes Java trust whom a PEM file names. */
+/** Creates TLS contexts from CA certificates in PEM format. See also {@link Coordinators#withAuthorities}. */
 public final class PemAuthorities {
     private PemAuthorities() {}
 
     /**
-     * Reads the file.
+     * Returns a TLS context that trusts only the certificates in a PEM file. The context presents no client
+     * certificate.
      *
-     * @throws IOException if it cannot be read, or holds no certificate
+     * @param file a file with one or more certificates in PEM format
+     * @throws IOException if the file cannot be read or contains no valid certificate
      */
     public static SSLContext read(Path file) throws IOException {
         try (InputStream pem = Files.newInputStream(file)) {

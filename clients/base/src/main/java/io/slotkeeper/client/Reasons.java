@@ -5,9 +5,9 @@ import java.net.http.HttpTimeoutException;
 import java.nio.channels.UnresolvedAddressException;
 import javax.net.ssl.SSLException;
 
-/** Says in words why a coordinator did not answer. */
+/** Turns the exception of a failed request to a coordinator into a short explanation. */
 final class Reasons {
-    /** How Java says that a connection was closed in place of an answer. */
+    /** The JDK's message for a connection that was closed without an HTTP response. */
     private static final String NO_HTTP = "header parser received no bytes";
 
     private Reasons() {}
@@ -17,16 +17,16 @@ final class Reasons {
             return "timed out";
         }
         if (failure instanceof SSLException) {
-            return "no TLS with it: " + failure.getMessage();
+            return "TLS error: " + failure.getMessage();
         }
         if (failure instanceof UnresolvedAddressException || failure.getCause() instanceof UnresolvedAddressException) {
-            return "its host is unknown";
+            return "unknown host";
         }
         if (failure instanceof ConnectException) {
             return failure.getMessage() == null ? "connection refused" : failure.getMessage();
         }
         if (failure.getMessage() != null && failure.getMessage().contains(NO_HTTP)) {
-            return "it does not answer in HTTP; if it speaks TLS, write https://";
+            return "no HTTP response; if the coordinator uses TLS, use an https:// address";
         }
         return failure.getMessage() == null ? failure.getClass().getSimpleName() : failure.getMessage();
     }

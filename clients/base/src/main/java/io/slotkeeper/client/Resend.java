@@ -5,23 +5,34 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * Which commands an adapter sends again when a connection broke before the answer came: such a command may have run, and would then run
- * twice. What certainly has not run, because a node refused it or was not reached, is always sent again.
+ * Selects the commands that an adapter retries when their outcome is unknown.
+ *
+ * <p>If a connection breaks after a command was sent but before the reply arrives, the command may or may not have run.
+ * A retry could then run it twice. A command that this setting does not cover fails with the adapter's
+ * {@code OutcomeUnknownException} instead.
+ *
+ * <p>This setting does not affect commands that certainly did not run, because the node was unreachable or rejected
+ * them with a transient error. The adapters retry those until the patience of the retry policy runs out.
+ *
+ * @see RetryPolicy
  */
 public enum Resend {
-    /** None: the application is told, and decides. */
+    /** Retries no command. The application gets an exception and decides what to do. */
     NOTHING,
 
-    /** Those that change nothing. The default. */
+    /** Retries read-only commands. This is the default. */
     READS,
 
     /**
-     * Also writes that leave the same data behind when they run twice, such as {@code SET}, {@code HSET}, {@code SADD} and
-     * {@code DEL}. The answer is that of the second run. What somebody else has written in between is written over.
+     * Retries read-only commands and idempotent writes, such as {@code SET}, {@code HSET}, {@code SADD} and
+     * {@code DEL}. Writes with an option such as {@code NX}, {@code XX} or {@code GET} are not retried.
+     *
+     * <p>The application gets the reply of the second execution, so a retried {@code DEL} may return 0. A retry can
+     * overwrite a value that another client wrote between the two executions.
      */
     REPEATABLE,
 
-    /** All: each runs at least once, and an {@code INCR} may count twice. */
+    /** Retries every command, for at-least-once execution. An {@code INCR} may then count twice. */
     EVERYTHING;
 
     private static final Set<String> REPEATABLE_WRITES = Set.of(
@@ -53,16 +64,17 @@ public enum Resend {
             "LSET",
             "JSON.SET");
 
-    /** With one of them, the second run does something else than the first, or answers as if the first had not been. */
+    /** With one of these options, a second execution has a different effect or a misleading reply. */
     private static final Set<String> DECISIVE_OPTIONS =
             Set.of("NX", "XX", "GET", "GT", "LT", "INCR", "IFEQ", "IFNE", "IFDEQ", "IFDNE");
 
     /**
-     * Whether a command that may have run is to be sent again.
+     * Returns whether a command whose outcome is unknown may be retried. The adapters call this method.
      *
-     * @param command its name, in any case
-     * @param readOnly whether it changes nothing
-     * @param hasArgument tells whether an argument in capital letters is among those of the command, wherever it stands
+     * @param command the command name, in upper or lower case
+     * @param readOnly whether the command is read-only
+     * @param hasArgument tests whether the command has an argument, at any position, that equals the given upper-case
+     *     word when case is ignored
      */
     public boolean allows(String command, boolean readOnly, Predicate<String> hasArgument) {
         return switch (this) {

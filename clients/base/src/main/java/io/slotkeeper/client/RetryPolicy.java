@@ -4,27 +4,44 @@ import java.time.Duration;
 import java.util.Objects;
 
 /**
- * How far an adapter goes before the application hears of a failure.
+ * Controls how long an adapter retries a command, and which commands it may run twice, before the application sees a
+ * failure. Immutable.
  *
- * @param patience how long a command waits in all for a node that serves it; the wait for that node's answer, and for Lettuce to
- *     connect to it again, is up to the client's own timeout
- * @param resend what is sent again although it may have run
+ * <pre>{@code
+ * RetryPolicy policy = RetryPolicy.DEFAULT.withPatience(Duration.ofSeconds(10)).withResend(Resend.REPEATABLE);
+ * }</pre>
+ *
+ * <p>The patience is not a command timeout. It does not end the wait for a reply from a node that has received the
+ * command, nor the wait while Lettuce reconnects to a node. The Redis client's own timeout limits those.
+ *
+ * @param patience the retry timeout: the total time that a command waits for a node that can serve it, for example
+ *     during a failover; must not be negative
+ * @param resend the commands that are retried although they may already have run
  */
 public record RetryPolicy(Duration patience, Resend resend) {
-    /** Five seconds; only reads are sent again. */
+    /**
+     * The default policy. It retries for five seconds, and repeats only read-only commands when the outcome is unknown.
+     */
     public static final RetryPolicy DEFAULT = new RetryPolicy(Duration.ofSeconds(5), Resend.READS);
 
     public RetryPolicy {
         Objects.requireNonNull(resend);
         if (patience.isNegative()) {
-            throw new IllegalArgumentException("patience is " + patience + "; it cannot be negative");
+            throw new IllegalArgumentException("patience must not be negative, but is " + patience);
         }
     }
 
+    /**
+     * Returns a copy with another retry timeout.
+     *
+     * @param longest the total time that a command waits for a node that can serve it
+     * @throws IllegalArgumentException if the duration is negative
+     */
     public RetryPolicy withPatience(Duration longest) {
         return new RetryPolicy(longest, resend);
     }
 
+    /** Returns a copy that retries the given commands when their outcome is unknown. */
     public RetryPolicy withResend(Resend commands) {
         return new RetryPolicy(patience, commands);
     }

@@ -7,14 +7,16 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * One primary, its replicas, and the slots they own.
+ * A primary, its replicas, and the hash slots that they own. Immutable.
  *
- * @param id {@code s1}, {@code s2}, …
- * @param epoch grows by one with every primary elected for the shard
- * @param slots what it owns
- * @param state as in frames: {@code active}, {@code failing-over}, …; later coordinators may know more than this library
- * @param primary the node that accepts writes once the state is active; empty if the coordinators name none
- * @param replicas the other nodes
+ * @param id the shard ID, such as {@code s1}
+ * @param epoch the shard epoch, which increases by one each time a primary is elected for the shard
+ * @param slots the hash slots that the shard owns
+ * @param state the state, such as {@code active}, {@code failing-over} or {@code switching-over}; later coordinator
+ *     releases may add states
+ * @param primary the node that accepts writes while the shard is active; during a failover this is still the old
+ *     primary; empty if the shard has none
+ * @param replicas the other nodes of the shard
  */
 public record Shard(String id, long epoch, SlotSet slots, String state, Optional<Node> primary, List<Node> replicas) {
     private static final String FAILING_OVER = "failing-over";
@@ -28,12 +30,18 @@ public record Shard(String id, long epoch, SlotSet slots, String state, Optional
         replicas = List.copyOf(replicas);
     }
 
-    /** Whether another primary is about to be named: what is sent to the present one now may be in vain. */
+    /**
+     * Returns whether a failover or a switchover is in progress. Commands that are sent to the current primary may then
+     * fail.
+     */
     public boolean changing() {
         return failingOver() || switchingOver();
     }
 
-    /** Whether its primary is given up and the next one is not yet in charge. */
+    /**
+     * Returns whether a failover is in progress: the coordinators have given up on the primary, and its successor is
+     * not active yet.
+     */
     public boolean failingOver() {
         return state.equals(FAILING_OVER);
     }
@@ -42,12 +50,14 @@ public record Shard(String id, long epoch, SlotSet slots, String state, Optional
         return state.equals(SWITCHING_OVER);
     }
 
-    /** Whether the same nodes serve the same slots; epoch and state may differ. */
+    /**
+     * Returns whether another shard has the same primary, replicas and slots. The ID, epoch and state are not compared.
+     */
     public boolean servesAs(Shard other) {
         return primary.equals(other.primary) && replicas.equals(other.replicas) && slots.equals(other.slots);
     }
 
-    /** Primary first, then the replicas. */
+    /** Returns all nodes of the shard, with the primary first. */
     public Stream<Node> nodes() {
         return Stream.concat(primary.stream(), replicas.stream());
     }

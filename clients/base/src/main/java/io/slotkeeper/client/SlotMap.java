@@ -10,14 +10,21 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Who serves which slot, at one version. Immutable and safe for any thread. */
+/**
+ * One version of a cluster's slot map: which shard owns each hash slot, and which nodes form each shard.
+ *
+ * <p>Instances are immutable and thread-safe. {@link SlotMapSubscription#map} returns the latest one.
+ */
 public final class SlotMap {
     private static final SlotMap EMPTY = new SlotMap(0, Map.of(), new String[KeySlot.SLOTS]);
 
     private final long version;
     private final Map<String, Shard> shards;
 
-    /** Ids of shards, by slot. Shared between maps as long as no slot moves: commands wait while a failover is taken in. */
+    /**
+     * The shard IDs, indexed by slot. Maps share this array while no slot moves, because commands are waiting while a
+     * failover is applied.
+     */
     private final String[] owners;
 
     private SlotMap(long version, Map<String, Shard> shards, String[] owners) {
@@ -26,7 +33,7 @@ public final class SlotMap {
         this.owners = owners;
     }
 
-    /** Version 0, no shards: what there is before a coordinator has answered. */
+    /** Returns the map with version 0 and no shards. A subscription has this map until a coordinator has answered. */
     public static SlotMap empty() {
         return EMPTY;
     }
@@ -35,7 +42,7 @@ public final class SlotMap {
         return EMPTY.with(version, all, List.of());
     }
 
-    /** The map after a change: named shards are replaced whole. */
+    /** Returns the map after a change. Each changed shard is replaced as a whole. */
     SlotMap with(long next, Collection<Shard> changed, Collection<String> removed) {
         Map<String, Shard> all = new LinkedHashMap<>(shards);
         removed.forEach(all::remove);
@@ -57,46 +64,60 @@ public final class SlotMap {
         return owners;
     }
 
-    /** Grows by one with every change of the cluster. */
+    /** Returns the version of this map. It increases by one with every change of the slot map. */
     public long version() {
         return version;
     }
 
+    /** Returns all shards, as an unmodifiable list. */
     public List<Shard> shards() {
         return List.copyOf(shards.values());
     }
 
+    /** Returns the shard with an ID such as {@code s1}, or empty if this map has no such shard. */
     public Optional<Shard> shard(String id) {
         return Optional.ofNullable(shards.get(id));
     }
 
     /**
-     * The shard that owns a slot.
+     * Returns the shard that owns a hash slot, or empty if the slot is unassigned.
      *
-     * @throws IllegalArgumentException if the number is not a slot, 0 to 16383
+     * @param slot the slot number, 0 to 16383
+     * @throws IllegalArgumentException if the slot number is out of range
      */
     public Optional<Shard> shardOf(int slot) {
         return Optional.ofNullable(owners[SlotRange.checkSlot(slot)]).map(shards::get);
     }
 
-    /** The shard that owns the slot of a key, hash tags considered. */
+    /**
+     * Returns the shard that owns a key, or empty if the key's slot is unassigned. Hash tags are honoured as in Redis
+     * Cluster.
+     */
     public Optional<Shard> shardOf(String key) {
         return shardOf(KeySlot.of(key));
     }
 
-    /** The same for a key that is not text. */
+    /**
+     * Returns the shard that owns a binary key, or empty if the key's slot is unassigned. Hash tags are honoured as in
+     * Redis Cluster.
+     */
     public Optional<Shard> shardOf(byte[] key) {
         return shardOf(KeySlot.of(key));
     }
 
-    /** All nodes of all shards. */
+    /** Returns the primaries and replicas of all shards. */
     public Stream<Node> nodes() {
         return shards.values().stream().flatMap(Shard::nodes);
     }
 
     /**
-     * Primaries of an earlier map that have a successor now. They may be dead or hang: what waits for their answers may wait in vain. One
-     * that was seen to hand over in a switchover is not among them; where versions were skipped, nobody knows what happened.
+     * Returns the primaries of an earlier map that have been replaced and may be dead or hung. Commands that are
+     * waiting for these nodes may never get a reply.
+     *
+     * <p>A primary that was replaced by a switchover is excluded, but only if this map directly follows the earlier
+     * one. If versions were skipped, the cause is unknown and every replaced primary is included.
+     *
+     * @param before an earlier map of the same cluster
      */
     public List<Node> primariesLostSince(SlotMap before) {
         boolean skipped = version != before.version + 1;
@@ -113,7 +134,13 @@ public final class SlotMap {
                 .isPresent();
     }
 
-    /** Where clients reach the node to which another one redirects; {@code host:port}, as the redirection has it. */
+    /**
+     * Translates the address in a {@code MOVED} or {@code ASK} redirection to the address that this application must
+     * connect to. The two differ only with {@link Coordinators#withOutsideAddresses}.
+     *
+     * @param redirection the {@code host:port} from the redirection
+     * @return the node's address as {@code host:port}, or the argument if no node in this map has that address
+     */
     public String targetOf(String redirection) {
         return nodes().filter(node -> node.inside().equals(redirection))
                 .map(Node::address)

@@ -18,16 +18,22 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The slot map of a cluster as it is now: every change is pushed here within milliseconds.
+ * Keeps an up-to-date copy of a cluster's slot map. The coordinators push every change within milliseconds.
+ *
+ * <p>Pass a subscription to the adapter for Jedis, Lettuce or Vert.x, or query it directly:
  *
  * <pre>{@code
  * try (var slots = SlotMapSubscription.to(Coordinators.at("http://10.0.0.1:8080", "http://10.0.0.2:8080"))) {
+ *     slots.awaitMap(Duration.ofSeconds(5));
  *     slots.primaryOf("user:17").ifPresent(node -> System.out.println(node.address()));
  * }
  * }</pre>
  *
- * <p>While no coordinator answers, the last map stays, and the log says why; nothing here throws or blocks for that reason. One
- * subscription serves a whole application. Thread-safe.
+ * <p>The subscription reconnects by itself. While no coordinator is reachable, it keeps the last map, logs the reason,
+ * and {@link #live} returns false. An outage of the coordinators never makes a lookup throw or block.
+ *
+ * <p>This class is thread-safe. One subscription per cluster is enough for a whole application. Close it when the
+ * application shuts down: the adapters do not close it.
  */
 public final class SlotMapSubscription implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(SlotMapSubscription.class);
@@ -38,7 +44,10 @@ public final class SlotMapSubscription implements AutoCloseable {
     private volatile boolean connected;
     private volatile boolean closed;
 
-    /** A map, the promise of the next one, and who waits for that. Not by stages of the promise: it would keep those that have given up. */
+    /**
+     * The current map, the future of the next map, and the callers that wait for it. The waiters are a separate set
+     * because the future would retain the dependent stages of callers that have given up.
+     */
     private record State(SlotMap map, CompletableFuture<SlotMap> next, Set<Consumer<SlotMap>> waiters) {
         State(SlotMap map) {
             this(map, new CompletableFuture<>(), ConcurrentHashMap.newKeySet());
@@ -65,38 +74,56 @@ public final class SlotMapSubscription implements AutoCloseable {
         this.stream = SlotStream.open(coordinators, -1, new Follower());
     }
 
-    /** Returns at once; the first map follows as soon as a coordinator answers. */
+    /**
+     * Subscribes to the slot map. This method returns immediately and connects in the background, so the map is empty
+     * at first. Use {@link #awaitMap} to wait for the first map.
+     *
+     * @param coordinators the coordinators of the cluster
+     */
     public static SlotMapSubscription to(Coordinators coordinators) {
         return new SlotMapSubscription(coordinators);
     }
 
-    /** The newest map; {@link SlotMap#empty} until there is one. */
+    /** Returns the latest slot map, or {@link SlotMap#empty} if none has arrived yet. Never blocks. */
     public SlotMap map() {
         return state.map();
     }
 
     /**
-     * Whether a coordinator pushes the map now. While none does, the map may be out of date: ask the nodes as well. The empty map
-     * of a coordinator that knows no cluster yet does not count.
+     * Returns whether a coordinator is currently pushing the slot map.
+     *
+     * <p>If not, {@link #map} may be outdated, and the caller should fall back to discovery through the Redis nodes.
+     * The result is also false after {@link #close}, and while the coordinator has not formed a cluster yet.
      */
     public boolean live() {
         return connected && !closed && map().version() > 0;
     }
 
-    /** Where writes of a key go. Empty while no map is known, or nobody owns its slot. */
+    /**
+     * Returns the primary for a key according to the latest map. The result is empty if no map has arrived, the key's
+     * slot is unassigned, or its shard has no primary. During a failover, the result is still the old primary; see
+     * {@link Shard#failingOver}.
+     */
     public Optional<Node> primaryOf(String key) {
         return map().shardOf(key).flatMap(Shard::primary);
     }
 
-    /** Who has copies of a key. */
+    /**
+     * Returns the replicas for a key according to the latest map. The list is empty if no map has arrived or the key's
+     * slot is unassigned.
+     */
     public List<Node> replicasOf(String key) {
         return map().shardOf(key).map(Shard::replicas).orElse(List.of());
     }
 
     /**
-     * The first map that is newer than one that is known. Who stops waiting cancels or completes the future, and is forgotten.
+     * Returns a future for the map that follows a known one. If the map has already changed, the future is complete and
+     * holds the latest map.
      *
-     * @return done already if there is one; never fails; completed on the thread that reads the stream, which must not be blocked
+     * <p>The future never fails. It is completed on the thread that reads the stream, so dependent stages must not
+     * block. To stop waiting, cancel or complete the future, which releases it.
+     *
+     * @param known a map that this subscription has returned; it is compared by identity
      */
     public CompletableFuture<SlotMap> after(SlotMap known) {
         State now = state;
@@ -104,9 +131,11 @@ public final class SlotMapSubscription implements AutoCloseable {
     }
 
     /**
-     * Waits for a map.
+     * Waits until the first map has arrived. Returns immediately if there already is one.
      *
-     * @return the newest one; {@link SlotMap#empty} if none has come in time
+     * @param atMost the maximum time to wait
+     * @return the latest map, or {@link SlotMap#empty} if none has arrived in time
+     * @throws InterruptedException if the thread is interrupted while it waits
      */
     public SlotMap awaitMap(Duration atMost) throws InterruptedException {
         try {
@@ -114,28 +143,34 @@ public final class SlotMapSubscription implements AutoCloseable {
         } catch (TimeoutException e) {
             return map();
         } catch (ExecutionException e) {
-            throw new IllegalStateException("this promise is never broken", e);
+            throw new IllegalStateException("the future of the next slot map failed unexpectedly", e);
         }
     }
 
     /**
-     * Calls back with every map from now on, in order.
+     * Adds a listener that receives every later map, in order. The listener is not called for the current map.
      *
-     * @param listener must not block: the next map waits for it
+     * @param listener called on the thread that reads the stream; it must not block, because that delays the next map.
+     *     An exception from the listener is logged, and the listener stays registered.
      */
     public void addListener(Consumer<SlotMap> listener) {
         listeners.add(listener);
     }
 
+    /** Removes a listener. A call to the listener that is already under way may still complete. */
     public void removeListener(Consumer<SlotMap> listener) {
         listeners.remove(listener);
     }
 
     /**
-     * Says which cluster is meant, for those who know nodes of it: the map of any other is dropped, and its coordinators are passed over. The
-     * adapters do so with what their client finds.
+     * Pins this subscription to the cluster that contains any of the given nodes. This guards against a coordinator
+     * address that belongs to another cluster.
      *
-     * @param nodes ids of some nodes; nothing happens if there are none
+     * <p>If the current map has none of the nodes, it is discarded. Coordinators whose map has none of them are
+     * skipped. The adapters call this method with the nodes that their Redis client discovers, so applications rarely
+     * need it.
+     *
+     * @param nodes the Redis Cluster node IDs of some nodes; an empty collection has no effect
      */
     public void expect(Collection<String> nodes) {
         stream.expect(nodes, () -> {
@@ -146,12 +181,15 @@ public final class SlotMapSubscription implements AutoCloseable {
         });
     }
 
-    /** Says that the map seems to be out of date, as {@link SlotStream#doubt}. */
+    /**
+     * Reports that the map seems outdated, for example because commands keep failing. The subscription then checks its
+     * connection as {@link SlotStream#doubt} describes. Never blocks.
+     */
     public void doubt() {
         stream.doubt();
     }
 
-    /** Ends the subscription. The last map stays, and is not {@link #live} any more. */
+    /** Closes the connection to the coordinators. The last map remains available, but {@link #live} returns false. */
     @Override
     public void close() {
         closed = true;
@@ -159,7 +197,7 @@ public final class SlotMapSubscription implements AutoCloseable {
     }
 
     private final class Follower implements SlotStream.Listener {
-        /** What was said of each coordinator last: said once, not with every attempt. */
+        /** The last problem that was logged for each coordinator, so that retries do not repeat the warning. */
         private final Map<URI, String> said = new ConcurrentHashMap<>();
 
         @Override
@@ -175,10 +213,10 @@ public final class SlotMapSubscription implements AutoCloseable {
                     listener.accept(map);
                 } catch (RuntimeException e) {
                     LOG.warn(
-                            "A listener failed at version {} of the slot map; it gets the next one.", map.version(), e);
+                            "A slot map listener failed on version {}. It stays registered for later versions.", map.version(), e);
                 }
             }
-            // Last: who waits for this map finds that adapters have taken it.
+            // Wake the waiters last, so that the adapters' listeners have already applied this map.
             before.replaceBy(map);
         }
 
@@ -186,17 +224,17 @@ public final class SlotMapSubscription implements AutoCloseable {
         public void connected(URI coordinator) {
             connected = true;
             said.remove(coordinator);
-            LOG.info("Coordinator {} pushes the slot map.", coordinator);
+            LOG.info("Receiving the slot map from coordinator {}.", coordinator);
         }
 
         @Override
         public void trouble(Trouble trouble) {
             connected = false;
             if (trouble.text().equals(said.put(trouble.coordinator(), trouble.text()))) {
-                LOG.debug("Still: {}", trouble);
+                LOG.debug("Still no slot map from {}", trouble);
             } else {
                 LOG.warn(
-                        "No slot map from {}. Version {} stays until a coordinator answers.", trouble, map().version());
+                        "No slot map from {}. Keeping version {} until a coordinator answers.", trouble, map().version());
             }
         }
     }

@@ -11,19 +11,24 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Follows {@code /v1/slots/stream} until it is closed: when a connection ends or falls silent, it goes on at the next coordinator
- * after the last version, so that no change is missed or seen twice.
+ * Delivers the frames of the coordinators' slot map stream ({@code /v1/slots/stream}) to a listener. Most applications
+ * use {@link SlotMapSubscription} instead, which assembles the frames into a map.
  *
- * <p>A coordinator that was away, or another one, must share a node with the map that was followed; else it is of another cluster
- * and is passed over. Only when all coordinators answer, and all for another cluster, has the cluster been built anew, and is followed.
+ * <p>If a connection closes or stops responding, the stream resumes at the next coordinator after the last version it
+ * has seen. So no change is missed or delivered twice. A snapshot may take the place of several changes.
  *
- * <p>Has a daemon thread of its own for connecting, and never blocks or throws into anybody else's. Thread-safe.
+ * <p>After a reconnect, the coordinator's map must share a node with the previous map. Otherwise the coordinator
+ * belongs to another cluster and is skipped. If all coordinators respond with another cluster, the stream assumes that
+ * the cluster was rebuilt and follows the new one.
+ *
+ * <p>The stream connects on its own daemon thread. Connection problems are reported to the listener and are never
+ * thrown. This class is thread-safe.
  */
 public final class SlotStream implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(SlotStream.class);
     private static final long FIRST_PAUSE_MILLIS = 100;
     private static final long LONGEST_PAUSE_MILLIS = 2000;
-    /** A stream that lasted for so long was no failure. */
+    /** A connection that lasted this long resets the reconnect backoff. */
     private static final long STEADY_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private final List<URI> coordinators;
@@ -35,15 +40,29 @@ public final class SlotStream implements AutoCloseable {
     private volatile StreamConnection current;
     private volatile boolean closed;
 
-    /** Gets what the stream brings: one call at a time, in order. Later frames wait until it returns. */
+    /**
+     * Receives the frames and connection events of a stream. Calls are made one at a time and in order. A slow listener
+     * delays later frames.
+     */
     public interface Listener {
-        /** The next change, or a snapshot that replaces all before it. */
+        /**
+         * Called for each change, and for each snapshot. A snapshot replaces all earlier state. An exception from this
+         * method is logged, and the stream continues.
+         */
         void frame(SlotFrame frame);
 
-        /** A coordinator serves the stream now. */
+        /**
+         * Called when the stream has connected to a coordinator. The connection's first frame may arrive before this
+         * call.
+         *
+         * @param coordinator the base URL of the coordinator
+         */
         default void connected(URI coordinator) {}
 
-        /** A coordinator does not, or does not any more; the next one is asked. */
+        /**
+         * Called when a connection attempt has failed or a connection has ended. The stream then tries the next
+         * coordinator.
+         */
         default void trouble(Trouble trouble) {}
     }
 
@@ -58,9 +77,11 @@ public final class SlotStream implements AutoCloseable {
     }
 
     /**
-     * Begins at once, in the background.
+     * Opens a stream. This method returns immediately and connects in the background.
      *
-     * @param since version after which changes are wanted; -1 for a snapshot first
+     * @param coordinators the coordinators of the cluster
+     * @param since the last version that the caller already has, or -1 to start with a snapshot
+     * @param listener receives the frames until the stream is closed
      */
     public static SlotStream open(Coordinators coordinators, long since, Listener listener) {
         SlotStream stream = new SlotStream(coordinators, since, listener);
@@ -69,8 +90,9 @@ public final class SlotStream implements AutoCloseable {
     }
 
     /**
-     * Says that news seem to be missing, for instance because a node that the map names has gone: a coordinator that does not answer
-     * within a second is left for the next one. Cheap, and does not block.
+     * Reports that an update seems to be missing, for example because a node in the map is unreachable. The stream
+     * pings its coordinator, and switches to the next one if there is no response within a second. This method is cheap
+     * and never blocks.
      */
     public void doubt() {
         StreamConnection open = current;
@@ -80,10 +102,12 @@ public final class SlotStream implements AutoCloseable {
     }
 
     /**
-     * Says which cluster the application means: coordinators whose map has none of these nodes are passed over from now on.
+     * Pins this stream to the cluster that contains any of the given nodes. Coordinators whose map has none of them are
+     * skipped from now on.
      *
-     * @param nodes ids of some
-     * @param strange runs before this returns, and before any other frame comes, if another cluster was followed until now
+     * @param nodes the Redis Cluster node IDs of some nodes; an empty collection has no effect
+     * @param strange called if the stream has been following another cluster; it runs before this method returns and
+     *     before the next frame is delivered
      */
     public void expect(Collection<String> nodes, Runnable strange) {
         synchronized (progress) {
@@ -97,7 +121,7 @@ public final class SlotStream implements AutoCloseable {
         }
     }
 
-    /** Ends the stream; a call to the listener that is under way is not waited for. */
+    /** Closes the stream. Does not wait for a listener call that is in progress. */
     @Override
     public void close() {
         closed = true;
@@ -124,7 +148,7 @@ public final class SlotStream implements AutoCloseable {
                 listener.trouble(trouble);
                 strangers = trouble.kind() == Trouble.Kind.OTHER_CLUSTER ? strangers + 1 : 0;
                 if (strangers == coordinators.size() && !progress.isMeant()) {
-                    // None of them knows the old cluster: there is none any more.
+                    // No coordinator knows the old cluster, so it no longer exists.
                     progress.restart();
                     continue;
                 }
@@ -141,7 +165,7 @@ public final class SlotStream implements AutoCloseable {
         }
     }
 
-    /** Reads the stream of one coordinator for as long as it lasts, and says why it does not any more. */
+    /** Reads the stream from one coordinator until it ends, and returns the reason. */
     private Trouble follow(URI coordinator) throws InterruptedException {
         StreamConnection connection = new StreamConnection(coordinator, this::take);
         try {
@@ -151,7 +175,7 @@ public final class SlotStream implements AutoCloseable {
             progress.connected();
             current = connection;
             link.open(coordinator, progress.version(), connection);
-            // The first frame may be on its way to the listener already.
+            // Synchronize, because the first frame may already be on its way to the listener.
             synchronized (progress) {
                 listener.connected(coordinator);
             }
@@ -160,7 +184,7 @@ public final class SlotStream implements AutoCloseable {
         } catch (RefusedException e) {
             return e.trouble();
         } catch (RuntimeException e) {
-            // An address that Java's client refuses, for instance: the others may do.
+            // For example, the JDK's HTTP client rejects the address. The other coordinators may still work.
             return new Trouble(coordinator, Trouble.Kind.UNREACHABLE, Reasons.of(e));
         } finally {
             current = null;
@@ -170,7 +194,7 @@ public final class SlotStream implements AutoCloseable {
 
     private static Trouble otherCluster(URI coordinator) {
         return new Trouble(
-                coordinator, Trouble.Kind.OTHER_CLUSTER, "it has the slot map of another cluster: no node in common");
+                coordinator, Trouble.Kind.OTHER_CLUSTER, "its slot map belongs to another cluster: no node in common");
     }
 
     private void take(StreamConnection from, String text) {
@@ -189,7 +213,7 @@ public final class SlotStream implements AutoCloseable {
                         from.refuse(new Trouble(from.coordinator(), Trouble.Kind.ENDED, missing));
                     }
                     case STRANGE -> from.refuse(otherCluster(from.coordinator()));
-                    case IGNORE -> LOG.debug("ignored {} {} of {}", frame.type(), frame.version(), from.coordinator());
+                    case IGNORE -> LOG.debug("Ignored {} frame with version {} from {}", frame.type(), frame.version(), from.coordinator());
                 }
             } catch (IOException e) {
                 from.refuse(CoordinatorLink.notSlotkeeper(from.coordinator(), e.getMessage()));
@@ -201,13 +225,14 @@ public final class SlotStream implements AutoCloseable {
         try {
             listener.frame(frame);
         } catch (RuntimeException e) {
-            LOG.warn("A listener failed at version {} of the slot map; it gets the next one.", frame.version(), e);
+            LOG.warn("A slot map listener failed on version {}. It stays registered for later versions.", frame.version(), e);
         }
     }
 
     private static void pause(int rounds) throws InterruptedException {
         long longest = Math.min(LONGEST_PAUSE_MILLIS, FIRST_PAUSE_MILLIS << Math.min(rounds - 1, 10));
-        // Thousands of applications lose the same coordinator at once, and should not come back at once.
+        // Add jitter: thousands of applications lose the same coordinator at once, and should not all reconnect at
+        // once.
         TimeUnit.MILLISECONDS.sleep(ThreadLocalRandom.current().nextLong(longest / 2, longest + 1));
     }
 }

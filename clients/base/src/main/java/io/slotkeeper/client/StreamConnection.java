@@ -11,11 +11,14 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 
 /**
- * One WebSocket: joins the parts of messages, and notices when the other side has fallen silent, which no close frame tells.
- * Asks for the next part only when the last message was taken, so that a slow reader slows the sender.
+ * One WebSocket connection to a coordinator. It reassembles fragmented messages, and uses pings to detect a coordinator
+ * that has stopped responding without closing the connection.
+ *
+ * <p>The next fragment is requested only after the previous message has been processed, so a slow reader applies
+ * backpressure to the sender.
  */
 final class StreamConnection implements WebSocket.Listener {
-    /** Far above the map of 10,000 nodes. */
+    /** The maximum message length, far above the size of a map with 10,000 nodes. */
     private static final int LONGEST = 64 * 1024 * 1024;
 
     private static final long PING_NANOS = TimeUnit.SECONDS.toNanos(5);
@@ -29,19 +32,21 @@ final class StreamConnection implements WebSocket.Listener {
     private volatile WebSocket socket;
     private volatile long heardAt = System.nanoTime();
     private volatile boolean delivering;
-    /** When the answer to a question of {@link #doubt} was asked for; 0 when it came. */
+    /** When {@link #doubt} sent its ping; 0 if no such ping is outstanding. */
     private volatile long doubtedAt;
 
-    /** Calls back with whole messages, one after the other, on threads of the HTTP client. */
+    /**
+     * Creates a connection that passes complete messages to the callback, one at a time, on threads of the HTTP client.
+     */
     StreamConnection(URI coordinator, BiConsumer<StreamConnection, String> messages) {
         this.coordinator = coordinator;
         this.messages = messages;
     }
 
     /**
-     * Blocks until the connection has ended or fallen silent.
+     * Blocks until the connection has closed or stopped responding.
      *
-     * @return why
+     * @return the reason
      */
     Trouble awaitEnd() throws InterruptedException {
         while (true) {
@@ -53,7 +58,7 @@ final class StreamConnection implements WebSocket.Listener {
             if (delivering) {
                 heardAt = now;
             } else if (now - heardAt > SILENCE_NANOS || (doubtedAt != 0 && now - doubtedAt > DOUBT_NANOS)) {
-                return ended("it has fallen silent");
+                return ended("the coordinator stopped responding");
             } else if (now - heardAt > PING_NANOS) {
                 ping();
             }
@@ -64,7 +69,7 @@ final class StreamConnection implements WebSocket.Listener {
         return doubtedAt == 0 ? PING_NANOS / 2 : DOUBT_NANOS / 4;
     }
 
-    /** Somebody has reason to think that news are missing: the other side must answer soon. */
+    /** Pings the coordinator with a short timeout, because an update seems to be missing. */
     void doubt() {
         if (doubtedAt == 0) {
             doubtedAt = Math.max(1, System.nanoTime());
@@ -73,9 +78,9 @@ final class StreamConnection implements WebSocket.Listener {
         }
     }
 
-    /** Closes without ado. */
+    /** Closes the connection immediately, without a close handshake. */
     void abort() {
-        end("closed here");
+        end("closed by the client");
         WebSocket open = socket;
         if (open != null) {
             open.abort();
@@ -85,7 +90,7 @@ final class StreamConnection implements WebSocket.Listener {
     private void ping() {
         WebSocket open = socket;
         if (open != null && !open.isOutputClosed()) {
-            // A ping that cannot be sent is reported to onError as well.
+            // Ignore the failure here, because onError reports it too.
             open.sendPing(ByteBuffer.allocate(0)).exceptionally(failure -> null);
         }
     }
@@ -95,7 +100,7 @@ final class StreamConnection implements WebSocket.Listener {
         doubtedAt = 0;
     }
 
-    /** What it sends is of no use: ends the connection for that reason. */
+    /** Ends the connection because the coordinator's frames are unusable. */
     void refuse(Trouble reason) {
         signals.add(Optional.of(reason));
     }
@@ -123,7 +128,7 @@ final class StreamConnection implements WebSocket.Listener {
     public CompletionStage<?> onText(WebSocket from, CharSequence data, boolean last) {
         heard();
         if (parts.length() + data.length() > LONGEST) {
-            end("it sent a message of more than " + LONGEST + " characters");
+            end("the coordinator sent a message of more than " + LONGEST + " characters");
             from.abort();
             return null;
         }

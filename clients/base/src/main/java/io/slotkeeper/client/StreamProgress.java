@@ -6,55 +6,56 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * How far a reader has come, over all connections: decides which frames are news.
+ * Tracks a reader's position in the stream across connections, and decides which frames to deliver. Thread-safe.
  *
- * <p>The first frame of a connection may be a snapshot of any version: a coordinator that is merely behind sends none, so an older
- * one means that the cluster's record of versions began anew. After that, versions only grow. Thread-safe.
+ * <p>The first frame of a connection may be a snapshot of any version. A coordinator that is merely behind sends no
+ * snapshot, so an older version means that the cluster's version numbering has restarted. After the first frame,
+ * versions only increase.
  */
 final class StreamProgress {
     private final Set<String> nodes = new HashSet<>();
     private long version;
     private boolean fresh = true;
-    /** Whether the nodes are named by the application, and none of their maps has come yet. */
+    /** Whether the application has named the expected nodes, and no map with any of them has arrived yet. */
     private boolean meant;
 
-    /** What to do with a frame. */
+    /** The decision about a frame. */
     enum Verdict {
-        /** It is the next one. */
+        /** The frame is the next one and must be delivered. */
         NEWS,
-        /** It is known, or of a kind that this library does not know. */
+        /** The frame is a duplicate, or has a type that this library does not know. */
         IGNORE,
-        /** Something is missing before it: only a snapshot helps. */
+        /** Earlier frames are missing, so a snapshot is needed. */
         GAP,
-        /** It is of another cluster than the application means. */
+        /** The frame belongs to a different cluster than the application expects. */
         STRANGE
     }
 
-    /** After this version; -1 when a snapshot is wanted first. */
+    /** Starts after the given version, or with a snapshot if the version is -1. */
     StreamProgress(long since) {
         this.version = since;
     }
 
-    /** The version to go on after, or -1. */
+    /** Returns the version after which to resume, or -1 if a snapshot is needed. */
     synchronized long version() {
         return version;
     }
 
-    /** A new connection begins. */
+    /** Records that a new connection is starting. */
     synchronized void connected() {
         fresh = true;
     }
 
-    /** What comes next is a snapshot. */
+    /** Forgets the position, so that the next connection starts with a snapshot. */
     synchronized void restart() {
         version = -1;
         nodes.clear();
     }
 
     /**
-     * The application means the cluster that has these nodes.
+     * Records that the application expects the cluster with these nodes.
      *
-     * @return false if another one was followed until now
+     * @return false if the stream has been following another cluster
      */
     synchronized boolean expect(Collection<String> ids) {
         if (ids.isEmpty() || nodes.stream().anyMatch(ids::contains)) {
@@ -67,12 +68,15 @@ final class StreamProgress {
         return none;
     }
 
-    /** Whether a cluster that was built anew would be another than the application means. */
+    /**
+     * Returns whether the stream is still waiting for the cluster that the application expects, so that it must not
+     * follow a rebuilt one.
+     */
     synchronized boolean isMeant() {
         return meant;
     }
 
-    /** Judges a frame, and counts it if it is news. */
+    /** Decides about a frame, and advances the position if the frame must be delivered. */
     synchronized Verdict judge(SlotFrame frame) {
         if (meant && !(frame.isSnapshot() && sameCluster(frame))) {
             return Verdict.STRANGE;
@@ -95,12 +99,15 @@ final class StreamProgress {
         return Verdict.NEWS;
     }
 
-    /** Whether there is anything to compare another coordinator's map with. */
+    /** Returns whether any node IDs are known with which another coordinator's map can be compared. */
     synchronized boolean knowsNodes() {
         return !nodes.isEmpty();
     }
 
-    /** Whether a map can be of the cluster that was followed until now: any node in common is enough. */
+    /**
+     * Returns whether a snapshot may belong to the cluster that the stream has been following. One common node is
+     * enough.
+     */
     synchronized boolean sameCluster(SlotFrame snapshot) {
         List<String> theirs = idsOf(snapshot);
         return nodes.isEmpty() || theirs.stream().anyMatch(nodes::contains);

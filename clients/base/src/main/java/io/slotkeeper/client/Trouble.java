@@ -3,24 +3,25 @@ package io.slotkeeper.client;
 import java.net.URI;
 
 /**
- * Why a coordinator does not serve the stream now. The next one is asked, and this one again later.
+ * Describes why a {@link SlotStream} cannot get the slot map from a coordinator. The stream tries the next coordinator,
+ * and retries this one later.
  *
- * @param coordinator its base address
- * @param kind what to do about it depends on this
- * @param text for people
+ * @param coordinator the base URL of the coordinator
+ * @param kind the category of the problem, for programs
+ * @param text an explanation for logs and users; its wording may change between releases
  */
 public record Trouble(URI coordinator, Kind kind, String text) {
-    /** What is wrong. */
+    /** The category of a problem. */
     public enum Kind {
-        /** It cannot be reached, or refuses for now. */
+        /** The coordinator is unreachable, timed out, or is not ready yet. */
         UNREACHABLE,
-        /** It wants a token that it knows. */
+        /** The API token is missing, cannot be read, is malformed, or was rejected. */
         TOKEN,
-        /** What answers there does not speak this protocol. */
+        /** The server is not a Slotkeeper coordinator, or uses an incompatible protocol version. */
         NOT_A_COORDINATOR,
-        /** It keeps the slot map of another cluster. */
+        /** The coordinator belongs to another cluster. */
         OTHER_CLUSTER,
-        /** A stream that had been open has ended. */
+        /** An established connection has closed, stopped responding, or skipped a version. */
         ENDED
     }
 

@@ -18,11 +18,14 @@ import org.slf4j.LoggerFactory;
 import redis.clients.jedis.Connection;
 
 /**
- * Frees threads that wait for an answer of a node that hangs or was cut off: when it has been replaced, and did not answer for a moment
- * after that, its connections are closed. Thread-safe.
+ * Tracks the commands in flight, and unblocks the threads that wait for a hung or unreachable primary. If a primary has
+ * been replaced and does not reply shortly afterwards, its busy connections are closed. Thread-safe.
  */
 final class CommandsUnderWay implements AutoCloseable {
-    /** A node that still lives sends its clients to the new primary within some milliseconds. */
+    /**
+     * Runs tasks after a grace period. A former primary that is still alive redirects its clients within a few
+     * milliseconds.
+     */
     private static final Executor LATER = CompletableFuture.delayedExecutor(100, TimeUnit.MILLISECONDS);
 
     private static final Logger LOG = LoggerFactory.getLogger(CommandsUnderWay.class);
@@ -47,7 +50,7 @@ final class CommandsUnderWay implements AutoCloseable {
     }
 
     private synchronized void compare(SlotMap map) {
-        // While a shard fails over, its map still names the old primary.
+        // During a failover, the map still lists the old primary.
         Set<String> now = map.shards().stream()
                 .flatMap(shard -> shard.primary().stream())
                 .map(Node::address)
@@ -67,11 +70,11 @@ final class CommandsUnderWay implements AutoCloseable {
                     && replaced.contains(connection.getHostAndPort().toString())) {
                 try {
                     LOG.info(
-                            "{} was replaced and does not answer: its connection is closed.",
+                            "Closing a connection to {}, which was replaced as primary and does not respond.",
                             connection.getHostAndPort());
                     connection.forceDisconnect();
                 } catch (IOException e) {
-                    LOG.debug("a connection to a replaced node did not close: {}", e.toString());
+                    LOG.debug("Failed to close a connection to a replaced primary: {}", e.toString());
                 }
             }
         });

@@ -28,24 +28,27 @@ import redis.clients.jedis.providers.ClusterConnectionProvider;
 import redis.clients.jedis.util.SafeEncoder;
 
 /**
- * Takes connections to the nodes that the pushed map names, and waits for the next map while a primary is away. While no coordinator
- * pushes, Jedis finds the nodes by itself, beginning with the last map. Thread-safe.
+ * Provides connections to the nodes in the pushed slot map, and waits for the next map while a primary is unavailable.
+ * While no coordinator pushes the map, Jedis discovers the nodes by itself, starting from the last map. Thread-safe.
  */
 final class FollowingProvider extends ClusterConnectionProvider {
     private final SlotMapSubscription slots;
     private final Duration patience;
     private final String zone;
     private final JedisAdapter adapter;
-    /** For all commands with a key, also while nothing is pushed: the next map must be able to free their threads. */
+    /**
+     * The pools for all commands that have a key. They are also used while no map is pushed, so that the next map can
+     * unblock the waiting threads.
+     */
     private final Map<HostAndPort, NodePool> pools = new ConcurrentHashMap<>();
 
     private final Consumer<SlotMap> following = this::follow;
     private volatile SlotMap followed = SlotMap.empty();
 
-    /** What Jedis's own table was last told. */
+    /** The map that was last copied into Jedis's own slot cache. */
     private volatile SlotMap fed = SlotMap.empty();
 
-    /** Where that map has the nodes, by the addresses that they tell of each other. */
+    /** Maps the inside address of each node in that map to the address that this application connects to. */
     private volatile Map<HostAndPort, HostAndPort> reachedAt = Map.of();
 
     FollowingProvider(JedisAdapter adapter) {
@@ -66,11 +69,13 @@ final class FollowingProvider extends ClusterConnectionProvider {
         super.close();
     }
 
-    /** As the nodes that the application named tell them; empty if they do not. */
+    /**
+     * Returns the node IDs that a seed node reports in {@code CLUSTER SLOTS}, or an empty list if no seed node replies.
+     */
     private List<String> idsOfNodes() {
         try (Connection node = super.getConnection()) {
             Object ranges = node.executeCommand(new CommandArguments(Protocol.Command.CLUSTER).add("SLOTS"));
-            // Of each range: first slot, last slot, then nodes with address, port, id.
+            // Each range has the first slot, the last slot, and then the nodes as host, port and ID.
             return ((List<?>) ranges)
                     .stream()
                             .flatMap(range -> ((List<?>) range).stream().skip(2))
@@ -102,7 +107,10 @@ final class FollowingProvider extends ClusterConnectionProvider {
         return node != null ? poolOf(node).getResource() : super.getConnection(node);
     }
 
-    /** For subscriptions. Jedis' own list of primaries stays what it was while maps are pushed. */
+    /**
+     * Returns a connection to any primary, for subscriptions. Jedis's own list of primaries is not updated while maps
+     * are pushed.
+     */
     @Override
     public Connection getConnection() {
         List<ConnectionPool> primaries =
@@ -126,7 +134,7 @@ final class FollowingProvider extends ClusterConnectionProvider {
         }
     }
 
-    /** Whether the next thread would have to wait for a connection to this node. */
+    /** Returns whether the next thread would have to wait for a connection to this node. */
     boolean isExhausted(HostAndPort node) {
         return poolInUse(node)
                 .filter(pool -> pool.getMaxTotal() >= 0 && pool.getNumActive() >= pool.getMaxTotal())
@@ -140,7 +148,7 @@ final class FollowingProvider extends ClusterConnectionProvider {
         return connect(slot, waiting());
     }
 
-    /** Waits until the primary of a slot takes a connection, for as long as there is patience. */
+    /** Returns a connection to the primary of a slot. Retries until the retry timeout expires. */
     Connection connect(int slot, Waiting waiting) {
         while (true) {
             SlotMap map = slots.map();
@@ -192,7 +200,7 @@ final class FollowingProvider extends ClusterConnectionProvider {
                 : foundOwnerOf(slot);
     }
 
-    /** By Jedis's own table; null if that has none. */
+    /** Returns the owner of a slot according to Jedis's own slot cache, or null if the cache has none. */
     private HostAndPort foundOwnerOf(int slot) {
         HostAndPort found = super.getNode(slot);
         return found == null ? null : reachedAt.getOrDefault(found, found);
@@ -220,7 +228,9 @@ final class FollowingProvider extends ClusterConnectionProvider {
 
     // ---- Changes ----
 
-    /** What a redirecting node knows may be older than what was pushed: its table is asked for only when nothing is pushed. */
+    /**
+     * Refreshes Jedis's slot cache only while no map is pushed, because a node's view may be older than the pushed map.
+     */
     @Override
     public void renewSlotCache(Connection node) {
         if (!isPushed()) {
@@ -233,7 +243,10 @@ final class FollowingProvider extends ClusterConnectionProvider {
         renewSlotCache(null);
     }
 
-    /** If not, Jedis goes on from the last map. Its table is filled only then: that takes milliseconds, slot by slot. */
+    /**
+     * Returns whether a map is being pushed. If not, first copies the last map into Jedis's slot cache, so that Jedis
+     * continues from it. The copy is deferred until then because it takes milliseconds.
+     */
     private boolean isPushed() {
         boolean pushed = slots.live();
         if (!pushed && fed != slots.map()) {
@@ -277,7 +290,10 @@ final class FollowingProvider extends ClusterConnectionProvider {
         followed = map;
     }
 
-    /** Pods come back at other addresses, without end. A pool outlives its node by a map, for the threads that go by the older one. */
+    /**
+     * Closes the unused pools of all other nodes. They would otherwise accumulate, because recreated pods get new
+     * addresses. A pool outlives its node by one map, for threads that still use the previous map.
+     */
     private void closePoolsBut(Stream<Node> named) {
         Set<HostAndPort> kept = named.map(FollowingProvider::addressOf).collect(Collectors.toSet());
         pools.forEach((address, pool) -> {
@@ -287,7 +303,10 @@ final class FollowingProvider extends ClusterConnectionProvider {
         });
     }
 
-    /** Connections to a node that has died look well until a command fails on them, and might have run. */
+    /**
+     * Closes the idle connections to a node. If the node has died, they look healthy until a command fails on them, and
+     * the outcome of that command would be unknown.
+     */
     void dropIdle(HostAndPort address) {
         poolInUse(address).ifPresent(NodePool::clear);
         Optional.ofNullable(cache.getNode(address)).ifPresent(ConnectionPool::clear);

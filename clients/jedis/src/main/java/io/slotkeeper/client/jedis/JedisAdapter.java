@@ -12,18 +12,28 @@ import redis.clients.jedis.JedisClientConfig;
 import redis.clients.jedis.RedisClusterClient;
 
 /**
- * Makes a {@link RedisClusterClient} that follows the pushed slot map. Immutable.
+ * Builds a Jedis {@link RedisClusterClient} that routes commands by the pushed slot map.
  *
  * <pre>{@code
- * RedisClusterClient redis = JedisAdapter.following(slots, nodes).builder().build();
+ * SlotMapSubscription slots = SlotMapSubscription.to(Coordinators.at("http://10.0.0.1:8080"));
+ * RedisClusterClient redis = JedisAdapter.following(slots, Set.of(new HostAndPort("10.0.0.5", 6379)))
+ *         .withPolicy(RetryPolicy.DEFAULT.withResend(Resend.REPEATABLE))
+ *         .builder()
+ *         .build();
  * }</pre>
  *
- * @param slots where the map comes from; not closed with the client
- * @param nodes some nodes of the cluster, for when no coordinator answers
- * @param config of the connections
- * @param pool of connections, one for each node
- * @param policy how far a command goes before it fails
- * @param zone whose replicas are asked first by {@code executeCommandToReplica}; empty for any
+ * <p>During a failover, commands wait for the new primary and are retried according to the {@link RetryPolicy}. A
+ * command that may have run and must not be repeated throws {@link OutcomeUnknownException}. Pipelines are not retried.
+ * While no coordinator is reachable, the client falls back to Jedis's own discovery.
+ *
+ * <p>Instances are immutable: each {@code with} method returns a modified copy.
+ *
+ * @param slots the source of the slot map; closing the client does not close it
+ * @param nodes seed nodes, which identify the cluster and are used for discovery while no coordinator is reachable
+ * @param config the connection settings, such as credentials, timeouts and TLS
+ * @param pool the settings of each node's connection pool
+ * @param policy the retry policy
+ * @param zone the zone whose replicas {@code executeCommandToReplica} prefers; empty for no preference
  */
 public record JedisAdapter(
         SlotMapSubscription slots,
@@ -36,7 +46,12 @@ public record JedisAdapter(
         nodes = Set.copyOf(nodes);
     }
 
-    /** With the defaults of Jedis. */
+    /**
+     * Returns an adapter with Jedis's default connection and pool settings, and {@link RetryPolicy#DEFAULT}.
+     *
+     * @param slots the source of the slot map; closing the client does not close it
+     * @param nodes the addresses of one or more Redis nodes of the cluster
+     */
     public static JedisAdapter following(SlotMapSubscription slots, Set<HostAndPort> nodes) {
         return new JedisAdapter(
                 slots,
@@ -47,28 +62,38 @@ public record JedisAdapter(
                 "");
     }
 
-    /** With these passwords, timeouts, TLS settings … */
+    /**
+     * Returns a copy with other connection settings, such as credentials, timeouts and TLS. They apply to all nodes.
+     */
     public JedisAdapter withConfig(JedisClientConfig other) {
         return new JedisAdapter(slots, nodes, other, pool, policy, zone);
     }
 
+    /** Returns a copy with other pool settings. Each node has its own pool with these settings. */
     public JedisAdapter withPool(GenericObjectPoolConfig<Connection> other) {
         return new JedisAdapter(slots, nodes, config, other, policy, zone);
     }
 
+    /** Returns a copy with another retry policy. */
     public JedisAdapter withPolicy(RetryPolicy other) {
         return new JedisAdapter(slots, nodes, config, pool, other, zone);
     }
 
-    /** Replicas of this zone are asked before others. */
+    /**
+     * Returns a copy whose {@code executeCommandToReplica} prefers the replicas in the given zone. Reading from
+     * replicas also needs {@code readOnlyForRedisClusterReplicas()} in the connection settings, and may return stale
+     * data.
+     */
     public JedisAdapter withZone(String other) {
         return new JedisAdapter(slots, nodes, config, pool, policy, other);
     }
 
     /**
-     * The builder of Jedis, ready to build; what it offers besides connections, nodes and attempts can still be set. Connects.
+     * Connects to the seed nodes and returns a Jedis builder that is ready for {@code build()}.
      *
-     * @throws redis.clients.jedis.exceptions.JedisClusterOperationException if none of the nodes answers
+     * <p>The builder's other options can still be set, but not its nodes, connection settings or number of attempts.
+     *
+     * @throws redis.clients.jedis.exceptions.JedisClusterOperationException if no seed node responds
      */
     public RedisClusterClient.Builder builder() {
         FollowingProvider provider = new FollowingProvider(this);

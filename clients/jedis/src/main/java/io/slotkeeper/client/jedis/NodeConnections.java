@@ -15,17 +15,24 @@ import redis.clients.jedis.exceptions.JedisConnectionException;
 import redis.clients.jedis.exceptions.JedisException;
 
 /**
- * Makes the connections to one node, on other threads: nothing interrupts one that connects or waits for the greeting, and the
- * application's must be free when the node is replaced. A node is <em>suspect</em> from then until it takes a connection or is a primary
- * again. Thread-safe.
+ * Opens the connections to one node on background threads. A thread that is connecting or waiting for the handshake
+ * cannot be interrupted, but application threads must be released when the node is replaced as primary.
+ *
+ * <p>A replaced node is <em>suspect</em> until it accepts a connection or becomes a primary again. Thread-safe.
  */
 final class NodeConnections extends ConnectionFactory {
-    /** For so long anybody waits for a suspect node, and so often those who wait for another look whether it has become one. */
+    /**
+     * The longest wait for a suspect node, and the interval at which waiting threads check whether a node has become
+     * suspect.
+     */
     static final long LOOK_MILLIS = 50;
 
     private final HostAndPort address;
     private final Executor background;
-    /** Another object for each replacement, so that a connection from before it clears nothing; null while there is no suspicion. */
+    /**
+     * Null while the node is not suspect. Each replacement sets a new object, so that a connection attempt that began
+     * earlier does not clear the suspicion.
+     */
     private final AtomicReference<Object> suspicion = new AtomicReference<>();
 
     NodeConnections(HostAndPort address, JedisClientConfig config, Executor background) {
@@ -42,10 +49,10 @@ final class NodeConnections extends ConnectionFactory {
         suspicion.set(null);
     }
 
-    /** Throws if nobody is to wait for the node any longer. */
+    /** Throws if the node is suspect, so that callers stop waiting for it. */
     void requireTrust() {
         if (suspicion.get() != null) {
-            throw new JedisConnectionException(address + " was replaced and does not answer");
+            throw new JedisConnectionException(address + " was replaced as primary and does not respond");
         }
     }
 
@@ -70,8 +77,8 @@ final class NodeConnections extends ConnectionFactory {
         } catch (JedisException e) {
             throw e;
         } catch (Exception e) {
-            // The pool's interface declares nothing narrower.
-            throw new JedisException("no connection to " + address + " can be made", e);
+            // The pool's factory interface declares Exception.
+            throw new JedisException("cannot connect to " + address, e);
         }
     }
 

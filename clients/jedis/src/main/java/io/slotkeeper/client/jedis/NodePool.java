@@ -15,13 +15,13 @@ import redis.clients.jedis.exceptions.JedisConnectionException;
 import redis.clients.jedis.exceptions.JedisException;
 
 /**
- * The connections to one node, in a pool that keeps no thread when the node is replaced. Jedis' own lets threads wait until somebody brings a
- * connection, which nobody does for a node that is gone. Thread-safe.
+ * A connection pool for one node that releases its waiting threads when the node is replaced as primary. Jedis's own
+ * pool blocks them until a connection is returned, which never happens if the node is down. Thread-safe.
  */
 final class NodePool extends ConnectionPool {
     private static final Logger LOG = LoggerFactory.getLogger(NodePool.class);
     private static final Duration LOOK = Duration.ofMillis(NodeConnections.LOOK_MILLIS);
-    /** Has a thread for each connection that is being made, and none at rest. */
+    /** Has one thread for each connection attempt in progress, and none when idle. */
     private static final Executor BACKGROUND = Executors.newCachedThreadPool(task -> {
         Thread thread = new Thread(task, "slotkeeper-jedis-connect");
         thread.setDaemon(true);
@@ -42,12 +42,15 @@ final class NodePool extends ConnectionPool {
         return pool;
     }
 
-    /** Another node has its place. Whoever waits for a connection gets a {@code JedisConnectionException}, unless one comes soon. */
+    /**
+     * Records that the node was replaced as primary. Threads that wait for a connection get a
+     * {@code JedisConnectionException} unless one becomes available soon.
+     */
     void replaced() {
         connections.suspect();
     }
 
-    /** It is a primary. */
+    /** Records that the node has become a primary. */
     void promoted() {
         connections.trust();
     }
@@ -56,13 +59,19 @@ final class NodePool extends ConnectionPool {
         return getNumActive() == 0 && getNumWaiters() == 0;
     }
 
-    /** Its node has left the map. It is closed on another thread: the one that hands out maps waits for no socket. */
+    /**
+     * Closes the pool because its node has left the slot map. The pool is closed in the background, because the thread
+     * that delivers maps must not block on a socket.
+     */
     void departed() {
         departed = true;
         BACKGROUND.execute(this::close);
     }
 
-    /** A thread that comes too late is to look for its node again, as after a refused connection. */
+    /**
+     * Borrows a connection. If the node has left the map, throws a connection exception, so that the caller looks up
+     * the slot's owner again.
+     */
     @Override
     public Connection getResource() {
         try {
@@ -72,7 +81,7 @@ final class NodePool extends ConnectionPool {
         }
     }
 
-    /** Waits for as long as the settings say, but in parts. */
+    /** Waits up to the configured limit, in short steps, and checks in between whether the node has become suspect. */
     @Override
     public Connection borrowObject(Duration limit) throws Exception {
         long begun = System.nanoTime();
@@ -93,14 +102,14 @@ final class NodePool extends ConnectionPool {
         return super.borrowObject(left.isNegative() ? Duration.ZERO : left);
     }
 
-    /** The pool makes another connection within this call. */
+    /** Returns the connection in the background, because the pool opens a replacement within this call. */
     @Override
     public void returnBrokenResource(Connection broken) {
         BACKGROUND.execute(() -> {
             try {
                 super.returnBrokenResource(broken);
             } catch (JedisException e) {
-                LOG.debug("a broken connection has no successor: {}", String.valueOf(e.getCause()));
+                LOG.debug("Failed to replace a broken connection: {}", String.valueOf(e.getCause()));
             }
         });
     }

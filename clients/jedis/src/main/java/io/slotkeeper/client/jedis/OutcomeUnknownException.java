@@ -3,12 +3,17 @@ package io.slotkeeper.client.jedis;
 import redis.clients.jedis.exceptions.JedisClusterOperationException;
 
 /**
- * The connection broke before the answer came: the command may have run, or not. It is not sent again unless the application has said
- * that it may run twice, by {@link io.slotkeeper.client.Resend}.
+ * Thrown when the connection broke after a command was sent but before its reply arrived. The command may or may not
+ * have run.
+ *
+ * <p>The adapter did not retry the command, because the {@link io.slotkeeper.client.Resend} setting does not allow it
+ * to run twice. The application can check whether the command took effect, or retry it if a second execution is
+ * harmless.
  */
 public class OutcomeUnknownException extends JedisClusterOperationException {
     private static final long serialVersionUID = 1L;
 
+    /** Creates an exception with the failure that left the outcome unknown. */
     public OutcomeUnknownException(String message, Throwable cause) {
         super(message, cause);
     }

@@ -23,19 +23,24 @@ import redis.clients.jedis.exceptions.JedisRedirectionException;
 import redis.clients.jedis.executors.ClusterCommandExecutor;
 
 /**
- * Runs a command with a key until it has an answer: follows redirections, waits for the next map when its node is away or refuses, and
- * sends again what may be sent again. Commands without a key are left to Jedis, which tries other nodes, unless they
- * must not run twice. Thread-safe.
+ * Executes commands with retries. Thread-safe.
+ *
+ * <p>For a command with a key, the executor follows redirections, waits for the next map while the node is unavailable
+ * or returns a transient error, and retries as the policy allows. A command without a key is left to Jedis, which tries
+ * other nodes unless the command must not run twice.
  */
 final class PersistentExecutor extends ClusterCommandExecutor {
-    /** For commands without a key: each attempt goes to the next node. */
+    /** The number of attempts for a command without a key. Each attempt goes to the next node. */
     private static final int ATTEMPTS = 10;
 
     private static final long LONGEST_PAUSE_MILLIS = 50;
-    /** More redirections than a move needs: nodes disagree for a moment. */
+    /**
+     * A slot migration needs fewer redirections than this. More mean that the nodes briefly disagree, so the executor
+     * waits instead.
+     */
     private static final int MANY_REDIRECTIONS = 3;
 
-    /** They change nothing, but Redis calls read-only just what reads data. */
+    /** Commands that change nothing but lack the read-only flag, which Redis gives only to commands that read data. */
     private static final Set<String> QUESTIONS = Set.of("PING", "ECHO", "INFO", "TIME");
 
     private final FollowingProvider nodes;
@@ -77,7 +82,10 @@ final class PersistentExecutor extends ClusterCommandExecutor {
         }
     }
 
-    /** Jedis sends it again after any {@link JedisConnectionException}. */
+    /**
+     * Runs a command without a key. Jedis retries after any {@link JedisConnectionException}, so a different exception
+     * is thrown if the command must not run twice.
+     */
     private <T> T runWithoutKey(Connection connection, CommandObject<T> command) {
         try {
             return run(connection, command);
@@ -94,8 +102,11 @@ final class PersistentExecutor extends ClusterCommandExecutor {
     }
 
     /**
-     * Jedis keeps a command's first connection until the command ends. Were all of a pool kept by threads that need a second one, none would
-     * ever go on. It is destroyed and not returned, since Jedis closes it once more.
+     * Frees the command's first connection if its pool is exhausted.
+     *
+     * <p>Jedis holds that connection until the command completes. If all connections of a pool were held by threads
+     * that need a second one, they would deadlock. The connection is destroyed instead of returned, because Jedis
+     * closes it again later.
      */
     private void makeRoom(Connection first) {
         if (nodes.isExhausted(first.getHostAndPort())) {
@@ -130,7 +141,7 @@ final class PersistentExecutor extends ClusterCommandExecutor {
         SlotMap known = failedBy;
         for (int redirections = 0; ; ) {
             if (ErrorReply.endsConnection(failure.getMessage())) {
-                // It has blocked there: what failed before is over.
+                // The command was blocked on that node until now, so earlier failures no longer count.
                 waiting = nodes.waiting();
                 redirections = 0;
             }
@@ -149,15 +160,15 @@ final class PersistentExecutor extends ClusterCommandExecutor {
         }
     }
 
-    /** Returns when the command may be sent again; else throws what the application is to know. */
+    /** Waits until the command may be retried, or throws the exception that the application must see. */
     private void prepare(CommandObject<?> command, SlotMap known, JedisException failure, Waiting waiting) {
         if (isFinal(failure)) {
             throw failure;
         } else if (failure instanceof JedisConnectionException) {
             requireRepeatable(command.getArguments(), failure);
-            waiting.check("connections break again and again", failure);
+            waiting.check("the connections keep breaking", failure);
         } else {
-            waiting.forNext(known, "the nodes refuse (" + failure.getMessage() + ")", failure);
+            waiting.forNext(known, "the nodes reject the command (" + failure.getMessage() + ")", failure);
         }
     }
 
@@ -168,7 +179,7 @@ final class PersistentExecutor extends ClusterCommandExecutor {
     private void requireRepeatable(CommandArguments arguments, JedisException broken) {
         if (!mayRunTwice(arguments)) {
             throw new OutcomeUnknownException(
-                    "the connection broke before " + arguments.getCommand() + " was answered: it may have run, or not",
+                    "the connection broke before the reply to " + arguments.getCommand() + " arrived: the command may or may not have run",
                     broken);
         }
     }
@@ -202,7 +213,7 @@ final class PersistentExecutor extends ClusterCommandExecutor {
             Connection connection = nodes.getConnection(target);
             return redirection instanceof JedisAskDataException ? asking(connection) : connection;
         } catch (JedisConnectionException e) {
-            // The node that redirected has not heard yet that its target is gone.
+            // The redirecting node does not know yet that the target is down.
             return nodes.connect(slot, waiting);
         }
     }

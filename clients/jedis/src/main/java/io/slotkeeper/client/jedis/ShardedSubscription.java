@@ -13,19 +13,33 @@ import redis.clients.jedis.exceptions.JedisConnectionException;
 import redis.clients.jedis.exceptions.JedisDataException;
 import redis.clients.jedis.exceptions.JedisRedirectionException;
 
-/** {@code SSUBSCRIBE} that follows its slot: Jedis' own ends when the slot moves, and with an error when the node dies. */
+/**
+ * A sharded Pub/Sub subscription ({@code SSUBSCRIBE}) that survives slot migrations and failovers. A plain Jedis
+ * subscription ends when its slot is migrated, and throws when its node dies.
+ *
+ * <pre>{@code
+ * ShardedSubscription.follow(slots, redis, listener, "news"); // instead of redis.ssubscribe(listener, "news")
+ * }</pre>
+ */
 public final class ShardedSubscription {
     private static final Logger LOG = LoggerFactory.getLogger(ShardedSubscription.class);
 
     private ShardedSubscription() {}
 
     /**
-     * Blocks as {@link RedisClusterClient#ssubscribe} does, until the listener has unsubscribed from all channels. The listener is told of
-     * each new subscription. Messages that are published while the slot has no node are lost, as always with Redis.
+     * Subscribes to shard channels, and resubscribes whenever their slot moves to another node. Like
+     * {@link RedisClusterClient#ssubscribe}, this method blocks until the listener has unsubscribed from all channels.
      *
-     * @param slots which the client follows
-     * @param channels one or more, of the same slot; after a change of nodes, all of them are subscribed to again
-     * @throws redis.clients.jedis.exceptions.JedisClusterOperationException if the slot has no primary for longer than the client has patience
+     * <p>Messages that are published between two subscriptions are lost, as always with Redis Pub/Sub. The Redis user
+     * must be allowed to run {@code EXISTS} on the first channel's name, which is how a migration is detected.
+     *
+     * @param slots the subscription that the client was built with
+     * @param redis a client from {@link JedisAdapter}
+     * @param listener receives the messages, and is notified of each new subscription
+     * @param channels one or more channels in the same hash slot; all of them are subscribed again after a change of
+     *     node
+     * @throws redis.clients.jedis.exceptions.JedisClusterOperationException if the slot has no reachable primary for
+     *     longer than the patience of the client's retry policy
      */
     public static void follow(
             SlotMapSubscription slots, RedisClusterClient redis, JedisShardedPubSub listener, String... channels) {
@@ -37,7 +51,7 @@ public final class ShardedSubscription {
         }
     }
 
-    /** Returns whether the subscription has ended although the listener wants it. */
+    /** Subscribes once. Returns true if the subscription ended although the listener did not unsubscribe. */
     private static boolean listen(
             RedisClusterClient redis, CommandsUnderWay underWay, JedisShardedPubSub listener, String... channels) {
         try (Connection connection = redis.getConnectionFromSlot(KeySlot.of(channels[0]))) {
@@ -47,14 +61,14 @@ public final class ShardedSubscription {
                 return !Thread.currentThread().isInterrupted() && hasMoved(connection, channels[0]);
             } finally {
                 if (listener.isSubscribed()) {
-                    // Whoever got it from the pool would take messages for answers, and answers for those of later
-                    // commands.
+                    // Do not reuse the connection: its next user would mistake messages for replies, and get all later
+                    // replies out of step.
                     connection.setBroken();
                 }
                 underWay.end(connection);
             }
         } catch (JedisRedirectionException e) {
-            // Does nothing while a map is pushed.
+            // This call has no effect while a map is pushed.
             redis.refreshClusterTopology();
             return true;
         } catch (JedisConnectionException e) {
@@ -62,7 +76,10 @@ public final class ShardedSubscription {
         }
     }
 
-    /** Redis ends subscriptions to a slot that leaves the node in the same way as it does when asked to. */
+    /**
+     * Returns whether the channel's slot has left the node. Redis then ends the subscription in the same way as after
+     * {@code SUNSUBSCRIBE}, so only a redirection reveals the difference.
+     */
     private static boolean hasMoved(Connection connection, String channel) {
         try {
             connection.executeCommand(new CommandArguments(Protocol.Command.EXISTS).key(channel));
@@ -71,7 +88,8 @@ public final class ShardedSubscription {
             return true;
         } catch (JedisDataException e) {
             LOG.warn(
-                    "Whether {} has moved cannot be told, and its subscription ends: {} (EXISTS must be allowed)",
+                    "The subscription to {} has ended, because the client cannot check whether"
+                            + " its slot has moved: {} (the Redis user must be allowed to run EXISTS)",
                     channel,
                     e.getMessage());
             return false;

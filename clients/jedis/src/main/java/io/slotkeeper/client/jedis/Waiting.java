@@ -9,7 +9,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import redis.clients.jedis.exceptions.JedisClusterOperationException;
 
-/** The patience of one command: waits for maps until it is used up. Used by one thread. */
+/** The backoff and the retry timeout of one command. Not thread-safe. */
 final class Waiting {
     private static final long FIRST_PAUSE = TimeUnit.MILLISECONDS.toNanos(10);
     private static final long LONGEST_PAUSE = TimeUnit.MILLISECONDS.toNanos(100);
@@ -25,12 +25,13 @@ final class Waiting {
     }
 
     /**
-     * Waits for a newer map, or for a moment: what failed may have been a single connection, or a node that is back already.
+     * Waits for a newer map, but at most for the current backoff. A retry without a new map is useful, because only a
+     * single connection may have failed, or the node may be back already.
      *
-     * @param known by which the command failed
-     * @param problem for the exception
-     * @param failure may be null
-     * @throws JedisClusterOperationException if there is no patience left
+     * @param known the map with which the command failed
+     * @param problem the text for the exception
+     * @param failure the cause; may be null
+     * @throws JedisClusterOperationException if the retry timeout has expired
      */
     void forNext(SlotMap known, String problem, Exception failure) {
         check(problem, failure);
@@ -47,24 +48,27 @@ final class Waiting {
             Thread.currentThread().interrupt();
             throw new JedisClusterOperationException("interrupted while " + problem, e);
         } catch (ExecutionException e) {
-            throw new IllegalStateException("a promise of the next map is never broken", e);
+            throw new IllegalStateException("the future of the next slot map failed unexpectedly", e);
         } finally {
             next.cancel(false);
         }
     }
 
-    /** The primary is away. The map that replaces it ends the next wait, and attempts until then only take time from it. */
+    /**
+     * Raises the backoff because the primary is unavailable. The map with its successor ends the wait anyway, and
+     * earlier attempts would only delay the reaction to that map.
+     */
     void expectFailover() {
         if (slots.live()) {
             pause = Math.max(pause, LONGEST_PAUSE / 2);
         }
     }
 
-    /** Throws if there is no patience left. */
+    /** Throws if the retry timeout has expired. */
     void check(String problem, Exception failure) {
         if (System.nanoTime() - begun >= patience.toNanos()) {
             throw new JedisClusterOperationException(
-                    problem + ", and did not change for " + patience.toMillis() + " ms", failure);
+                    problem + "; gave up after " + patience.toMillis() + " ms", failure);
         }
     }
 }

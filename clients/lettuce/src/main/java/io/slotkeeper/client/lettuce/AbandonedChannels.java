@@ -11,16 +11,16 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Shard channels that the application has just unsubscribed from. What Redis says then is the same as when a slot leaves the node.
- * Thread-safe.
+ * Remembers the shard channels from which the application has recently unsubscribed. This is needed because Redis sends
+ * the same {@code sunsubscribe} message when a slot leaves the node. Thread-safe.
  */
 final class AbandonedChannels {
-    /** Long after Redis has answered. */
+    /** How long a channel is remembered. Redis replies long before that. */
     private static final long KEPT_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     private final Map<ByteBuffer, Long> since = new ConcurrentHashMap<>();
 
-    /** Sees every command that is sent. */
+    /** Inspects an outgoing command for {@code SUNSUBSCRIBE} and {@code SSUBSCRIBE}. */
     void sent(RedisCommand<?, ?, ?> command) {
         boolean leaves = command.getType() == CommandType.SUNSUBSCRIBE;
         if ((leaves || command.getType() == CommandType.SSUBSCRIBE) && command.getArgs() != null) {
@@ -39,7 +39,7 @@ final class AbandonedChannels {
         }
     }
 
-    /** The next bulk string: {@code $LENGTH\r\nBYTES\r\n}. */
+    /** Reads the next bulk string: {@code $LENGTH\r\nBYTES\r\n}. */
     private static ByteBuffer word(ByteBuf words) {
         int end = words.bytesBefore((byte) '\r');
         String head = words.readCharSequence(end, StandardCharsets.US_ASCII).toString();

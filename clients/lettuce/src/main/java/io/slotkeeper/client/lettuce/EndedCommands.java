@@ -9,8 +9,8 @@ import java.util.Collection;
 import java.util.concurrent.CancellationException;
 
 /**
- * Keeps commands from a node that have timed out or were cancelled while they waited for a connection: they would write over what has been
- * written since. Lettuce drops a command only when its own wrapper around it has ended.
+ * Prevents commands from being sent if they timed out or were cancelled while waiting for a connection. Such a command
+ * could overwrite a newer write. Lettuce drops a command only if its own wrapper around the command is complete.
  */
 final class EndedCommands extends ChannelOutboundHandlerAdapter {
     @Override
@@ -23,7 +23,7 @@ final class EndedCommands extends ChannelOutboundHandlerAdapter {
         super.write(ctx, message, promise);
     }
 
-    /** If the command in it has ended. */
+    /** Completes Lettuce's wrapper if the command inside it is done or cancelled. */
     static void endWrapper(Object message) {
         if (message instanceof RedisCommand<?, ?, ?> wrapper) {
             PatientCommand<?, ?, ?> command = CommandWrapper.unwrap(wrapper, PatientCommand.class);

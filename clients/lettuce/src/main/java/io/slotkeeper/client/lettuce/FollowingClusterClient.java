@@ -35,17 +35,37 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The {@link RedisClusterClient} of Lettuce, with the pushed slot map in place of what it would ask the nodes for. While no coordinator
- * pushes, it asks them.
+ * A Lettuce {@link RedisClusterClient} that routes commands by the pushed slot map.
  *
  * <pre>{@code
- * RedisClusterClient client = FollowingClusterClient.create(slots, List.of(RedisURI.create("redis://10.0.0.1")), RetryPolicy.DEFAULT);
+ * SlotMapSubscription slots = SlotMapSubscription.to(Coordinators.at("http://10.0.0.1:8080"));
+ * RedisClusterClient client = FollowingClusterClient.create(
+ *         slots, List.of(RedisURI.create("redis://10.0.0.5")), RetryPolicy.DEFAULT);
+ * RedisAdvancedClusterCommands<String, String> redis = client.connect().sync();
  * }</pre>
+ *
+ * <p>During a failover, commands wait for the new primary and are retried according to the {@link RetryPolicy}. A
+ * command that may have run and must not be repeated fails with {@link OutcomeUnknownException}. While no coordinator
+ * is reachable, the client falls back to Lettuce's own discovery. Do not enable Lettuce's periodic or adaptive topology
+ * refresh, which this client does not need.
+ *
+ * <p>Note these limits:
+ *
+ * <ul>
+ *   <li>Each command is retried on its own, so it may run after a command that was issued later. If the order of two
+ *       writes matters, wait for the first reply.
+ *   <li>Pub/Sub connections and connections to single nodes ({@code getConnection}) keep Lettuce's behaviour: they
+ *       resend every unanswered command after a reconnect.
+ *   <li>After {@code setAutoFlushCommands(false)}, commands that a node rejects are not retried.
+ * </ul>
  */
 public final class FollowingClusterClient extends RedisClusterClient {
     private static final Logger LOG = LoggerFactory.getLogger(FollowingClusterClient.class);
 
-    /** A former primary that still lives has answered by then: closed at once, it would leave writes with an unknown outcome. */
+    /**
+     * The time that a former primary has to reply if it is still alive. Closing its connections immediately would leave
+     * writes with an unknown outcome.
+     */
     private static final long GRACE_MILLIS = 100;
 
     private static final long WARM_MILLIS = 2000;
@@ -60,7 +80,7 @@ public final class FollowingClusterClient extends RedisClusterClient {
     private final Consumer<SlotMap> following = this::follow;
     private final Future<?> warming;
     private final Subscription reconnections;
-    /** The last one to the nodes; while a map is pushed, one is enough. */
+    /** The latest topology query to the nodes. While a map is pushed, a single query is enough. */
     private final AtomicReference<CompletableFuture<Partitions>> question = new AtomicReference<>();
 
     private FollowingClusterClient(
@@ -83,18 +103,27 @@ public final class FollowingClusterClient extends RedisClusterClient {
     }
 
     /**
-     * With resources of its own.
+     * Creates a client with its own {@link ClientResources}, which are shut down together with the client.
      *
-     * @param slots where the map comes from; not closed with the client
-     * @param nodes some nodes of the cluster, for when no coordinator answers; the first one's password, TLS and timeout are for all
-     * @param policy how far a command goes before it fails
+     * @param slots the source of the slot map; shutting the client down does not close it
+     * @param nodes one or more seed nodes, which identify the cluster and are used for discovery while no coordinator
+     *     is reachable; the credentials, TLS settings and timeout of the first URI apply to all nodes
+     * @param policy the retry policy
      */
     public static FollowingClusterClient create(SlotMapSubscription slots, List<RedisURI> nodes, RetryPolicy policy) {
         ClientResources own = ClientResources.create();
         return create(slots, own, Optional.of(own), nodes, policy);
     }
 
-    /** The same with the resources of the application, which must outlive the client. */
+    /**
+     * Creates a client that shares the application's {@link ClientResources}.
+     *
+     * @param slots the source of the slot map; shutting the client down does not close it
+     * @param resources the shared resources; they must outlive the client, which does not shut them down
+     * @param nodes one or more seed nodes, which identify the cluster and are used for discovery while no coordinator
+     *     is reachable; the credentials, TLS settings and timeout of the first URI apply to all nodes
+     * @param policy the retry policy
+     */
     public static FollowingClusterClient create(
             SlotMapSubscription slots, ClientResources resources, List<RedisURI> nodes, RetryPolicy policy) {
         return create(slots, resources, Optional.empty(), nodes, policy);
@@ -107,7 +136,8 @@ public final class FollowingClusterClient extends RedisClusterClient {
             List<RedisURI> nodes,
             RetryPolicy policy) {
         AbandonedChannels abandoned = new AbandonedChannels();
-        // What is named here stays that of the given resources, and runs on when the others are shut down.
+        // Components that are passed explicitly still belong to the given resources, and keep running when the derived
+        // resources are shut down.
         ClientResources watched = resources
                 .mutate()
                 .eventLoopGroupProvider(resources.eventLoopGroupProvider())
@@ -169,7 +199,10 @@ public final class FollowingClusterClient extends RedisClusterClient {
         refreshLater();
     }
 
-    /** No map tells of a replica's death, and the reads that were under way would wait for it until their timeout. */
+    /**
+     * Excludes a replica to which Lettuce cannot reconnect. No map reports the death of a replica, so reads in flight
+     * would wait for it until their timeout.
+     */
     private void notReconnected(ReconnectFailedEvent event) {
         if (slots.live()
                 && event.remoteAddress() instanceof InetSocketAddress node
@@ -179,7 +212,7 @@ public final class FollowingClusterClient extends RedisClusterClient {
         }
     }
 
-    /** When those that are left out now count again. */
+    /** Schedules a refresh for the time when the current exclusions expire. */
     private void refreshLater() {
         Future<?> unused = getResources()
                 .eventExecutorGroup()
@@ -189,14 +222,14 @@ public final class FollowingClusterClient extends RedisClusterClient {
     private void refresh() {
         refreshPartitionsAsync().exceptionally(failure -> {
             LOG.warn(
-                    "Lettuce did not take version {} of the slot map.",
+                    "Failed to apply version {} of the slot map to Lettuce.",
                     slots.map().version(),
                     failure);
             return null;
         });
     }
 
-    /** Keeps a connection to each replica open: the next primary is then asked at once. */
+    /** Keeps a connection open to each replica, so that a newly promoted primary can be used immediately. */
     private void warm() {
         if (slots.live()) {
             List<Node> replicas = slots.map().shards().stream()
@@ -210,9 +243,9 @@ public final class FollowingClusterClient extends RedisClusterClient {
         try {
             CompletableFuture<?> unused = connection.getConnectionAsync(replica.host(), replica.port());
         } catch (RuntimeException e) {
-            // Lettuce throws NullPointerException for a connection that is just being closed, and that would be the
-            // last warming.
-            LOG.debug("no connection to replica {} yet: {}", replica.address(), e.toString());
+            // Lettuce throws NullPointerException for a connection that is being closed. An uncaught exception would
+            // cancel this periodic task.
+            LOG.debug("Cannot connect to replica {} yet: {}", replica.address(), e.toString());
         }
     }
 
@@ -233,7 +266,10 @@ public final class FollowingClusterClient extends RedisClusterClient {
         });
     }
 
-    /** What the nodes that the application named say; a map of another cluster is dropped before that is known. */
+    /**
+     * Queries the seed nodes for the topology. If the pushed map belongs to another cluster, it is discarded before the
+     * returned future completes.
+     */
     private CompletableFuture<Partitions> ask() {
         return super.loadPartitionsAsync().whenComplete((found, failure) -> {
             if (found != null) {
@@ -255,13 +291,19 @@ public final class FollowingClusterClient extends RedisClusterClient {
         return new PatientConnection<>(this, writer, pushes, codec, timeout, json);
     }
 
-    /** Shard channels of the connection follow their slot. */
+    /**
+     * Opens a Pub/Sub connection whose sharded subscriptions ({@code SSUBSCRIBE}) are renewed after a slot migration or
+     * a failover. Messages that are published between two subscriptions are lost, as always with Redis Pub/Sub.
+     */
     @Override
     public <K, V> StatefulRedisClusterPubSubConnection<K, V> connectPubSub(RedisCodec<K, V> codec) {
         return followed(super.connectPubSub(codec), codec);
     }
 
-    /** The same. */
+    /**
+     * Opens a Pub/Sub connection asynchronously. Its sharded subscriptions are renewed as
+     * {@link #connectPubSub(RedisCodec)} describes.
+     */
     @Override
     public <K, V> CompletableFuture<StatefulRedisClusterPubSubConnection<K, V>> connectPubSubAsync(
             RedisCodec<K, V> codec) {
@@ -277,8 +319,12 @@ public final class FollowingClusterClient extends RedisClusterClient {
     }
 
     /**
-     * Reads from nodes of one zone first, replicas before the primary; then from other replicas. For {@code setReadFrom} of a connection.
-     * What a replica answers can be older than what was just written.
+     * Returns a read preference for the nodes in a zone, to pass to a connection's {@code setReadFrom}.
+     *
+     * <p>The order is: replicas in the zone, the primary if it is in the zone, other replicas, and then the primary. A
+     * replica may return stale data, even right after a write.
+     *
+     * @param zone the zone of this application, as in {@link Node#zone}
      */
     public ReadFrom readFromZone(String zone) {
         return new ZoneReads(slots, zone);
@@ -291,7 +337,7 @@ public final class FollowingClusterClient extends RedisClusterClient {
         reconnections.close();
         return super.shutdownAsync(quietPeriod, timeout, unit).thenCompose(none -> {
             CompletableFuture<Void> done = new CompletableFuture<>();
-            // Else Lettuce would say that they were forgotten.
+            // Shut down the derived resources, or Lettuce warns that they were leaked.
             Future<?> unused = getResources().shutdown(0, 0, unit);
             if (owned.isPresent()) {
                 unused = owned.get().shutdown(quietPeriod, timeout, unit).addListener(end -> done.complete(null));

@@ -3,12 +3,17 @@ package io.slotkeeper.client.lettuce;
 import io.lettuce.core.RedisException;
 
 /**
- * The connection broke before the answer came: the command may have run, or not. It is not sent again unless the application has said
- * that it may run twice, by {@link io.slotkeeper.client.Resend}.
+ * Signals that the connection broke after a command was sent but before its reply was complete. The command may or may
+ * not have run.
+ *
+ * <p>The adapter did not retry the command, because the {@link io.slotkeeper.client.Resend} setting does not allow it
+ * to run twice, or because part of a multi-value reply had already arrived. The application can check whether the
+ * command took effect, or retry it if a second execution is harmless.
  */
 public class OutcomeUnknownException extends RedisException {
     private static final long serialVersionUID = 1L;
 
+    /** Creates an exception with a message that names the command. */
     public OutcomeUnknownException(String message) {
         super(message);
     }

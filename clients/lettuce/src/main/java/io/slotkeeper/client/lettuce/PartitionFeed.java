@@ -17,8 +17,11 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
- * Says the slot map in Lettuce's words. A primary that was lost is left out for a moment: Lettuce then closes its connections, and sends
- * what waits there to the new primary; else it would wait until the old one is back. So is a replica that takes no connection any more. Thread-safe.
+ * Converts the slot map to Lettuce's {@link Partitions}. Thread-safe.
+ *
+ * <p>A failed primary is briefly excluded from the partitions. Lettuce then closes its connections and sends the queued
+ * commands to the new primary, instead of waiting for the old one to return. A replica that no longer accepts
+ * connections is excluded in the same way.
  */
 final class PartitionFeed {
     static final Duration LEFT_OUT = Duration.ofSeconds(1);
@@ -26,17 +29,22 @@ final class PartitionFeed {
     private final RedisURI settings;
     private final Map<String, Long> lostAt = new HashMap<>();
 
-    /** Nodes with nothing but slots, to be copied: Lettuce takes slots one by one otherwise, while commands wait. */
+    /**
+     * Template nodes that hold only a slot set. Cloning one is fast, whereas Lettuce would set the slots one by one
+     * while commands wait.
+     */
     private final Map<SlotSet, RedisClusterNode> owners = new HashMap<>();
 
     private SlotMap map = SlotMap.empty();
 
-    /** With the password, TLS settings and timeout of this address for all nodes. */
+    /** Creates a converter that applies the credentials, TLS settings and timeout of this URI to all nodes. */
     PartitionFeed(RedisURI settings) {
         this.settings = settings;
     }
 
-    /** Whether a map says anything else than the last one that Lettuce would notice: a change of state is none. */
+    /**
+     * Returns whether a map changes the routing compared with the last one. A change of a shard's state alone does not.
+     */
     synchronized boolean isNews(SlotMap next) {
         return map.version() == 0
                 || next.shards().size() != map.shards().size()
@@ -46,14 +54,14 @@ final class PartitionFeed {
     }
 
     /**
-     * Primaries that a map has replaced, and that may answer no more.
+     * The primaries that a map has replaced and that may no longer respond.
      *
-     * @param failed were seen to fail over
-     * @param doubtful may as well have handed over in good health
+     * @param failed the primaries whose failover was observed
+     * @param doubtful the primaries that may also have been replaced by a switchover, and may be healthy
      */
     record Losses(List<Node> failed, List<Node> doubtful) {}
 
-    /** Takes a map; the primaries that have failed are left out from now on. */
+    /** Applies a new map, and excludes the primaries that have failed. */
     synchronized Losses take(SlotMap next) {
         Map<Boolean, List<Node>> lost =
                 next.primariesLostSince(map).stream().collect(Collectors.partitioningBy(this::isFailingOver));
@@ -75,9 +83,9 @@ final class PartitionFeed {
     }
 
     /**
-     * Leaves out the replica at an address.
+     * Excludes the replica at an address.
      *
-     * @return false if there is none, or it is left out already
+     * @return false if there is no such replica, or it is already excluded
      */
     synchronized boolean loseReplica(String host, int port) {
         return map.shards().stream()
@@ -88,12 +96,12 @@ final class PartitionFeed {
                 .orElse(false);
     }
 
-    /** Whether its connections have been or are about to be closed. */
+    /** Returns whether a node is excluded, so that its connections are closed or about to be closed. */
     synchronized boolean isLeftOut(Node node) {
         return lostAt.containsKey(node.id());
     }
 
-    /** The newest map, without those that are left out now. */
+    /** Returns the partitions of the latest map, without the excluded replicas. */
     synchronized Partitions partitions() {
         long now = System.nanoTime();
         lostAt.values().removeIf(since -> now - since >= LEFT_OUT.toNanos());
@@ -109,7 +117,7 @@ final class PartitionFeed {
                                 nodes.add(describe(new RedisClusterNode(), replica, primary.id(), NodeFlag.REPLICA)));
             });
         }
-        // All at once: each addition builds the table of all slots anew.
+        // Add all nodes in one call, because each call rebuilds the whole slot table.
         Partitions partitions = new Partitions();
         partitions.addAll(nodes);
         return partitions;
@@ -132,7 +140,7 @@ final class PartitionFeed {
         known.setConnected(true);
         known.setSlaveOf(primary);
         known.setFlags(EnumSet.of(role));
-        // Lettuce reads from no replica whose offset is 0: it would have no data yet.
+        // Lettuce does not read from a replica with offset 0, because it assumes that the replica has no data yet.
         known.setReplOffset(1);
         return known;
     }

@@ -16,8 +16,11 @@ import java.util.Arrays;
 import java.util.concurrent.CompletionException;
 
 /**
- * A command that is sent again when a node refused it for now, and when it was not sent or may run twice and its connection has gone. Lettuce
- * itself takes care of those that wait for a connection. Completed by one thread at a time.
+ * Wraps a command to retry it. The command is retried after a transient error. After a lost connection, it is retried
+ * if it was not sent yet or may run twice.
+ *
+ * <p>Lettuce itself handles the commands that are still waiting for a connection. Only one thread at a time completes a
+ * command.
  */
 final class PatientCommand<K, V, T> extends CommandWrapper<K, V, T> {
     private static final long FIRST_PAUSE_MILLIS = 10;
@@ -25,11 +28,11 @@ final class PatientCommand<K, V, T> extends CommandWrapper<K, V, T> {
 
     private final PatientConnection<K, V> connection;
 
-    /** On which its answer is due; null while none is. */
+    /** The channel on which the reply is expected; null while no reply is outstanding. */
     private volatile Channel awaited;
 
     private volatile boolean outputTaken;
-    /** A second answer would be added to what its output holds of the first. */
+    /** Whether the output holds part of a reply. A retry would append the second reply to it. */
     private volatile boolean halfAnswered;
 
     private long failingSince;
@@ -40,45 +43,48 @@ final class PatientCommand<K, V, T> extends CommandWrapper<K, V, T> {
         this.connection = connection;
     }
 
-    /** It is on its way to a node. */
+    /** Records that the command has been written to a channel. */
     void sent(Channel channel) {
         awaited = channel;
         outputTaken = false;
         halfAnswered = false;
     }
 
-    /** Lettuce takes it when the answer begins. */
+    /** Records the access, because Lettuce fetches the output when the reply starts to arrive. */
     @Override
     public CommandOutput<K, V, T> getOutput() {
         outputTaken = true;
         return super.getOutput();
     }
 
-    /** All that has come so far is read, and its answer is the next to end. A single value is kept back until it is whole. */
+    /**
+     * Records whether a partial reply has been decoded. Called after each read, for the command whose reply is next. A
+     * single value does not count, because Lettuce buffers it until it is complete.
+     */
     void noteProgress() {
         halfAnswered = outputTaken && !(super.getOutput() instanceof ValueOutput);
     }
 
-    /** Not after it was redirected or sent again. */
+    /** Returns whether the reply is expected on this channel. That is no longer so after a redirection or a retry. */
     boolean awaitsAnswerOn(Channel channel) {
         return channel.equals(awaited);
     }
 
-    /** The connection on which it was sent has gone before the answer came. */
+    /** Handles the loss of the connection before the reply has arrived. Fails the command unless it can be retried. */
     void connectionLost() {
         if (awaited != null && !isDone() && (halfAnswered || !mayRunTwice())) {
             super.completeExceptionally(new OutcomeUnknownException(
-                    "the connection broke before " + getType() + " was answered: it may have run, or not"));
+                    "the connection broke before the reply to " + getType() + " arrived: the command may or may not have run"));
         }
     }
 
-    /** Called with the answer, and with errors of nodes. */
+    /** Called when a reply has arrived, including an error reply. */
     @Override
     public void complete() {
         awaited = null;
         String error = getOutput() == null ? null : getOutput().getError();
         if (ErrorReply.endsConnection(error)) {
-            // It has blocked there: what failed before is over.
+            // The command was blocked on that node until now, so earlier failures no longer count.
             failingSince = 0;
         }
         if (error != null && isPassing(error) && again()) {
@@ -87,21 +93,22 @@ final class PatientCommand<K, V, T> extends CommandWrapper<K, V, T> {
         super.complete();
     }
 
-    /** Called when there is no answer. */
+    /** Called when the command has failed without a reply. */
     @Override
     public boolean completeExceptionally(Throwable failure) {
-        // That no connection can be made comes through a future.
+        // A connection failure arrives wrapped in a CompletionException.
         Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
         if (cause instanceof PartitionException) {
-            // A node has redirected it, and Lettuce does not know the other one yet: it has not run.
+            // A node has redirected the command to a node that Lettuce does not know yet, so the command has not run.
             awaited = null;
         }
         return (isOfTheConnection(cause) && outlivesConnection()) || super.completeExceptionally(failure);
     }
 
     /**
-     * Lettuce cancels what comes to the connection of a node in the moment in which it closes that. Unlike an application, it notes
-     * an error first.
+     * Distinguishes a cancellation by Lettuce from one by the application. Lettuce cancels the commands that reach a
+     * node's connection while it is closing that connection. Unlike an application, it sets an error on the output
+     * first.
      */
     @Override
     public void cancel() {
@@ -111,7 +118,9 @@ final class PatientCommand<K, V, T> extends CommandWrapper<K, V, T> {
         }
     }
 
-    /** Whether it is sent again, or has ended with an unknown outcome. */
+    /**
+     * Handles a connection failure. Returns true if the command is retried or has been failed with an unknown outcome.
+     */
     private boolean outlivesConnection() {
         if (isDone()) {
             return false;
@@ -121,7 +130,7 @@ final class PatientCommand<K, V, T> extends CommandWrapper<K, V, T> {
     }
 
     private static boolean isPassing(String error) {
-        // Redirected more often than Lettuce follows: the nodes disagree for a moment.
+        // A redirection gets here only if Lettuce's limit is exceeded, which means that the nodes briefly disagree.
         return ErrorReply.isPassing(error) || error.startsWith("MOVED ") || error.startsWith("ASK ");
     }
 
@@ -157,7 +166,10 @@ final class PatientCommand<K, V, T> extends CommandWrapper<K, V, T> {
                         .anyMatch(word::equalsIgnoreCase));
     }
 
-    /** Does not take the output, as the wrapper's own does for a line of the log. */
+    /**
+     * Avoids {@link #getOutput}, which the superclass would call, so that logging does not look like the start of a
+     * reply.
+     */
     @Override
     public String toString() {
         return command.toString();

@@ -17,7 +17,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
-/** Lettuce's connection to a cluster, whose commands do not give up at once. Thread-safe. */
+/** A Lettuce cluster connection that wraps every command in a {@link PatientCommand}. Thread-safe. */
 final class PatientConnection<K, V> extends StatefulRedisClusterConnectionImpl<K, V> {
     private final FollowingClusterClient client;
     private volatile boolean autoFlush = true;
@@ -51,7 +51,10 @@ final class PatientConnection<K, V> extends StatefulRedisClusterConnectionImpl<K
         super.setAutoFlushCommands(autoFlush);
     }
 
-    /** An application that flushes by itself waits for its answers first. */
+    /**
+     * Returns whether commands can be retried. With manual flushing they cannot, because the application waits for its
+     * replies before it flushes again.
+     */
     boolean canSendAgain() {
         return autoFlush && !isClosed();
     }
@@ -60,7 +63,7 @@ final class PatientConnection<K, V> extends StatefulRedisClusterConnectionImpl<K
         return client.policy();
     }
 
-    /** Sends a command again when there is a newer map, or after a pause. */
+    /** Retries a command when a newer map arrives or the backoff has passed. */
     <T> void dispatchLater(PatientCommand<K, V, T> command, long pauseMillis) {
         SlotMapSubscription slots = client.slots();
         SlotMap known = slots.map();
@@ -70,7 +73,10 @@ final class PatientConnection<K, V> extends StatefulRedisClusterConnectionImpl<K
                         () -> dispatchAgain(command), client.getResources().eventExecutorGroup());
     }
 
-    /** One that has timed out or was cancelled would write over what the application has written since. */
+    /**
+     * Retries a command unless it has timed out or was cancelled. Such a command could overwrite a newer write of the
+     * application.
+     */
     private <T> void dispatchAgain(PatientCommand<K, V, T> command) {
         if (!command.isDone() && !command.isCancelled()) {
             super.dispatch(command);

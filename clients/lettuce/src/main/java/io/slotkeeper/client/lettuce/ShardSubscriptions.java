@@ -18,8 +18,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The shard channels of one connection. Redis ends a subscription when the slot leaves its node, and Lettuce leaves it at that, as it does
- * when the node has died: here it is made anew where the slot is now. Thread-safe.
+ * Renews the sharded subscriptions of one connection at the slot's current node. Redis ends a subscription when its
+ * slot leaves the node. Lettuce does not renew it then, nor when the node has died. Thread-safe.
  */
 final class ShardSubscriptions<K, V> extends RedisPubSubAdapter<K, V> {
     private static final Logger LOG = LoggerFactory.getLogger(ShardSubscriptions.class);
@@ -28,7 +28,10 @@ final class ShardSubscriptions<K, V> extends RedisPubSubAdapter<K, V> {
     private final FollowingClusterClient client;
     private final StatefulRedisClusterPubSubConnection<K, V> connection;
     private final RedisCodec<K, V> codec;
-    /** By the encoded name; with the node that served the slot when the subscription was made. */
+    /**
+     * The subscriptions, keyed by encoded channel name. Each has the node that owned the slot when the subscription was
+     * made.
+     */
     private final Map<ByteBuffer, Place<K>> channels = new ConcurrentHashMap<>();
 
     private record Place<K>(K channel, Optional<Node> node) {}
@@ -63,7 +66,10 @@ final class ShardSubscriptions<K, V> extends RedisPubSubAdapter<K, V> {
         }
     }
 
-    /** Subscribes anew to what the node of the subscription does not serve any more. A replica is told by its primary. */
+    /**
+     * Renews the subscriptions whose node no longer serves the slot. A node that has become a replica still serves it,
+     * because its primary forwards the messages.
+     */
     void follow(SlotMap map) {
         channels.forEach((name, place) -> {
             boolean served = place.node()
@@ -78,7 +84,7 @@ final class ShardSubscriptions<K, V> extends RedisPubSubAdapter<K, V> {
         });
     }
 
-    // Lettuce takes an array of a generic type, and only reads it.
+    // Lettuce takes a generic varargs array, and only reads it.
     @SuppressWarnings("unchecked")
     private void subscribe(ByteBuffer name) {
         Place<K> place = channels.get(name);
@@ -88,7 +94,7 @@ final class ShardSubscriptions<K, V> extends RedisPubSubAdapter<K, V> {
                     .ssubscribe(place.channel())
                     .whenComplete((none, failure) -> {
                         if (failure != null) {
-                            LOG.debug("no subscription to a channel that has moved yet: {}", failure.toString());
+                            LOG.debug("Cannot resubscribe to a moved channel yet: {}", failure.toString());
                             later(name);
                         }
                     });

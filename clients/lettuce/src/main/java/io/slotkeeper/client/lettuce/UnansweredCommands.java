@@ -14,8 +14,9 @@ import java.util.Collection;
 import java.util.Deque;
 
 /**
- * Remembers what was sent over one connection, so that Lettuce does not send it again when the connection breaks, unless it may. Answers come
- * in the order of the commands. Confined to the event loop of its channel.
+ * Tracks the commands that were sent on one connection, so that Lettuce resends only the permitted ones when the
+ * connection breaks. Replies arrive in the order of the commands. The handler is confined to the event loop of its
+ * channel.
  */
 final class UnansweredCommands extends ChannelDuplexHandler {
     private final Deque<Sent> sent = new ArrayDeque<>();
@@ -35,7 +36,7 @@ final class UnansweredCommands extends ChannelDuplexHandler {
         this.abandoned = abandoned;
     }
 
-    /** Adds one to every connection, after what the application's own customizer does. */
+    /** Installs the handlers on every connection, after the application's own customizer has run. */
     record Installer(NettyCustomizer own, AbandonedChannels abandoned) implements NettyCustomizer {
         @Override
         public void afterBootstrapInitialized(Bootstrap bootstrap) {
@@ -48,7 +49,7 @@ final class UnansweredCommands extends ChannelDuplexHandler {
             ChannelHandlerContext commands = channel.pipeline().context(CommandHandler.class);
             if (commands != null) {
                 channel.pipeline().addAfter(commands.name(), "slotkeeper-ended", new EndedCommands());
-                // Nearer to the socket: it hears of the end before Lettuce takes its commands back.
+                // Closer to the socket, so that this handler sees the disconnect before Lettuce requeues its commands.
                 channel.pipeline()
                         .addBefore(
                                 commands.name(),
@@ -83,7 +84,7 @@ final class UnansweredCommands extends ChannelDuplexHandler {
         }
     }
 
-    /** One that has timed out is still under way. */
+    /** Returns whether a command no longer needs tracking. A command that has timed out is still in flight. */
     private boolean isOver(Sent first, Channel channel) {
         return !first.command().awaitsAnswerOn(channel)
                 || (first.command().isDone() && !lettuce.getStack().contains(first.wrapper()));

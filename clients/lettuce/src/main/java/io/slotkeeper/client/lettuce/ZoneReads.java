@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Prefers the nodes of one zone, and replicas. Thread-safe. */
+/** A read preference that orders nodes first by zone, and then puts replicas before the primary. Thread-safe. */
 final class ZoneReads extends ReadFrom {
     private final SlotMapSubscription slots;
     private final String zone;

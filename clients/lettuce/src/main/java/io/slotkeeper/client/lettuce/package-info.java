@@ -1,2 +1,5 @@
-/** Lettuce that follows the pushed slot map: {@link io.slotkeeper.client.lettuce.FollowingClusterClient} is its usual client. */
+/**
+ * The Lettuce adapter. {@link io.slotkeeper.client.lettuce.FollowingClusterClient} is a regular Lettuce cluster client
+ * that routes commands by the pushed slot map.
+ */
 package io.slotkeeper.client.lettuce;

@@ -22,13 +22,18 @@ import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
 /**
- * Requests of one slot, sent until they have an answer: asks replicas first if reads may go there, follows redirections, waits for the next map while the primary is away or refuses,
- * and sends again what may be sent again. Runs on the context of the caller.
+ * Sends one request, or a batch for one slot, with retries. Runs on the caller's context.
+ *
+ * <p>Reads try the replicas first if the options allow it. The class follows redirections, waits for the next map while
+ * the primary is unavailable or returns a transient error, and retries as the policy allows.
  */
 final class Attempts<T> {
     private static final long FIRST_PAUSE_MILLIS = 10;
     private static final long LONGEST_PAUSE_MILLIS = 100;
-    /** More redirections than a move needs: nodes disagree for a moment. */
+    /**
+     * A slot migration needs fewer redirections than this. More mean that the nodes briefly disagree, so the request
+     * waits instead.
+     */
     private static final int MANY_REDIRECTIONS = 3;
 
     private final FollowingRedis client;
@@ -38,7 +43,10 @@ final class Attempts<T> {
     private final ContextInternal context;
     private final Promise<T> answer;
 
-    /** Patience counts from the first failure: a command may have blocked for any time before. */
+    /**
+     * The retry timeout starts at the first failure, because a blocking command may have waited for any time before
+     * that.
+     */
     private OptionalLong failingSince = OptionalLong.empty();
 
     private long pause = FIRST_PAUSE_MILLIS;
@@ -78,7 +86,7 @@ final class Attempts<T> {
     private void attempt() {
         SlotMap map = client.slots().map();
         if (!client.slots().live()) {
-            // Nobody says who serves the slot now: Vert.x finds out.
+            // No map is being pushed, so let Vert.x discover the slot's owner.
             send(map, client.nodes()::finding, Optional.empty());
             return;
         }
@@ -96,7 +104,11 @@ final class Attempts<T> {
         }
     }
 
-    /** @param first what the node must hear before */
+    /**
+     * Connects to a node and sends the requests.
+     *
+     * @param first a command to send before the requests, such as {@code ASKING} or {@code READONLY}
+     */
     private void send(SlotMap map, Supplier<Redis> node, Optional<Command> first) {
         try {
             node.get()
@@ -112,14 +124,14 @@ final class Attempts<T> {
     }
 
     private void send(SlotMap map, RedisConnection connection, Optional<Command> first) {
-        // Its answer is not waited for: if the node refuses it, it refuses the rest as well.
+        // Do not wait for this reply: if the node rejects the command, it rejects the following ones too.
         first.map(Request::cmd).ifPresent(connection::send);
 
         operation
                 .apply(connection)
                 .recover(cause -> awaitEnd(connection, cause))
                 .onComplete(done -> {
-                    // Back to the pool of the node's client, which notices by itself when it is broken.
+                    // This returns the connection to the node's pool, which detects broken connections by itself.
                     connection.close();
                     if (done.succeeded()) {
                         answer.tryComplete(done.result());
@@ -129,7 +141,10 @@ final class Attempts<T> {
                 });
     }
 
-    /** A connection that the node is closing would get the next command, whose outcome would be unknown then. */
+    /**
+     * If the node is about to close the connection, waits until it has. Otherwise the pool would hand the connection to
+     * the next command, whose outcome would be unknown.
+     */
     private Future<T> awaitEnd(RedisConnection connection, Throwable cause) {
         return FailedAttempt.of(cause).endsConnection()
                 ? connection.send(Request.cmd(Command.PING)).transform(ended -> Future.failedFuture(cause))
@@ -139,20 +154,19 @@ final class Attempts<T> {
     private void failed(SlotMap map, Throwable cause) {
         FailedAttempt failure = FailedAttempt.of(cause);
         if (failure.endsConnection()) {
-            // It has blocked there: what failed before is over.
+            // The command was blocked on that node until now, so earlier failures no longer count.
             failingSince = OptionalLong.empty();
             redirections = 0;
         }
-        // ASK is about one command: other keys of a batch may still be at the node. That waits until the slot has
-        // moved.
+        // ASK applies to one command, and other keys of a batch may still be on the source node. So a batch waits until
+        // the slot has been migrated.
         Optional<String> redirection =
                 failure.redirection().filter(text -> requests.size() == 1 || !text.startsWith("ASK "));
         if (failure.isFinal()) {
             answer.tryFail(cause);
         } else if (!maySendAgain(failure)) {
             answer.tryFail(new OutcomeUnknownException(
-                    "no answer to " + requests.get(0).command() + " (" + cause.getMessage()
-                            + "): it may have run, or not",
+                    "no reply to " + requests.get(0).command() + " (" + cause.getMessage() + "): the command may or may not have run",
                     cause));
         } else if (redirection.isPresent() && ++redirections <= MANY_REDIRECTIONS) {
             follow(map, redirection.get());
@@ -172,7 +186,10 @@ final class Attempts<T> {
                 redirection.startsWith("ASK ") ? Optional.of(Command.ASKING) : Optional.empty());
     }
 
-    /** Of a batch, some have run before the others were refused. After a write, its reads would get other answers the next time. */
+    /**
+     * Returns whether all requests may be sent again. In a batch, some requests may have run before the others were
+     * rejected. If one of those was a write, the batch's reads would return different results in a retry.
+     */
     private boolean maySendAgain(FailedAttempt failure) {
         return IntStream.range(0, requests.size())
                 .filter(i -> !failure.wasRefused(i))
@@ -181,7 +198,10 @@ final class Attempts<T> {
                         && Requests.mayRunTwice(request, client.policy().resend()));
     }
 
-    /** The node is away. The map that replaces it ends the next wait, and attempts until then only take time from it. */
+    /**
+     * Raises the backoff because the node is unavailable. The map with its successor ends the wait anyway, and earlier
+     * attempts would only delay the reaction to that map.
+     */
     private void expectFailover() {
         if (client.slots().live()) {
             pause = Math.max(pause, LONGEST_PAUSE_MILLIS / 2);

@@ -9,16 +9,19 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * What a node has said to one request, or to those of a batch.
+ * The result of a failed attempt to send one request or a batch.
  *
- * @param errors its error replies, by the number of their request
- * @param broken the connection failed before all were answered
+ * @param errors the node's error replies, keyed by the index of their request
+ * @param broken whether the connection failed before all replies had arrived
  */
 record FailedAttempt(Map<Integer, String> errors, boolean broken) {
-    /** Vert.x makes one error reply of all failures of a batch, with a line for each. */
+    /** Vert.x combines all failures of a batch into one error reply, with one line for each. */
     private static final Pattern LINE = Pattern.compile("^ERR \\[(\\d{1,9})] (.*)$", Pattern.MULTILINE);
 
-    /** It also makes one of a connection that ends, and in a batch of any exception, though no node has answered. */
+    /**
+     * Vert.x also reports a closed connection, and any exception in a batch, as an error reply although no node has
+     * replied.
+     */
     private static final Pattern NO_REPLY = Pattern.compile("CONNECTION_CLOSED|(?:java|javax|io)\\.[\\w.$]+(?::.*)?");
 
     static FailedAttempt of(Throwable cause) {
@@ -37,12 +40,12 @@ record FailedAttempt(Map<Integer, String> errors, boolean broken) {
         return new FailedAttempt(errors, broken);
     }
 
-    /** Another attempt would fail in the same way. */
+    /** Returns whether another attempt would fail in the same way. */
     boolean isFinal() {
         return !broken && !errors.keySet().stream().allMatch(this::wasRefused);
     }
 
-    /** Whether this request has not run, and may do so later or elsewhere. */
+    /** Returns whether a request did not run and may succeed later or on another node. */
     boolean wasRefused(int request) {
         String error = errors.getOrDefault(request, "");
         return isRedirection(error) || ErrorReply.isPassing(error);

@@ -23,13 +23,30 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 
 /**
- * A {@link Redis} whose commands go where the pushed slot map says, over one client for each node. What concerns several slots or none, and
- * what is sent over a connection of {@link #connect}, goes through Vert.x's own cluster client. While no coordinator pushes, such a client
- * finds the nodes for everything.
+ * A Vert.x {@link Redis} client that routes commands by the pushed slot map.
  *
  * <pre>{@code
- * Redis redis = FollowingRedis.create(vertx, slots, new RedisOptions().addConnectionString("redis://10.0.0.1"), RetryPolicy.DEFAULT);
+ * SlotMapSubscription slots = SlotMapSubscription.to(Coordinators.at("http://10.0.0.1:8080"));
+ * RedisOptions options = new RedisOptions().setConnectionString("redis://10.0.0.5");
+ * RedisAPI redis = RedisAPI.api(FollowingRedis.create(vertx, slots, options, RetryPolicy.DEFAULT));
  * }</pre>
+ *
+ * <p>During a failover, commands wait for the new primary and are retried according to the {@link RetryPolicy}. A
+ * command that may have run and must not be repeated fails with {@link OutcomeUnknownException}. While no coordinator
+ * is reachable, the client falls back to Vert.x's own discovery.
+ *
+ * <p>Only commands and batches whose keys are all in one hash slot are routed and retried this way. The following go
+ * through Vert.x's own cluster client, so configure several seed nodes if you use them:
+ *
+ * <ul>
+ *   <li>commands with no key, or with keys in several slots;
+ *   <li>subscriptions, transactions, and commands whose keys only a server can determine;
+ *   <li>everything that is sent on a connection from {@link #connect}.
+ * </ul>
+ *
+ * <p>Each command is retried on its own, so it may run after a command that was issued later. If the order of two
+ * writes matters, wait for the first reply. The client sets no timeout for replies: use {@link Future#timeout} for
+ * that.
  */
 public final class FollowingRedis implements Redis {
     private static final long LONGEST_QUESTION_MILLIS = 1000;
@@ -54,11 +71,12 @@ public final class FollowingRedis implements Redis {
     }
 
     /**
-     * Connects at the first command.
+     * Creates a client. It connects when the first command is sent.
      *
-     * @param slots where the map comes from; not closed with the client
-     * @param options with some nodes of the cluster; password, TLS and pool settings are for all nodes
-     * @param policy how far a command goes before it fails
+     * @param vertx the Vert.x instance
+     * @param slots the source of the slot map; closing the client does not close it
+     * @param options the options with one or more seed nodes; the credentials, TLS and pool settings apply to all nodes
+     * @param policy the retry policy
      */
     public static FollowingRedis create(
             Vertx vertx, SlotMapSubscription slots, RedisOptions options, RetryPolicy policy) {
@@ -66,8 +84,15 @@ public final class FollowingRedis implements Redis {
     }
 
     /**
-     * The same for an application in a zone: if {@link RedisOptions#setUseReplicas} lets reads go to replicas, nodes of the zone are asked
-     * first. What a replica answers can be older than what was just written.
+     * Creates a client that prefers the nodes in a zone for reads. The zone matters only if
+     * {@link RedisOptions#setUseReplicas} allows reads from replicas. A replica may return stale data, even right after
+     * a write.
+     *
+     * @param vertx the Vert.x instance
+     * @param slots the source of the slot map; closing the client does not close it
+     * @param options the options with one or more seed nodes; the credentials, TLS and pool settings apply to all nodes
+     * @param policy the retry policy
+     * @param zone the zone of this application; empty for no preference
      */
     public static FollowingRedis create(
             Vertx vertx, SlotMapSubscription slots, RedisOptions options, RetryPolicy policy, String zone) {
@@ -88,7 +113,10 @@ public final class FollowingRedis implements Redis {
                         .start();
     }
 
-    /** Done when the nodes that the application named have said which cluster they are of, or do not answer; they are asked once. */
+    /**
+     * Asks the seed nodes, once, which cluster they belong to. The future completes when they have replied or the query
+     * has failed.
+     */
     Future<Void> ask() {
         Future<Void> before = asked.get();
         if (before != null) {
@@ -107,7 +135,10 @@ public final class FollowingRedis implements Redis {
         return done.future();
     }
 
-    /** Each range has its first slot, its last slot, then nodes with address, port, id. */
+    /**
+     * Extracts the node IDs from a {@code CLUSTER SLOTS} reply. Each range has the first slot, the last slot, and then
+     * the nodes as host, port and ID.
+     */
     private static List<String> idsOfNodes(Response ranges) {
         return ranges.stream()
                 .flatMap(range -> range.stream().skip(2))
@@ -123,7 +154,10 @@ public final class FollowingRedis implements Redis {
                 : new Attempts<>(this, slot.getAsInt(), requests, connection -> connection.batch(requests)).start();
     }
 
-    /** The one slot of all keys, unless the pushed map says that nobody serves it. */
+    /**
+     * Returns the common slot of all keys. Returns empty if there is none, if a request needs its own connection, or if
+     * the pushed map has no owner for the slot.
+     */
     private OptionalInt slotOf(List<Request> requests) {
         int[] all = requests.stream()
                 .flatMap(request -> ((RequestImpl) request).keys().stream())
@@ -164,7 +198,7 @@ public final class FollowingRedis implements Redis {
         return replicaReads;
     }
 
-    /** Those that end with the client. */
+    /** Returns the subscriptions that are closed together with this client. */
     Set<ShardedSubscription> subscriptions() {
         return subscriptions;
     }

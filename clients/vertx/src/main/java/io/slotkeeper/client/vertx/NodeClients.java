@@ -18,11 +18,16 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * One client for each node that was asked. Those of primaries that were lost are closed, which ends requests to a node that hangs; so are
- * those of nodes that have left. Thread-safe.
+ * Holds one standalone client for each node in use. Thread-safe.
+ *
+ * <p>The client of a failed primary is closed, which fails the requests that wait for a hung node. The client of a node
+ * that has left the map is closed too.
  */
 final class NodeClients {
-    /** A node that still lives sends its clients to the new primary within some milliseconds. */
+    /**
+     * The delay before a client is closed. A former primary that is still alive redirects its clients within a few
+     * milliseconds.
+     */
     private static final long GRACE_MILLIS = 100;
 
     private static final int DEFAULT_PORT = 6379;
@@ -36,7 +41,7 @@ final class NodeClients {
     private SlotMap map;
     private boolean closed;
 
-    /** Null until it is needed. */
+    /** The cluster client for use while no map is pushed; null until it is needed. */
     private Redis finding;
 
     NodeClients(Vertx vertx, SlotMapSubscription slots, RedisOptions options) {
@@ -50,7 +55,9 @@ final class NodeClients {
         }
     }
 
-    /** The client of a node. Throws {@link IllegalStateException} after {@link #close}, as {@link #finding} does. */
+    /**
+     * Returns the client for a node. Like {@link #finding}, throws {@link IllegalStateException} after {@link #close}.
+     */
     Redis at(String address) {
         Redis known = clients.get(address);
         return known != null ? known : add(address);
@@ -67,7 +74,10 @@ final class NodeClients {
         }
     }
 
-    /** A client that finds the nodes by itself. All its requests may wait for any node, so it ends with each primary that is lost. */
+    /**
+     * Returns a cluster client that discovers the nodes by itself. Any of its requests may be waiting for any node, so
+     * it is closed whenever a primary fails.
+     */
     synchronized Redis finding() {
         requireOpen();
         if (finding == null) {
@@ -76,17 +86,20 @@ final class NodeClients {
         return finding;
     }
 
-    /** The address that the application gave. */
+    /** Returns the address of the first seed node. */
     String first() {
         return example.getHost() + ":" + (example.getPort() < 0 ? DEFAULT_PORT : example.getPort());
     }
 
-    /** A client of its own, for what occupies a connection; to be closed by the caller. */
+    /** Creates a separate client for work that occupies a connection. The caller must close it. */
     Redis create(String address) {
         return Redis.createClient(vertx, new RedisOptions(options).setEndpoints(List.of(endpoint(example, address))));
     }
 
-    /** With scheme and login of the example. Redis writes IPv6 addresses without brackets. */
+    /**
+     * Returns the URI for an address, with the scheme, credentials and query of the seed URI. Adds the brackets that
+     * Redis omits around IPv6 addresses.
+     */
     static String endpoint(URI example, String address) {
         int colon = address.lastIndexOf(':');
         boolean bare = address.indexOf(':') < colon && !address.startsWith("[");

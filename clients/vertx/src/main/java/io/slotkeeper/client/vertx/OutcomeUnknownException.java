@@ -3,12 +3,17 @@ package io.slotkeeper.client.vertx;
 import io.vertx.core.VertxException;
 
 /**
- * The connection broke before the answer came: the command may have run, or not. It is not sent again unless the application has said
- * that it may run twice, by {@link io.slotkeeper.client.Resend}.
+ * Signals that the connection broke after a command was sent but before its reply arrived. The command may or may not
+ * have run. A batch also fails this way if a node ran only some of its commands and the batch cannot be repeated
+ * safely.
+ *
+ * <p>The adapter did not retry, because the {@link io.slotkeeper.client.Resend} setting does not allow the command to
+ * run twice. The application can check whether the command took effect, or retry it if a second execution is harmless.
  */
 public class OutcomeUnknownException extends VertxException {
     private static final long serialVersionUID = 1L;
 
+    /** Creates an exception with the failure that left the outcome unknown. */
     public OutcomeUnknownException(String message, Throwable cause) {
         super(message, cause);
     }

@@ -11,13 +11,13 @@ import java.util.Deque;
 import java.util.List;
 
 /**
- * Who is asked when a command only reads.
+ * Selects the replicas that serve read-only commands.
  *
- * @param use as for Vert.x' own client
- * @param zone whose nodes are asked first; empty for any
+ * @param use the replica policy, with the same meaning as in Vert.x's own client
+ * @param zone the zone whose nodes are preferred; empty for no preference
  */
 record ReplicaReads(RedisReplicas use, String zone) {
-    /** The replicas that are asked before the primary, best first. */
+    /** Returns the replicas to try before the primary, best first. */
     Deque<Node> beforePrimary(Shard shard) {
         List<Node> nodes = new ArrayList<>(shard.replicas());
         if (use == RedisReplicas.SHARE) {

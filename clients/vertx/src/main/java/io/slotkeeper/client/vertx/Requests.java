@@ -7,9 +7,12 @@ import io.vertx.redis.client.impl.RequestImpl;
 import java.nio.charset.StandardCharsets;
 import java.util.Set;
 
-/** What Vert.x knows about a request beyond its public interface. */
+/** Classifies requests, using Vert.x's internal request and command classes. */
 final class Requests {
-    /** Writes that Vert.x takes for reads: it judges a command by what its last key is marked as, if it knows of any. */
+    /**
+     * Write commands that Vert.x misclassifies as reads. It classifies a command by the flags of its last key, if it
+     * knows any key.
+     */
     private static final Set<String> TAKEN_FOR_READS = Set.of(
             "acl",
             "bitop",
@@ -35,7 +38,10 @@ final class Requests {
 
     private Requests() {}
 
-    /** Subscriptions and transactions; and scripts and the like, whose keys only a node can tell. */
+    /**
+     * Returns whether a request needs Vert.x's own cluster client: subscriptions, transactions, and commands such as
+     * scripts whose keys only a server can determine.
+     */
     static boolean needsAConnection(Request request) {
         CommandImpl command = (CommandImpl) request.command();
         return command.isPubSub() || command.isTransactional() || command.needsGetKeys();

@@ -22,8 +22,17 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * {@code SSUBSCRIBE} that follows its slot: Redis ends the subscription when the slot moves, and nobody renews it when the node dies.
- * What is published while the slot has no node is lost, as always with Redis.
+ * A sharded Pub/Sub subscription ({@code SSUBSCRIBE}) that survives slot migrations and failovers. A plain subscription
+ * ends when its slot is migrated or its node dies.
+ *
+ * <pre>{@code
+ * ShardedSubscription.follow(redis, "news", message -> System.out.println(message))
+ *         .onFailure(Throwable::printStackTrace);
+ * }</pre>
+ *
+ * <p>Messages that are published between two subscriptions are lost, as always with Redis Pub/Sub. The subscription
+ * lasts until it or its client is closed. It also ends, with a warning in the log, if a node rejects its renewal with a
+ * permanent error.
  */
 public final class ShardedSubscription {
     private static final Logger LOG = LoggerFactory.getLogger(ShardedSubscription.class);
@@ -39,14 +48,17 @@ public final class ShardedSubscription {
     private final Consumer<SlotMap> following;
     private final long deadline;
 
-    /** Where it is subscribed, or tries to; all below is used on the context only. */
+    /**
+     * The node at which the subscription is active or being attempted. This field and those below are accessed only on
+     * the context.
+     */
     private Optional<Place> place = Optional.empty();
 
     private SlotMap followed;
     private boolean redirected;
     private boolean closed;
 
-    /** A node, with a client that only this subscription uses. */
+    /** A node, and a client that only this subscription uses. */
     private record Place(String address, Redis redis) {}
 
     private ShardedSubscription(FollowingRedis client, String channel, Handler<Response> listener) {
@@ -64,8 +76,11 @@ public final class ShardedSubscription {
     /**
      * Subscribes to a shard channel.
      *
-     * @param listener gets what is published, on the context of the caller
-     * @return done when the subscription has begun; fails if no node takes it within the patience of the client
+     * @param client the client whose slot map, options and retry policy are used
+     * @param channel the name of the shard channel
+     * @param listener receives the payload of each message, on the caller's context
+     * @return a future that completes when the subscription is active; it fails if a node rejects the subscription with
+     *     a permanent error, or if no node accepts it within the patience of the client's retry policy
      */
     public static Future<ShardedSubscription> follow(
             FollowingRedis client, String channel, Handler<Response> listener) {
@@ -76,7 +91,7 @@ public final class ShardedSubscription {
         return subscription.begun.future();
     }
 
-    /** Ends it. */
+    /** Ends the subscription and closes its connection, asynchronously. May be called from any thread. */
     public void close() {
         context.runOnContext(none -> end(new IllegalStateException("the subscription was closed")));
     }
@@ -94,7 +109,10 @@ public final class ShardedSubscription {
         place = Optional.empty();
     }
 
-    /** Leaves a node that has given up the slot, or was given up itself. A replica is told by its primary, and may stay. */
+    /**
+     * Resubscribes if the current node has lost the slot or has failed. A node that has become a replica can stay in
+     * use, because its primary forwards the messages.
+     */
     private void follow(SlotMap map) {
         boolean lost = map.primariesLostSince(followed).stream().anyMatch(this::isHere);
         followed = map;
@@ -130,14 +148,14 @@ public final class ShardedSubscription {
     private void subscribe(String address) {
         Place here = new Place(address, client.nodes().create(address));
         place = Optional.of(here);
-        // A connection calls back on an event loop, which the caller's context need not be.
+        // The connection calls back on an event loop, which may not be the caller's context.
         Handler<Throwable> failed = failure -> context.execute(failure, reason -> lost(here, reason));
         here.redis()
                 .connect()
                 .compose(connection -> {
                     connection.handler(reply -> context.execute(reply, heard -> hear(here, heard)));
                     connection.exceptionHandler(failed);
-                    connection.endHandler(none -> failed.handle(new IllegalStateException("the connection has ended")));
+                    connection.endHandler(none -> failed.handle(new IllegalStateException("the connection was closed")));
                     return connection.send(Request.cmd(Command.SSUBSCRIBE).arg(channel));
                 })
                 .onFailure(failed);
@@ -155,7 +173,7 @@ public final class ShardedSubscription {
             case "smessage" -> listener.handle(reply.get(2));
             case "ssubscribe" -> begun.tryComplete(this);
             case "sunsubscribe" -> lost(here, new IllegalStateException("the slot has left the node"));
-            default -> LOG.debug("not understood on {}: {}", channel, reply);
+            default -> LOG.debug("Ignored an unexpected reply on channel {}: {}", channel, reply);
         }
     }
 
@@ -168,9 +186,9 @@ public final class ShardedSubscription {
             lost(here, new IllegalStateException(text));
         } else {
             if (begun.future().succeeded()) {
-                LOG.warn("The subscription to {} ends: {} refuses it ({}).", channel, here.address(), text);
+                LOG.warn("The subscription to {} has ended because {} rejected it ({}).", channel, here.address(), text);
             }
-            end(new IllegalStateException(here.address() + " refuses the subscription: " + text));
+            end(new IllegalStateException(here.address() + " rejected the subscription: " + text));
         }
     }
 
@@ -181,12 +199,12 @@ public final class ShardedSubscription {
         if (!begun.future().isComplete() && System.nanoTime() > deadline) {
             end(reason);
         } else {
-            LOG.debug("{} is subscribed to anew: {}", channel, reason.toString());
+            LOG.debug("Resubscribing to {}: {}", channel, reason.toString());
             later(client.slots().map());
         }
     }
 
-    /** With the next map, or in a moment. */
+    /** Resubscribes when the next map arrives, or after a short delay. */
     private void later(SlotMap known) {
         leave();
         CompletableFuture<Void> unused = client.slots()

@@ -1,2 +1,5 @@
-/** The Vert.x Redis client that follows the pushed slot map: {@link io.slotkeeper.client.vertx.FollowingRedis}. */
+/**
+ * The Vert.x adapter. {@link io.slotkeeper.client.vertx.FollowingRedis} is a Vert.x Redis client that routes commands
+ * by the pushed slot map.
+ */
 package io.slotkeeper.client.vertx;
