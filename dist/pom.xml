@@ -129,7 +129,7 @@
               <skip>${rehearsal.skip}</skip>
               <target>
                 <exec executable="${project.basedir}/../slotkeeper" osfamily="unix" failifexecutionfails="false" timeout="180000" output="${project.build.directory}/rehearse.log">
-                  <arg value="rehearse"/>
+                  <arg value="build-cds"/>
                   <env key="JAVA_HOME" value="${java.home}"/>
                   <env key="SLOTKEEPER_SKIP_BUILD" value="1"/>
                 </exec>

@@ -3,7 +3,7 @@ package io.slotkeeper.agent;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
-import io.slotkeeper.bus.line.Lines;
+import io.slotkeeper.bus.line.MessageTransport;
 import io.slotkeeper.core.protocol.AgentIdentity;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -18,7 +18,7 @@ public final class Agent {
     private volatile Optional<String> deployment = Optional.empty();
 
     /** Creates an agent with its own Prometheus registry. */
-    public Agent(Vertx vertx, Lines lines, AgentOptions options) {
+    public Agent(Vertx vertx, MessageTransport lines, AgentOptions options) {
         this(vertx, lines, options, new PrometheusMeterRegistry(PrometheusConfig.DEFAULT));
     }
 
@@ -29,7 +29,7 @@ public final class Agent {
      * @param lines the coordinator connections, which carry heartbeats, leases and commands
      * @param registry receives the agent's meters; {@code /metrics} needs a {@link PrometheusMeterRegistry}
      */
-    public Agent(Vertx vertx, Lines lines, AgentOptions options, MeterRegistry registry) {
+    public Agent(Vertx vertx, MessageTransport lines, AgentOptions options, MeterRegistry registry) {
         this.vertx = vertx;
         this.verticle = new AgentVerticle(lines, options, registry, dismissed::tryComplete);
     }

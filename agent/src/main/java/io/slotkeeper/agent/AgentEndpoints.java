@@ -11,7 +11,7 @@ import java.util.Optional;
  *
  * @param host the bind address; the shard's other agents and the nodes connect to it
  * @param healthPort the HTTP port for health checks and metrics; 0 disables it
- * @param endorsementPort the port for peer lease requests from the shard's other agents; 0 picks a free port
+ * @param peerLeasePort the port for peer lease requests from the shard's other agents; 0 picks a free port
  * @param importPort the port for keys that are migrated one by one; 0 picks a free port
  * @param access controls who may read the metrics
  * @param identity the certificate with which agents authenticate each other; if empty, any client that reaches the port
@@ -20,21 +20,21 @@ import java.util.Optional;
 public record AgentEndpoints(
         String host,
         int healthPort,
-        int endorsementPort,
+        int peerLeasePort,
         int importPort,
         AccessOptions access,
         Optional<ClusterIdentity> identity) {
     /** Listens on the loopback address only, without an HTTP server. */
     static final AgentEndpoints LOCAL = new AgentEndpoints("127.0.0.1", 0, 0, 0, AccessOptions.OPEN, Optional.empty());
 
-    private static final int LAST_PORT = 65_535;
+    private static final int MAX_PORT = 65_535;
 
     public AgentEndpoints {
         Objects.requireNonNull(host);
         Objects.requireNonNull(access);
         Objects.requireNonNull(identity);
-        for (int port : List.of(healthPort, endorsementPort, importPort)) {
-            if (port < 0 || port > LAST_PORT) {
+        for (int port : List.of(healthPort, peerLeasePort, importPort)) {
+            if (port < 0 || port > MAX_PORT) {
                 throw new IllegalArgumentException(
                         "port " + port + " is out of range; use 1 to 65535, or 0 as described in the setting's help");
             }
@@ -42,6 +42,6 @@ public record AgentEndpoints(
     }
 
     AgentEndpoints withHealthPort(int other) {
-        return new AgentEndpoints(host, other, endorsementPort, importPort, access, identity);
+        return new AgentEndpoints(host, other, peerLeasePort, importPort, access, identity);
     }
 }

@@ -19,7 +19,7 @@ import java.util.regex.Pattern;
  * @param credentials the login for the node; empty if the node has no password
  * @param tls the TLS files for connections to all nodes; empty without TLS
  * @param timing the agent's intervals and timeouts
- * @param serving the ports on which the agent listens
+ * @param endpoints the ports on which the agent listens
  * @param drills the faults that the agent may inject at the leader's command
  */
 public record AgentOptions(
@@ -31,7 +31,7 @@ public record AgentOptions(
         Optional<Credentials> credentials,
         Optional<RedisTls> tls,
         AgentTiming timing,
-        AgentEndpoints serving,
+        AgentEndpoints endpoints,
         DrillPermission drills) {
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9._-]{1,63}");
 
@@ -65,7 +65,7 @@ public record AgentOptions(
         Objects.requireNonNull(credentials);
         Objects.requireNonNull(tls);
         Objects.requireNonNull(timing);
-        Objects.requireNonNull(serving);
+        Objects.requireNonNull(endpoints);
         Objects.requireNonNull(drills);
     }
 
@@ -111,33 +111,33 @@ public record AgentOptions(
 
     /** Returns the agent's bind address. */
     public String host() {
-        return serving.host();
+        return endpoints.host();
     }
 
     /** Returns a copy with the given credentials. */
     public AgentOptions withCredentials(Credentials other) {
-        return new AgentOptions(name, redis, announce, outside, zone, Optional.of(other), tls, timing, serving, drills);
+        return new AgentOptions(name, redis, announce, outside, zone, Optional.of(other), tls, timing, endpoints, drills);
     }
 
     /** Returns a copy that uses TLS for connections to nodes. */
     public AgentOptions withTls(RedisTls other) {
         return new AgentOptions(
-                name, redis, announce, outside, zone, credentials, Optional.of(other), timing, serving, drills);
+                name, redis, announce, outside, zone, credentials, Optional.of(other), timing, endpoints, drills);
     }
 
     /** Returns a copy that serves HTTP on the given port. */
     public AgentOptions withHealthPort(int other) {
         return new AgentOptions(
-                name, redis, announce, outside, zone, credentials, tls, timing, serving.withHealthPort(other), drills);
+                name, redis, announce, outside, zone, credentials, tls, timing, endpoints.withHealthPort(other), drills);
     }
 
     /** Returns a copy with the given intervals and timeouts. */
     public AgentOptions withTiming(AgentTiming other) {
-        return new AgentOptions(name, redis, announce, outside, zone, credentials, tls, other, serving, drills);
+        return new AgentOptions(name, redis, announce, outside, zone, credentials, tls, other, endpoints, drills);
     }
 
     /** Returns a copy with the given drill permission. */
     public AgentOptions withDrills(DrillPermission other) {
-        return new AgentOptions(name, redis, announce, outside, zone, credentials, tls, timing, serving, other);
+        return new AgentOptions(name, redis, announce, outside, zone, credentials, tls, timing, endpoints, other);
     }
 }

@@ -48,7 +48,7 @@ public record AgentTiming(
     }
 
     /** Returns a copy with the given {@code hang-after} and {@code busy-after} timeouts. */
-    public AgentTiming withHangs(Duration hang, Duration busy) {
+    public AgentTiming withHangTimeouts(Duration hang, Duration busy) {
         return new AgentTiming(heartbeat, reconnect, retry, connectTimeout, hang, busy, answerTimeout);
     }
 

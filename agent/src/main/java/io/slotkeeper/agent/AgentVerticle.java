@@ -3,7 +3,7 @@ package io.slotkeeper.agent;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.slotkeeper.agent.command.CommandExecutor;
-import io.slotkeeper.agent.declare.DeclaredKeeper;
+import io.slotkeeper.agent.declare.DeclaredReconciler;
 import io.slotkeeper.agent.driver.NodeDriver;
 import io.slotkeeper.agent.driver.cluster.ClusterDriver;
 import io.slotkeeper.agent.gate.ImportGate;
@@ -12,19 +12,19 @@ import io.slotkeeper.agent.health.AgentMetrics;
 import io.slotkeeper.agent.health.ConditionReporter;
 import io.slotkeeper.agent.health.HealthServer;
 import io.slotkeeper.agent.health.LoadReporter;
-import io.slotkeeper.agent.lineage.DataWatch;
+import io.slotkeeper.agent.lineage.ReplicationHistoryWatch;
 import io.slotkeeper.agent.node.ClientConnection;
-import io.slotkeeper.agent.node.FirstAck;
+import io.slotkeeper.agent.node.InitialSyncAck;
 import io.slotkeeper.agent.node.NodeSettings;
 import io.slotkeeper.agent.node.NodeState;
 import io.slotkeeper.agent.node.NodeWatch;
-import io.slotkeeper.agent.node.ReplicaAcks;
+import io.slotkeeper.agent.node.ReplicaAckRequester;
 import io.slotkeeper.agent.node.SideConnection;
 import io.slotkeeper.bus.BuildInfo;
 import io.slotkeeper.bus.access.Access;
-import io.slotkeeper.bus.line.Lines;
+import io.slotkeeper.bus.line.MessageTransport;
 import io.slotkeeper.core.protocol.AgentIdentity;
-import io.slotkeeper.core.protocol.Guarding;
+import io.slotkeeper.core.protocol.GuardStatus;
 import io.slotkeeper.core.protocol.NodeProblem;
 import io.slotkeeper.core.protocol.ProcessState;
 import io.vertx.core.Future;
@@ -36,10 +36,10 @@ import java.util.function.Consumer;
 
 /** Wires the components of an agent together and runs them on one event loop. */
 final class AgentVerticle extends VerticleBase implements NodeWatch.Listener {
-    private static final int BUS_OFFSET = 10_000;
-    private static final int LAST_PORT = 65_535;
+    private static final int BUS_PORT_OFFSET = 10_000;
+    private static final int MAX_PORT = 65_535;
 
-    private final Lines lines;
+    private final MessageTransport lines;
     private final AgentOptions options;
     private final MeterRegistry registry;
     private final Consumer<Dismissal> dismissed;
@@ -48,23 +48,23 @@ final class AgentVerticle extends VerticleBase implements NodeWatch.Listener {
     private NodeDriver driver;
     private NodeWatch node;
     private ClientConnection client;
-    private DataWatch data;
-    private ReplicaAcks acks;
-    private FirstAck firstAck;
+    private ReplicationHistoryWatch data;
+    private ReplicaAckRequester acks;
+    private InitialSyncAck firstAck;
     private AgentMetrics metrics;
     private HeartbeatSender heartbeats;
     private ConditionReporter conditions;
-    private DeclaredKeeper declared;
+    private DeclaredReconciler declared;
     private SlotChannel channel;
     private LoadReporter load;
-    private Optional<CertificateRenewal> renewal = Optional.empty();
-    private Optional<PasswordRenewal> passwords = Optional.empty();
+    private Optional<CertificateRenewal> certificateRenewal = Optional.empty();
+    private Optional<PasswordRenewal> passwordRenewal = Optional.empty();
     private CommandExecutor executor;
     private LeaseGuard guard;
     private ImportGate gate;
     private Optional<HealthServer> health = Optional.empty();
 
-    AgentVerticle(Lines lines, AgentOptions options, MeterRegistry registry, Consumer<Dismissal> dismissed) {
+    AgentVerticle(MessageTransport lines, AgentOptions options, MeterRegistry registry, Consumer<Dismissal> dismissed) {
         this.lines = lines;
         this.options = options;
         this.registry = registry;
@@ -75,21 +75,21 @@ final class AgentVerticle extends VerticleBase implements NodeWatch.Listener {
     @Override
     public Future<?> start() {
         NodeSettings settings = new NodeSettings();
-        metrics = new AgentMetrics(registry, () -> notReady().isEmpty());
+        metrics = new AgentMetrics(registry, () -> notReadyReason().isEmpty());
         BuildInfo.current().bindTo(registry);
-        options.serving().identity().ifPresent(own -> own.measure(registry));
+        options.endpoints().identity().ifPresent(own -> own.registerMetrics(registry));
         driver = new ClusterDriver(vertx, options, settings, this);
         node = driver.node();
-        data = new DataWatch(vertx, options, report -> heartbeats.onData(report));
-        acks = new ReplicaAcks(new SideConnection(vertx, options), settings);
-        firstAck = new FirstAck(new SideConnection(vertx, options));
-        guard = new LeaseGuard(vertx, options.serving(), driver, settings, data.memory());
+        data = new ReplicationHistoryWatch(vertx, options, report -> heartbeats.onData(report));
+        acks = new ReplicaAckRequester(new SideConnection(vertx, options), settings);
+        firstAck = new InitialSyncAck(new SideConnection(vertx, options));
+        guard = new LeaseGuard(vertx, options.endpoints(), driver, settings, data.memory());
         gate = new ImportGate(vertx, options, new SideConnection(vertx, options));
         Reporter reporter = new Reporter(this::identity, node::state, this::guarding);
-        heartbeats = new HeartbeatSender(vertx, lines, node, reporter, options, guard, metrics::heartbeat);
+        heartbeats = new HeartbeatSender(vertx, lines, node, reporter, options, guard, metrics::recordHeartbeat);
         // FUNCTION LOAD blocks while writes are paused, so it must not share the driver's connection.
         client = new ClientConnection(vertx, options);
-        declared = new DeclaredKeeper(client, new SideConnection(vertx, options), options.credentials());
+        declared = new DeclaredReconciler(client, new SideConnection(vertx, options), options.credentials());
         conditions = new ConditionReporter(
                 vertx, heartbeats::onCondition, options, node, settings, this::identity, declared);
         channel = new SlotChannel(vertx, lines, new SideConnection(vertx, options), options.name());
@@ -99,11 +99,11 @@ final class AgentVerticle extends VerticleBase implements NodeWatch.Listener {
                 options,
                 driver,
                 settings,
-                new CommandExecutor.Surroundings(reporter, metrics, guard, declared, data::ordered, dismissed));
-        renewal = options.tls().map(tls -> new CertificateRenewal(vertx, node, tls));
-        passwords = options.credentials().map(login -> new PasswordRenewal(vertx, node, settings, login));
+                new CommandExecutor.Dependencies(reporter, metrics, guard, declared, data::onCommand, dismissed));
+        certificateRenewal = options.tls().map(tls -> new CertificateRenewal(vertx, node, tls));
+        passwordRenewal = options.credentials().map(login -> new PasswordRenewal(vertx, node, settings, login));
         lastState = node.state();
-        return serveHealth()
+        return startHealthServer()
                 .compose(served -> guard.start(lines, identity))
                 .compose(guarding -> gate.start())
                 .onSuccess(listening -> {
@@ -113,15 +113,15 @@ final class AgentVerticle extends VerticleBase implements NodeWatch.Listener {
                     conditions.start();
                     load.start();
                     channel.start();
-                    renewal.ifPresent(CertificateRenewal::start);
-                    passwords.ifPresent(PasswordRenewal::start);
+                    certificateRenewal.ifPresent(CertificateRenewal::start);
+                    passwordRenewal.ifPresent(PasswordRenewal::start);
                 });
     }
 
     @Override
     public Future<?> stop() {
-        renewal.ifPresent(CertificateRenewal::stop);
-        passwords.ifPresent(PasswordRenewal::stop);
+        certificateRenewal.ifPresent(CertificateRenewal::stop);
+        passwordRenewal.ifPresent(PasswordRenewal::stop);
         heartbeats.stop();
 
         load.stop();
@@ -138,34 +138,34 @@ final class AgentVerticle extends VerticleBase implements NodeWatch.Listener {
     }
 
     @Override
-    public void stateRead() {
+    public void onStateRead() {
         lastState = node.state();
         int busPort = driver.busPort();
         if (busPort > 0 && options.announced().busPort() == 0 && busPort != identity.busPort()) {
             identity = identity(identity.instance(), busPort);
         }
-        declared.stateRead(lastState);
-        data.stateRead(lastState);
-        guard.stateRead();
-        heartbeats.stateRead();
-        executor.stateRead();
-        acks.stateRead(lastState);
-        firstAck.stateRead(lastState);
+        declared.onStateRead(lastState);
+        data.onStateRead(lastState);
+        guard.onStateRead();
+        heartbeats.onStateRead();
+        executor.onStateRead();
+        acks.onStateRead(lastState);
+        firstAck.onStateRead(lastState);
         driver.onState(lastState);
     }
 
     @Override
-    public void connected() {
-        metrics.connected();
+    public void onNodeConnected() {
+        metrics.recordConnection();
     }
 
     @Override
-    public void probeAnswered(long nanos) {
-        metrics.probe(nanos);
-        load.answered(nanos);
+    public void onProbeAnswered(long nanos) {
+        metrics.recordProbe(nanos);
+        load.onReply(nanos);
     }
 
-    private Guarding guarding() {
+    private GuardStatus guarding() {
         return guard.guarding().withImportPort(gate.port());
     }
 
@@ -179,14 +179,14 @@ final class AgentVerticle extends VerticleBase implements NodeWatch.Listener {
         return promise.future();
     }
 
-    private Future<Void> serveHealth() {
-        if (options.serving().healthPort() == 0) {
+    private Future<Void> startHealthServer() {
+        if (options.endpoints().healthPort() == 0) {
             return Future.succeededFuture();
         }
-        return Access.open(vertx, options.serving().access()).compose(access -> {
-            HealthServer server = new HealthServer(vertx, options.host(), access, this::notReady, this::scrape);
+        return Access.open(vertx, options.endpoints().access()).compose(access -> {
+            HealthServer server = new HealthServer(vertx, options.host(), access, this::notReadyReason, this::scrape);
             health = Optional.of(server);
-            return server.start(options.serving().healthPort());
+            return server.start(options.endpoints().healthPort());
         });
     }
 
@@ -194,7 +194,7 @@ final class AgentVerticle extends VerticleBase implements NodeWatch.Listener {
         return registry instanceof PrometheusMeterRegistry prometheus ? prometheus.scrape() : "";
     }
 
-    private Optional<String> notReady() {
+    private Optional<String> notReadyReason() {
         NodeState state = lastState;
         if (state == null || state.process() != ProcessState.UP) {
             return Optional.of("the node at " + options.redis() + " is "
@@ -213,6 +213,6 @@ final class AgentVerticle extends VerticleBase implements NodeWatch.Listener {
 
     private int guessedBusPort() {
         AgentOptions.Announce announce = options.announced();
-        return announce.busPort() > 0 ? announce.busPort() : Math.min(announce.port() + BUS_OFFSET, LAST_PORT);
+        return announce.busPort() > 0 ? announce.busPort() : Math.min(announce.port() + BUS_PORT_OFFSET, MAX_PORT);
     }
 }

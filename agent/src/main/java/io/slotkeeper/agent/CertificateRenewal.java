@@ -20,15 +20,15 @@ import org.slf4j.LoggerFactory;
  */
 final class CertificateRenewal {
     private static final Logger LOG = LoggerFactory.getLogger(CertificateRenewal.class);
-    private static final long LOOK_MILLIS = 10_000;
-    private static final String CERTIFICATE = "tls-cert-file";
+    private static final long CHECK_INTERVAL_MILLIS = 10_000;
+    private static final String CERT_FILE_SETTING = "tls-cert-file";
 
     private final Vertx vertx;
     private final NodeCommands node;
     private final RedisTls tls;
     private final List<Path> files;
-    private List<Buffer> known = List.of();
-    private String refusal = "";
+    private List<Buffer> loadedContents = List.of();
+    private String lastFailure = "";
     private long timer;
 
     CertificateRenewal(Vertx vertx, NodeCommands node, RedisTls tls) {
@@ -43,51 +43,51 @@ final class CertificateRenewal {
      * node started.
      */
     void start() {
-        timer = vertx.setPeriodic(LOOK_MILLIS, tick -> look());
+        timer = vertx.setPeriodic(CHECK_INTERVAL_MILLIS, tick -> checkFiles());
     }
 
     void stop() {
         vertx.cancelTimer(timer);
     }
 
-    private void look() {
+    private void checkFiles() {
         Future.all(files.stream()
                         .map(file -> vertx.fileSystem().readFile(file.toString()))
                         .toList())
                 .map(read -> read.<Buffer>list())
-                .compose(now -> now.equals(known)
+                .compose(contents -> contents.equals(loadedContents)
                         ? Future.succeededFuture()
-                        : vertx.executeBlocking(() -> CertificateTrial.objection(tls), false)
-                                .compose(objection -> objection
+                        : vertx.executeBlocking(() -> CertificateValidator.findProblem(tls), false)
+                                .compose(problem -> problem
                                         .<Future<Void>>map(Future::failedFuture)
                                         .orElseGet(this::renew))
-                                .onSuccess(renewed -> known = now))
-                .onFailure(this::notice);
+                                .onSuccess(renewed -> loadedContents = contents))
+                .onFailure(this::logFailure);
     }
 
     /**
      * Reloads the certificate. A server rereads all TLS files when any TLS setting is set, even to its current value.
      */
     private Future<Void> renew() {
-        return node.run(NodeRequests.configGet(CERTIFICATE))
+        return node.run(NodeRequests.configGet(CERT_FILE_SETTING))
                 .compose(file -> file.size() < 2
                         ? Future.failedFuture("the node did not return its tls-cert-file setting")
                         : node.run(NodeRequests.configSet(
-                                CERTIFICATE, file.element(1).text())))
+                                CERT_FILE_SETTING, file.element(1).text())))
                 .compose(set -> set.isError() ? Future.failedFuture(set.error()) : Future.succeededFuture())
                 .onSuccess(done -> {
-                    refusal = "";
+                    lastFailure = "";
                     LOG.info("The node has reloaded its certificate");
                 })
                 .mapEmpty();
     }
 
-    private void notice(Throwable failure) {
-        String why = failure.getMessage();
+    private void logFailure(Throwable failure) {
+        String reason = failure.getMessage();
         // A node that is down reads the files when it starts.
-        if (!(failure instanceof NodeLostException) && !refusal.equals(why)) {
-            refusal = why;
-            LOG.warn("The node keeps its current certificate; the reload will be retried: {}", why);
+        if (!(failure instanceof NodeLostException) && !lastFailure.equals(reason)) {
+            lastFailure = reason;
+            LOG.warn("The node keeps its current certificate; the reload will be retried: {}", reason);
         }
     }
 }

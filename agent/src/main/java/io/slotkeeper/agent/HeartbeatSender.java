@@ -5,9 +5,9 @@ import io.slotkeeper.agent.node.NodeState;
 import io.slotkeeper.agent.node.NodeWatch;
 import io.slotkeeper.agent.node.ServerProcess;
 import io.slotkeeper.bus.Heartbeats;
-import io.slotkeeper.bus.line.Lines;
-import io.slotkeeper.bus.line.Rhythm;
-import io.slotkeeper.core.detect.ReportRhythm;
+import io.slotkeeper.bus.line.MessageTransport;
+import io.slotkeeper.bus.line.PeriodicTimer;
+import io.slotkeeper.core.detect.HeartbeatPacer;
 import io.slotkeeper.core.map.Address;
 import io.slotkeeper.core.protocol.AgentReport;
 import io.slotkeeper.core.protocol.DataReport;
@@ -15,8 +15,8 @@ import io.slotkeeper.core.protocol.FeatureLevel;
 import io.slotkeeper.core.protocol.Heartbeat;
 import io.slotkeeper.core.protocol.NodeCondition;
 import io.slotkeeper.core.protocol.NodeLoad;
-import io.slotkeeper.core.protocol.NodeView;
-import io.slotkeeper.core.protocol.OutsideReport;
+import io.slotkeeper.core.protocol.ReportedNodeState;
+import io.slotkeeper.core.protocol.ExternalAddressReport;
 import io.slotkeeper.core.protocol.ServerCapabilities;
 import io.slotkeeper.core.protocol.ServerRelease;
 import io.vertx.core.Future;
@@ -36,11 +36,11 @@ final class HeartbeatSender {
     private final AgentOptions options;
     private final NodeWatch node;
     private final Reporter reporter;
-    private final Runnable counted;
-    private Optional<NodeState> sent = Optional.empty();
-    private final ReportRhythm reports;
+    private final Runnable onSent;
+    private Optional<NodeState> lastSentState = Optional.empty();
+    private final HeartbeatPacer schedule;
     private final LeaseGuard guard;
-    private Optional<Rhythm> rhythm = Optional.empty();
+    private Optional<PeriodicTimer> ticker = Optional.empty();
     private boolean stopped;
     private Optional<DataReport> data = Optional.empty();
     private Optional<NodeLoad> load = Optional.empty();
@@ -52,45 +52,45 @@ final class HeartbeatSender {
      * Creates the sender without starting it.
      *
      * @param guard provides the lease timing in effect
-     * @param counted called for each heartbeat that is sent
+     * @param onSent called for each heartbeat that is sent
      */
     HeartbeatSender(
             Vertx vertx,
-            Lines lines,
+            MessageTransport lines,
             NodeWatch node,
             Reporter reporter,
             AgentOptions options,
             LeaseGuard guard,
-            Runnable counted) {
+            Runnable onSent) {
         this.vertx = vertx;
         this.sender = new Heartbeats(lines);
         this.options = options;
         this.node = node;
         this.reporter = reporter;
-        this.reports = new ReportRhythm(options.timing().heartbeat().toMillis());
+        this.schedule = new HeartbeatPacer(options.timing().heartbeat().toMillis());
         this.guard = guard;
-        this.counted = counted;
+        this.onSent = onSent;
     }
 
     void start() {
         guard.onCpuLimitChange(this::report);
-        rhythm = Optional.of(Rhythm.start(vertx, () -> reports.millis(guard.timing(), System.nanoTime()), this::beat));
+        ticker = Optional.of(PeriodicTimer.start(vertx, () -> schedule.intervalMillis(guard.timing(), System.nanoTime()), this::probeAndSend));
     }
 
     void stop() {
         stopped = true;
-        rhythm.ifPresent(Rhythm::stop);
+        ticker.ifPresent(PeriodicTimer::stop);
     }
 
     /** Sends a heartbeat if the node's state has changed significantly since the last heartbeat. */
-    void stateRead() {
-        if (sent.filter(this::isRepeated).isEmpty()) {
+    void onStateRead() {
+        if (lastSentState.filter(this::isUnchangedSince).isEmpty()) {
             report();
         }
     }
 
     void onData(DataReport next) {
-        boolean urgent = data.filter(next::repeats).isEmpty();
+        boolean urgent = data.filter(next::isUnchangedSince).isEmpty();
         data = Optional.of(next);
         if (urgent) {
             report();
@@ -101,30 +101,30 @@ final class HeartbeatSender {
         condition = Optional.of(next);
     }
 
-    void onLoad(Map<String, Long> figures) {
-        load = Optional.of(new NodeLoad(options.name(), figures));
+    void onLoad(Map<String, Long> stats) {
+        load = Optional.of(new NodeLoad(options.name(), stats));
     }
 
-    private boolean isRepeated(NodeState before) {
+    private boolean isUnchangedSince(NodeState before) {
         NodeState now = node.state();
         boolean same = now.process() == before.process() && now.problem() == before.problem();
         return same
                 && now.view()
-                        .map(view -> before.view().filter(view::repeats).isPresent())
+                        .map(view -> before.view().filter(view::isUnchangedSince).isPresent())
                         .orElse(before.view().isEmpty());
     }
 
-    private void beat() {
+    private void probeAndSend() {
         Future<Void> answered = node.tick();
-        reports.patienceMillis(System.nanoTime()).ifPresent(millis -> {
+        schedule.probeTimeoutMillis(System.nanoTime()).ifPresent(millis -> {
             long timer = vertx.setTimer(millis, unanswered -> report());
             answered.onComplete(done -> vertx.cancelTimer(timer));
         });
         answered.onComplete(done -> {
             report();
-            long lateMillis = rhythm.map(Rhythm::lateMillis).orElse(0L);
-            reports.beaten(lateMillis, System.nanoTime());
-            guard.beaten(lateMillis);
+            long lateMillis = ticker.map(PeriodicTimer::lateMillis).orElse(0L);
+            schedule.onHeartbeatSent(lateMillis, System.nanoTime());
+            guard.onHeartbeatSent(lateMillis);
         });
     }
 
@@ -132,30 +132,30 @@ final class HeartbeatSender {
         if (stopped) {
             return;
         }
-        sent = Optional.of(node.state());
+        lastSentState = Optional.of(node.state());
         AgentReport report = reporter.report();
-        reports.reported(report);
+        schedule.onReportSent(report);
         sender.send(new Heartbeat(
                 FeatureLevel.LATEST,
                 report,
                 Optional.of(guard.note()),
                 data,
                 condition,
-                outside(),
+                outsideReport(),
                 load,
                 capabilities(report)));
         load = Optional.empty();
-        counted.run();
+        onSent.run();
     }
 
     /**
      * Returns the node's address for external clients; empty until the node has reported whether it announces a host
      * name.
      */
-    private Optional<OutsideReport> outside() {
+    private Optional<ExternalAddressReport> outsideReport() {
         return node.clusterNodes()
                 .map(nodes ->
-                        new OutsideReport(options.name(), options.outside().or(() -> Optional.of(
+                        new ExternalAddressReport(options.name(), options.outside().or(() -> Optional.of(
                                         nodes.myself().hostname())
                                 .filter(name -> !name.isEmpty())
                                 .map(name ->
@@ -163,7 +163,7 @@ final class HeartbeatSender {
     }
 
     private Optional<ServerCapabilities> capabilities(AgentReport report) {
-        Optional<String> runId = report.view().map(NodeView::runId);
+        Optional<String> runId = report.nodeState().map(ReportedNodeState::runId);
         if (!server.map(ServerProcess::runId).equals(runId)) {
             server = node.server().filter(process -> runId.equals(Optional.of(process.runId())));
             capabilities = server.flatMap(process -> ServerRelease.parse(process.release()))

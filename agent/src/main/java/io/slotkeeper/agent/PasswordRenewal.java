@@ -4,7 +4,7 @@ import io.slotkeeper.agent.node.NodeReply;
 import io.slotkeeper.agent.node.NodeRequests;
 import io.slotkeeper.agent.node.NodeSettings;
 import io.slotkeeper.agent.node.NodeWatch;
-import io.slotkeeper.bus.line.Rhythm;
+import io.slotkeeper.bus.line.PeriodicTimer;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.util.Optional;
@@ -20,15 +20,15 @@ import org.slf4j.LoggerFactory;
  */
 final class PasswordRenewal {
     private static final Logger LOG = LoggerFactory.getLogger(PasswordRenewal.class);
-    private static final long LOOK_MILLIS = 4 * Rhythm.AT_REST_MILLIS;
+    private static final long CHECK_INTERVAL_MILLIS = 4 * PeriodicTimer.IDLE_INTERVAL_MILLIS;
 
     private final Vertx vertx;
     private final NodeWatch node;
     private final NodeSettings settings;
     private final Credentials credentials;
-    private boolean looking;
-    private String refusal = "";
-    private Optional<Rhythm> rhythm = Optional.empty();
+    private boolean checking;
+    private String lastFailure = "";
+    private Optional<PeriodicTimer> ticker = Optional.empty();
 
     PasswordRenewal(Vertx vertx, NodeWatch node, NodeSettings settings, Credentials credentials) {
         this.vertx = vertx;
@@ -38,43 +38,43 @@ final class PasswordRenewal {
     }
 
     void start() {
-        rhythm = Optional.of(Rhythm.join(vertx, LOOK_MILLIS, this::look));
+        ticker = Optional.of(PeriodicTimer.startAligned(vertx, CHECK_INTERVAL_MILLIS, this::checkPassword));
     }
 
     void stop() {
-        rhythm.ifPresent(Rhythm::stop);
+        ticker.ifPresent(PeriodicTimer::stop);
     }
 
-    private void look() {
-        if (looking) {
+    private void checkPassword() {
+        if (checking) {
             return;
         }
-        looking = true;
-        vertx.executeBlocking(credentials.password()::successor, false)
-                .compose(next -> next.map(this::takeIfAccepted).orElseGet(Future::succeededFuture))
-                .onComplete(ended -> looking = false)
-                .onSuccess(done -> refusal = "")
+        checking = true;
+        vertx.executeBlocking(credentials.password()::readIfChanged, false)
+                .compose(next -> next.map(this::switchIfAccepted).orElseGet(Future::succeededFuture))
+                .onComplete(ended -> checking = false)
+                .onSuccess(done -> lastFailure = "")
                 .onFailure(failure -> {
-                    String why = String.valueOf(failure.getMessage());
-                    if (!refusal.equals(why)) {
-                        refusal = why;
-                        LOG.warn("The agent keeps its current password: {}", why);
+                    String reason = String.valueOf(failure.getMessage());
+                    if (!lastFailure.equals(reason)) {
+                        lastFailure = reason;
+                        LOG.warn("The agent keeps its current password: {}", reason);
                     }
                 });
     }
 
     /** Tests the new password with {@code AUTH}. If that fails, the connection keeps its current login. */
-    private Future<Void> takeIfAccepted(Secret next) {
+    private Future<Void> switchIfAccepted(Secret next) {
         return node.run(NodeRequests.login(new Credentials(credentials.user(), next)))
                 .compose(reply -> {
                     if (reply.isError()) {
                         return Future.failedFuture(
                                 "the node rejected the new password, which will be retried: " + reply.error());
                     }
-                    credentials.password().become(next);
+                    credentials.password().update(next);
                     LOG.info("The password has changed; new connections log in with it");
-                    if (usesLoginOfAgent()) {
-                        tellNode();
+                    if (usesAgentLogin()) {
+                        updateMasterauth();
                     }
                     return Future.succeededFuture();
                 });
@@ -84,20 +84,20 @@ final class PasswordRenewal {
      * Returns whether the agent has configured the node's login. A node that is only observed, or has been released,
      * has its own.
      */
-    private boolean usesLoginOfAgent() {
+    private boolean usesAgentLogin() {
         return node.state()
                 .view()
                 .filter(view -> settings.isConfigured(view.runId()))
                 .isPresent();
     }
 
-    private void tellNode() {
+    private void updateMasterauth() {
         node.run(NodeRequests.configSet("masterauth", credentials.password().reveal()))
-                .onSuccess(this::told)
+                .onSuccess(this::onMasterauthReply)
                 .onFailure(lost -> LOG.debug("The node is unreachable; masterauth will be set when the node is configured"));
     }
 
-    private void told(NodeReply reply) {
+    private void onMasterauthReply(NodeReply reply) {
         if (reply.isError()) {
             // Do not log the reply: it can contain the password.
             LOG.warn("The node rejected the new masterauth; set it manually, or the node cannot replicate from its primary");

@@ -16,10 +16,10 @@ import java.util.Optional;
  *
  * <p>This class reads no files; each new client and server does.
  *
- * @param authority the file with the trusted CA certificates
+ * @param caFile the file with the trusted CA certificates
  * @param identity the certificate that the agent presents; empty if the nodes do not require client certificates
  */
-public record RedisTls(Path authority, Optional<TlsIdentity> identity) {
+public record RedisTls(Path caFile, Optional<TlsIdentity> identity) {
     /** Enables TLS in the client options. */
     public NetClientOptions secure(NetClientOptions client) {
         client.setSsl(true)
@@ -46,12 +46,12 @@ public record RedisTls(Path authority, Optional<TlsIdentity> identity) {
 
     /** Returns the CA file and, if configured, the certificate and key files. */
     List<Path> files() {
-        List<Path> files = new ArrayList<>(List.of(authority));
+        List<Path> files = new ArrayList<>(List.of(caFile));
         identity.ifPresent(own -> files.addAll(own.files()));
         return files;
     }
 
     private PemTrustOptions trust() {
-        return new PemTrustOptions().addCertPath(authority.toString());
+        return new PemTrustOptions().addCertPath(caFile.toString());
     }
 }

@@ -3,17 +3,17 @@ package io.slotkeeper.agent;
 import io.slotkeeper.agent.node.NodeState;
 import io.slotkeeper.core.protocol.AgentIdentity;
 import io.slotkeeper.core.protocol.AgentReport;
-import io.slotkeeper.core.protocol.Guarding;
+import io.slotkeeper.core.protocol.GuardStatus;
 import java.util.function.Supplier;
 
 /** Builds node reports with increasing sequence numbers. Runs on the agent's event loop. */
 public final class Reporter {
     private final Supplier<AgentIdentity> identity;
     private final Supplier<NodeState> node;
-    private final Supplier<Guarding> guarding;
+    private final Supplier<GuardStatus> guarding;
     private long sequence;
 
-    Reporter(Supplier<AgentIdentity> identity, Supplier<NodeState> node, Supplier<Guarding> guarding) {
+    Reporter(Supplier<AgentIdentity> identity, Supplier<NodeState> node, Supplier<GuardStatus> guarding) {
         this.identity = identity;
         this.node = node;
         this.guarding = guarding;

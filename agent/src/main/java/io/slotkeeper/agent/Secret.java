@@ -26,7 +26,7 @@ public final class Secret {
     }
 
     /**
-     * Returns a secret whose value {@link #successor()} can read again.
+     * Returns a secret whose value {@link #readIfChanged()} can read again.
      *
      * @param source returns the current value; may block, and may throw if there is no value
      */
@@ -39,13 +39,13 @@ public final class Secret {
      *
      * @return the source's value, if it differs from this secret
      */
-    Optional<Secret> successor() {
+    Optional<Secret> readIfChanged() {
         return Optional.of(of(source.get())).filter(now -> !now.equals(this));
     }
 
     /** Replaces this secret's value with the given one. */
-    void become(Secret successor) {
-        value = successor.value;
+    void update(Secret replacement) {
+        value = replacement.value;
     }
 
     /**

@@ -3,7 +3,7 @@ package io.slotkeeper.agent;
 import io.slotkeeper.agent.node.NodeReply;
 import io.slotkeeper.agent.node.NodeRequests;
 import io.slotkeeper.agent.node.SideConnection;
-import io.slotkeeper.bus.line.Lines;
+import io.slotkeeper.bus.line.MessageTransport;
 import io.slotkeeper.bus.line.TimeLimit;
 import io.slotkeeper.core.protocol.AddressNames;
 import io.vertx.core.Future;
@@ -22,15 +22,15 @@ final class SlotChannel {
     static final String NAME = "__slotkeeper__:slots";
     private static final byte[] DONE = {};
     /** Shorter than the timeout after which the leader tries another agent. */
-    private static final long PATIENCE_MILLIS = 500;
+    private static final long PUBLISH_TIMEOUT_MILLIS = 500;
 
     private final Vertx vertx;
-    private final Lines lines;
+    private final MessageTransport lines;
     private final SideConnection node;
     private final String agent;
-    private Lines.Registration registration = () -> {};
+    private MessageTransport.Registration registration = () -> {};
 
-    SlotChannel(Vertx vertx, Lines lines, SideConnection node, String agent) {
+    SlotChannel(Vertx vertx, MessageTransport lines, SideConnection node, String agent) {
         this.vertx = vertx;
         this.lines = lines;
         this.node = node;
@@ -38,17 +38,17 @@ final class SlotChannel {
     }
 
     void start() {
-        registration = lines.answer(AddressNames.frames(agent), this::publish);
+        registration = lines.handleRequests(AddressNames.frames(agent), this::publish);
     }
 
     Future<Void> stop() {
-        registration.end();
+        registration.cancel();
         return node.close();
     }
 
     private Future<byte[]> publish(byte[] frame) {
         String text = new String(frame, StandardCharsets.UTF_8);
-        return TimeLimit.within(vertx, PATIENCE_MILLIS, node.run(List.of(NodeRequests.of("PUBLISH", NAME, text))))
+        return TimeLimit.within(vertx, PUBLISH_TIMEOUT_MILLIS, node.run(List.of(NodeRequests.of("PUBLISH", NAME, text))))
                 // Close the connection: a blocked PUBLISH would otherwise still run after another agent has published.
                 // Closing also avoids a second reconnect to a node that dies.
                 .eventually(node::close)

@@ -20,7 +20,7 @@ import javax.net.ssl.KeyManagerFactory;
 public final class TlsIdentity implements KeyCertOptions {
     private final Path certificate;
     private final Path key;
-    private List<FileTime> changed = List.of();
+    private List<FileTime> modifiedTimes = List.of();
     private KeyManagerFactory keys;
 
     /**
@@ -45,13 +45,13 @@ public final class TlsIdentity implements KeyCertOptions {
 
     @Override
     public synchronized KeyManagerFactory getKeyManagerFactory(Vertx vertx) throws Exception {
-        List<FileTime> now = List.of(Files.getLastModifiedTime(certificate), Files.getLastModifiedTime(key));
-        if (!now.equals(changed)) {
+        List<FileTime> currentTimes = List.of(Files.getLastModifiedTime(certificate), Files.getLastModifiedTime(key));
+        if (!currentTimes.equals(modifiedTimes)) {
             keys = new PemKeyCertOptions()
                     .addCertPath(certificate.toString())
                     .addKeyPath(key.toString())
                     .getKeyManagerFactory(vertx);
-            changed = now;
+            modifiedTimes = currentTimes;
         }
         return keys;
     }

@@ -1,24 +1,24 @@
 package io.slotkeeper.agent;
 
 import io.slotkeeper.bus.Heartbeats;
-import io.slotkeeper.bus.line.LineStation;
-import io.slotkeeper.bus.line.Lines;
+import io.slotkeeper.bus.line.ConnectionManager;
+import io.slotkeeper.bus.line.MessageTransport;
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.protocol.AgentReport;
 import io.slotkeeper.core.protocol.CommandReply;
 import io.slotkeeper.core.protocol.DataReport;
-import io.slotkeeper.core.protocol.Endorser;
+import io.slotkeeper.core.protocol.LeasePeer;
 import io.slotkeeper.core.protocol.Endpoint;
 import io.slotkeeper.core.protocol.Guard;
-import io.slotkeeper.core.protocol.GuardedOrder;
+import io.slotkeeper.core.protocol.GuardedCommand;
 import io.slotkeeper.core.protocol.Heartbeat;
 import io.slotkeeper.core.protocol.LeaseGrant;
 import io.slotkeeper.core.protocol.LeaseTiming;
 import io.slotkeeper.core.protocol.NodeCondition;
 import io.slotkeeper.core.protocol.NodeConfig;
-import io.slotkeeper.core.protocol.NodeView;
-import io.slotkeeper.core.protocol.Order;
-import io.slotkeeper.core.protocol.SlotOrder;
+import io.slotkeeper.core.protocol.ReportedNodeState;
+import io.slotkeeper.core.protocol.AgentCommand;
+import io.slotkeeper.core.protocol.SlotCommand;
 import io.slotkeeper.core.slot.SlotSet;
 import io.slotkeeper.local.RedisBinary;
 import io.slotkeeper.local.RedisServerOptions;
@@ -51,7 +51,7 @@ final class AgentHarness implements AutoCloseable {
     private static final long ANSWER_MILLIS = 30_000;
 
     final Vertx vertx = Vertx.vertx(new VertxOptions().setEventLoopPoolSize(2));
-    private final Lines lines = new LineStation(vertx).lines();
+    private final MessageTransport lines = new ConnectionManager(vertx).transport();
     final LocalRedisGroup redis;
     final List<Agent> agents = new ArrayList<>();
     private final List<Heard> heard = new CopyOnWriteArrayList<>();
@@ -102,20 +102,20 @@ final class AgentHarness implements AutoCloseable {
 
     /** Every heartbeat is acknowledged, as if its node was the primary and all others its replicas. */
     private void grant(AgentReport report) {
-        if (!granting || report.view().isEmpty()) {
+        if (!granting || report.nodeState().isEmpty()) {
             return;
         }
-        List<Endorser> endorsers = guarding.values().stream()
+        List<LeasePeer> peers = guarding.values().stream()
                 .filter(other ->
                         !other.identity().name().equals(report.identity().name()))
-                .filter(other -> other.view().isPresent())
-                .map(other -> new Endorser(
-                        other.view().orElseThrow().id(),
-                        other.guarding().host(),
-                        other.guarding().port()))
+                .filter(other -> other.nodeState().isPresent())
+                .map(other -> new LeasePeer(
+                        other.nodeState().orElseThrow().id(),
+                        other.guardStatus().host(),
+                        other.guardStatus().port()))
                 .toList();
         LeaseGrant grant = new LeaseGrant(
-                term, "s1", report.sentNanos(), report.view().get().runId(), lease, endorsers);
+                term, "s1", report.sentNanos(), report.nodeState().get().runId(), lease, peers);
         lines.send(report.identity().leaseAddress(), grant.encode());
     }
 
@@ -134,7 +134,7 @@ final class AgentHarness implements AutoCloseable {
     /** A server of some kind; without one the test is skipped. */
     static RedisBinary serverOrSkip(String name, Predicate<RedisBinary> kind) {
         return RedisBinary.find(kind)
-                .orElseGet(() -> Assumptions.abort("needs " + name + ": name it in " + RedisBinary.FURTHER));
+                .orElseGet(() -> Assumptions.abort("needs " + name + ": name it in " + RedisBinary.EXTRA_SERVERS_VARIABLE));
     }
 
     AgentOptions options(int index) {
@@ -153,8 +153,8 @@ final class AgentHarness implements AutoCloseable {
     /** A primary with all slots and its replica, in sync. */
     void formPair() {
         acquaintPair();
-        done(0, new Order.AllowSync());
-        done(1, new Order.Follow(id(0)));
+        done(0, new AgentCommand.AllowSync());
+        done(1, new AgentCommand.Follow(id(0)));
         awaitView(1, view -> view.synced() && view.linkUp() && view.clusterOk());
         awaitView(1, view -> view.viewDigest() == view(0).viewDigest());
     }
@@ -164,10 +164,10 @@ final class AgentHarness implements AutoCloseable {
         awaitView(0, view -> true);
         awaitView(1, view -> true);
         for (int i = 0; i < 2; i++) {
-            done(i, new Order.Configure(NodeConfig.REQUIRED));
+            done(i, new AgentCommand.Configure(NodeConfig.REQUIRED));
         }
-        done(0, new SlotOrder.AssignSlots(SlotSet.all(), 1));
-        Order.Meet meet = new Order.Meet(List.of(endpoint(0), endpoint(1)));
+        done(0, new SlotCommand.AssignSlots(SlotSet.all(), 1));
+        AgentCommand.Meet meet = new AgentCommand.Meet(List.of(endpoint(0), endpoint(1)));
         done(0, meet);
         done(1, meet);
         awaitView(0, view -> view.knownNodes() == 2 && view.clusterOk());
@@ -188,8 +188,8 @@ final class AgentHarness implements AutoCloseable {
         return view(index).id();
     }
 
-    NodeView view(int index) {
-        return last(index).view().orElseThrow();
+    ReportedNodeState view(int index) {
+        return last(index).nodeState().orElseThrow();
     }
 
     /** The newest report, be it a heartbeat or part of a reply. */
@@ -209,10 +209,10 @@ final class AgentHarness implements AutoCloseable {
                 .toList();
     }
 
-    NodeView awaitView(int index, Predicate<NodeView> condition) {
-        return await(index, report -> report.view().filter(condition).isPresent())
+    ReportedNodeState awaitView(int index, Predicate<ReportedNodeState> condition) {
+        return await(index, report -> report.nodeState().filter(condition).isPresent())
                 .report()
-                .view()
+                .nodeState()
                 .orElseThrow();
     }
 
@@ -224,10 +224,10 @@ final class AgentHarness implements AutoCloseable {
                 .until(() -> newest(index).orElse(null), h -> h != null && condition.test(h.report()));
     }
 
-    CommandReply done(int index, Order order) {
-        CommandReply reply = order(index, order);
+    CommandReply done(int index, AgentCommand command) {
+        CommandReply reply = order(index, command);
         if (reply.result() != CommandReply.Result.DONE) {
-            throw new AssertionError(order.type() + " to agent " + index + ": " + reply.result() + " " + reply.text());
+            throw new AssertionError(command.type() + " to agent " + index + ": " + reply.result() + " " + reply.text());
         }
         return reply;
     }
@@ -238,28 +238,28 @@ final class AgentHarness implements AutoCloseable {
     }
 
     CommandReply promoted(int index, SlotSet slots, String harmlessRun) {
-        return promoted(index, new Order.Promote(slots, 0, harmlessRun, LeaseTiming.defaults()));
+        return promoted(index, new AgentCommand.Promote(slots, 0, harmlessRun, LeaseTiming.defaults()));
     }
 
     /** Repeats the order while the agent is bound by a promise; it gives one whenever the primary's lease comes late. */
-    CommandReply promoted(int index, Order order) {
+    CommandReply promoted(int index, AgentCommand command) {
         return Awaitility.await()
                 .atMost(PATIENCE)
                 .pollInterval((count, previous) -> Duration.ofMillis(Math.min(50, 5L * count)))
-                .until(() -> order(index, order), reply -> reply.result() != CommandReply.Result.REFUSED_PROMISED);
+                .until(() -> order(index, command), reply -> reply.result() != CommandReply.Result.REFUSED_PROMISED);
     }
 
-    CommandReply order(int index, Order order) {
-        return get(send(index, order, new Guard(term, "s1", 1, Long.MAX_VALUE)));
+    CommandReply order(int index, AgentCommand command) {
+        return get(send(index, command, new Guard(term, "s1", 1, Long.MAX_VALUE)));
     }
 
-    CommandReply order(int index, Order order, Guard guard) {
-        return get(send(index, order, guard));
+    CommandReply order(int index, AgentCommand command, Guard guard) {
+        return get(send(index, command, guard));
     }
 
-    Future<CommandReply> send(int index, Order order, Guard guard) {
-        byte[] body = new GuardedOrder(commands.incrementAndGet(), guard, order).encode();
-        return lines.ask(agents.get(index).identity().commandAddress(), body, ANSWER_MILLIS)
+    Future<CommandReply> send(int index, AgentCommand command, Guard guard) {
+        byte[] body = new GuardedCommand(commands.incrementAndGet(), guard, command).encode();
+        return lines.request(agents.get(index).identity().commandAddress(), body, ANSWER_MILLIS)
                 .map(CommandReply::decode)
                 .onSuccess(reply -> heard.add(new Heard(reply.report(), System.nanoTime())));
     }

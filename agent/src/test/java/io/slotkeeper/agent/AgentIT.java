@@ -9,10 +9,10 @@ import io.slotkeeper.core.protocol.CommandReply.Result;
 import io.slotkeeper.core.protocol.Guard;
 import io.slotkeeper.core.protocol.LeaseTiming;
 import io.slotkeeper.core.protocol.NodeRole;
-import io.slotkeeper.core.protocol.NodeView;
-import io.slotkeeper.core.protocol.Order;
+import io.slotkeeper.core.protocol.ReportedNodeState;
+import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.ProcessState;
-import io.slotkeeper.core.protocol.SlotOrder;
+import io.slotkeeper.core.protocol.SlotCommand;
 import io.slotkeeper.core.slot.SlotSet;
 import io.slotkeeper.local.RedisBinary;
 import io.slotkeeper.testkit.History;
@@ -47,9 +47,9 @@ class AgentIT {
             assertThat(harness.view(1).primary()).contains(harness.id(0));
             assertThat(harness.view(1).configured()).isTrue();
             // Everything can be ordered again.
-            harness.done(0, new SlotOrder.AssignSlots(SlotSet.all(), 1));
-            harness.done(1, new Order.Follow(harness.id(0)));
-            assertThat(harness.order(0, new Order.Follow(harness.id(1))).text()).contains("owns slots 0-16383");
+            harness.done(0, new SlotCommand.AssignSlots(SlotSet.all(), 1));
+            harness.done(1, new AgentCommand.Follow(harness.id(0)));
+            assertThat(harness.order(0, new AgentCommand.Follow(harness.id(1))).text()).contains("owns slots 0-16383");
         }
     }
 
@@ -76,10 +76,10 @@ class AgentIT {
                     .as("a death is seen, not concluded from silence")
                     .isLessThan(Duration.ofMillis(900));
             assertThat(gone.report().downMicros()).isPositive();
-            assertThat(gone.report().view()).isPresent();
-            assertThat(promoted.report().view().orElseThrow().role()).isEqualTo(NodeRole.PRIMARY);
-            assertThat(promoted.report().view().orElseThrow().slots()).isEqualTo(SlotSet.all());
-            assertThat(promoted.report().view().orElseThrow().configEpoch()).isGreaterThan(epochBefore);
+            assertThat(gone.report().nodeState()).isPresent();
+            assertThat(promoted.report().nodeState().orElseThrow().role()).isEqualTo(NodeRole.PRIMARY);
+            assertThat(promoted.report().nodeState().orElseThrow().slots()).isEqualTo(SlotSet.all());
+            assertThat(promoted.report().nodeState().orElseThrow().configEpoch()).isGreaterThan(epochBefore);
             assertThat(harness.promoted(1, "").result()).isEqualTo(Result.DONE);
 
             harness.redis.server(0).restart();
@@ -138,18 +138,18 @@ class AgentIT {
         try (AgentHarness harness = AgentHarness.of(binary, 2);
                 RedisProbe primary = new RedisProbe(harness.redis.addresses().get(0))) {
             harness.formPair();
-            harness.done(0, new Order.Fence());
+            harness.done(0, new AgentCommand.Fence());
             Awaitility.await().until(() -> primary.config("repl-diskless-sync-delay"), "999999997"::equals);
 
             harness.redis.server(1).restartEmpty();
             Awaitility.await()
                     .until(() ->
                             primary.command("INFO", "replication").toString().contains("wait_bgsave"));
-            assertThat(harness.done(0, new Order.Report())
+            assertThat(harness.done(0, new AgentCommand.Report())
                             .report()
-                            .view()
+                            .nodeState()
                             .orElseThrow()
-                            .syncHeld())
+                            .fullSyncBlocked())
                     .as("it is not taken for one that has restarted")
                     .isFalse();
 
@@ -157,7 +157,7 @@ class AgentIT {
             // Refused in a moment without a lease.
             Awaitility.await()
                     .until(() ->
-                            harness.order(0, new Order.Unfence(), ofNextEpoch).result() == Result.DONE);
+                            harness.order(0, new AgentCommand.Unfence(), ofNextEpoch).result() == Result.DONE);
             Awaitility.await()
                     .until(() ->
                             primary.command("INFO", "replication").toString().contains("state=online"));
@@ -174,28 +174,28 @@ class AgentIT {
             harness.redis.server(0).restart();
             harness.awaitView(0, view -> !view.runId().equals(run));
 
-            assertThat(harness.order(0, new Order.AllowSync(), late).result()).isEqualTo(Result.FAILED);
-            assertThat(harness.view(0).syncHeld()).isTrue();
-            assertThat(harness.order(0, new Order.AllowSync(), toFeed(harness)).result())
+            assertThat(harness.order(0, new AgentCommand.AllowSync(), late).result()).isEqualTo(Result.FAILED);
+            assertThat(harness.view(0).fullSyncBlocked()).isTrue();
+            assertThat(harness.order(0, new AgentCommand.AllowSync(), toFeed(harness)).result())
                     .isEqualTo(Result.DONE);
         }
     }
 
     private static Guard toFeed(AgentHarness harness) {
-        long reported = harness.done(0, new Order.Report()).report().sentNanos();
-        return new Guard(1, "s1", 1, reported + Order.AllowSync.LASTS_NANOS);
+        long reported = harness.done(0, new AgentCommand.Report()).report().sentNanos();
+        return new Guard(1, "s1", 1, reported + AgentCommand.AllowSync.VALIDITY_NANOS);
     }
 
     private static void switchOver(AgentHarness harness, int from, int to) {
         long start = System.nanoTime();
-        long offset = harness.done(from, new Order.PauseWrites(1000)).offset();
+        long offset = harness.done(from, new AgentCommand.PauseWrites(1000)).offset();
         harness.done(
-                to, new Order.Promote(SlotSet.all(), offset, harness.view(from).runId(), LeaseTiming.defaults()));
+                to, new AgentCommand.Promote(SlotSet.all(), offset, harness.view(from).runId(), LeaseTiming.defaults()));
         long promoted = System.nanoTime();
-        CommandReply resumed = harness.done(from, new Order.ResumeWrites(true));
+        CommandReply resumed = harness.done(from, new AgentCommand.ResumeWrites(true));
         System.out.println("switchover " + (promoted - start) / 1000 + " us to promotion, "
                 + (System.nanoTime() - start) / 1000 + " us in all");
-        assertThat(resumed.report().view().orElseThrow().role()).isEqualTo(NodeRole.REPLICA);
+        assertThat(resumed.report().nodeState().orElseThrow().role()).isEqualTo(NodeRole.REPLICA);
     }
 
     @ParameterizedTest
@@ -203,24 +203,24 @@ class AgentIT {
     void fencesAndUnfences(RedisBinary binary) {
         try (AgentHarness harness = AgentHarness.of(binary, 1)) {
             harness.awaitView(0, view -> true);
-            harness.done(0, new SlotOrder.AssignSlots(SlotSet.all(), 1));
-            harness.awaitView(0, NodeView::clusterOk);
+            harness.done(0, new SlotCommand.AssignSlots(SlotSet.all(), 1));
+            harness.awaitView(0, ReportedNodeState::clusterOk);
             try (RedisProbe probe = new RedisProbe(harness.redis.server(0).address())) {
                 String before = probe.config("min-replicas-to-write");
-                assertThat(harness.done(0, new Order.Fence())
+                assertThat(harness.done(0, new AgentCommand.Fence())
                                 .report()
-                                .view()
+                                .nodeState()
                                 .orElseThrow()
                                 .fenced())
                         .isTrue();
-                harness.done(0, new Order.Fence());
+                harness.done(0, new AgentCommand.Fence());
                 assertThat(probe.config("min-replicas-to-write")).isEqualTo("255");
                 // An order of the fence's own epoch was sent before it.
-                assertThat(harness.order(0, new Order.Unfence()).result()).isEqualTo(Result.FAILED);
+                assertThat(harness.order(0, new AgentCommand.Unfence()).result()).isEqualTo(Result.FAILED);
                 assertThat(probe.config("min-replicas-to-write")).isEqualTo("255");
-                assertThat(harness.order(0, new Order.Unfence(), new Guard(1, "s1", 2, Long.MAX_VALUE))
+                assertThat(harness.order(0, new AgentCommand.Unfence(), new Guard(1, "s1", 2, Long.MAX_VALUE))
                                 .report()
-                                .view()
+                                .nodeState()
                                 .orElseThrow()
                                 .fenced())
                         .isFalse();
@@ -236,9 +236,9 @@ class AgentIT {
             harness.formPair();
             try (RedisProbe probe = new RedisProbe(harness.redis.server(0).address())) {
                 probe.command("SET", "foo", "bar");
-                harness.done(0, new Order.Fence());
+                harness.done(0, new AgentCommand.Fence());
 
-                CommandReply followed = harness.order(0, new Order.Yield());
+                CommandReply followed = harness.order(0, new AgentCommand.Yield());
                 assertThat(followed.result()).isEqualTo(Result.FAILED);
                 assertThat(followed.text()).contains("replicas follow the node");
                 assertThat(probe.command("CLUSTER", "COUNTKEYSINSLOT", "12182")).isEqualTo(1L);
@@ -246,25 +246,25 @@ class AgentIT {
                 harness.redis.server(1).kill9();
                 Awaitility.await().until(() -> probe.info("connected_slaves").equals("0"));
                 probe.command("CONFIG", "SET", "maxmemory", "1");
-                CommandReply yielded = harness.done(0, new Order.Yield());
+                CommandReply yielded = harness.done(0, new AgentCommand.Yield());
                 probe.command("CONFIG", "SET", "maxmemory", "0");
 
-                NodeView after = yielded.report().view().orElseThrow();
+                ReportedNodeState after = yielded.report().nodeState().orElseThrow();
                 assertThat(after.slots()).isEqualTo(SlotSet.empty());
                 assertThat(after.keys()).isZero();
                 assertThat(after.fenced()).isTrue();
-                harness.done(0, new Order.Yield());
+                harness.done(0, new AgentCommand.Yield());
                 assertThat(probe.command("CLUSTER", "COUNTKEYSINSLOT", "12182")).isEqualTo(0L);
             }
             String before = harness.view(1).runId();
             harness.redis.server(1).start();
             harness.awaitView(1, view -> !view.runId().equals(before) && view.role() == NodeRole.REPLICA);
             // A replica has nothing to give up.
-            harness.done(1, new Order.Yield());
+            harness.done(1, new AgentCommand.Yield());
             assertThat(harness.promoted(1, SlotSet.empty(), "").result()).isEqualTo(Result.DONE);
             // Redis refuses it until the node has heard who is a primary now.
             await().until(() ->
-                    harness.order(0, new Order.Follow(harness.id(1))).result() == Result.DONE);
+                    harness.order(0, new AgentCommand.Follow(harness.id(1))).result() == Result.DONE);
         }
     }
 
@@ -273,7 +273,7 @@ class AgentIT {
     void refusesWhatIsStaleOrLate(RedisBinary binary) {
         try (AgentHarness harness = AgentHarness.of(binary, 1)) {
             harness.awaitView(0, view -> true);
-            Order report = new Order.Report();
+            AgentCommand report = new AgentCommand.Report();
             assertThat(harness.order(0, report, new Guard(5, "s2", 3, Long.MAX_VALUE))
                             .result())
                     .isEqualTo(Result.DONE);
@@ -309,7 +309,7 @@ class AgentIT {
                 // Nothing protects a replica that is back before the primary's agent is.
                 replica.command("CONFIG", "SET", "masterauth", "not yet");
                 harness.redis.server(0).restartEmpty();
-                harness.awaitView(0, view -> view.role() == NodeRole.PRIMARY && view.keys() == 0 && view.syncHeld());
+                harness.awaitView(0, view -> view.role() == NodeRole.PRIMARY && view.keys() == 0 && view.fullSyncBlocked());
                 replica.command("CONFIG", "SET", "masterauth", "");
                 // The replica's link is up again and asks for a full copy, which it does not get.
                 harness.awaitView(1, view -> !view.linkUp());
@@ -318,7 +318,7 @@ class AgentIT {
                         .atMost(Duration.ofSeconds(20))
                         .until(() -> replica.dbSize() == 100);
                 CommandReply promoted = harness.promoted(1, harness.view(0).runId());
-                assertThat(promoted.report().view().orElseThrow().keys()).isEqualTo(100);
+                assertThat(promoted.report().nodeState().orElseThrow().keys()).isEqualTo(100);
             }
         }
     }

@@ -11,9 +11,9 @@ import io.slotkeeper.core.protocol.AgentReport;
 import io.slotkeeper.core.protocol.Capability;
 import io.slotkeeper.core.protocol.CommandReply;
 import io.slotkeeper.core.protocol.Guard;
-import io.slotkeeper.core.protocol.GuardedOrder;
+import io.slotkeeper.core.protocol.GuardedCommand;
 import io.slotkeeper.core.protocol.Heartbeat;
-import io.slotkeeper.core.protocol.Order;
+import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.ProcessState;
 import io.slotkeeper.local.FreePorts;
 import io.slotkeeper.local.RedisBinary;
@@ -37,19 +37,19 @@ class AgentNodeIT {
         ClusterBus coordinator =
                 AgentHarness.get(HazelcastBus.start(busOptions("c1", BusMember.Role.COORDINATOR, seed, seed)));
         BlockingQueue<AgentReport> reports = new LinkedBlockingQueue<>();
-        Heartbeats.listen(coordinator.lines(), heartbeat -> reports.add(heartbeat.report()));
+        Heartbeats.listen(coordinator.transport(), heartbeat -> reports.add(heartbeat.report()));
         try (LocalRedisGroup redis = LocalRedisGroup.start(1)) {
             ClusterBus bus = AgentHarness.get(HazelcastBus.start(busOptions("a1", BusMember.Role.AGENT, port, seed)));
             AgentOptions options = AgentOptions.of(
                     "a1", RedisAddress.parse("127.0.0.1:" + redis.server(0).port()));
-            Agent agent = new Agent(bus.vertx(), bus.lines(), options);
+            Agent agent = new Agent(bus.vertx(), bus.transport(), options);
             AgentHarness.get(agent.start());
             Awaitility.await().atMost(Duration.ofSeconds(20)).until(() -> Optional.ofNullable(reports.poll())
                     .filter(report -> report.process() == ProcessState.UP)
                     .isPresent());
-            byte[] command = new GuardedOrder(1, new Guard(1, "", 0, Long.MAX_VALUE), new Order.Report()).encode();
+            byte[] command = new GuardedCommand(1, new Guard(1, "", 0, Long.MAX_VALUE), new AgentCommand.Report()).encode();
             CommandReply reply = CommandReply.decode(
-                    AgentHarness.get(coordinator.lines().ask(agent.identity().commandAddress(), command, 5_000)));
+                    AgentHarness.get(coordinator.transport().request(agent.identity().commandAddress(), command, 5_000)));
             assertThat(reply.result()).isEqualTo(CommandReply.Result.DONE);
             AgentHarness.get(agent.stop());
             AgentHarness.get(bus.close());
@@ -66,12 +66,12 @@ class AgentNodeIT {
             Heartbeat heartbeat = harness.awaitHeartbeat(
                     0, each -> each.load().isPresent() && each.condition().isPresent());
 
-            assertThat(heartbeat.note()).isPresent();
-            assertThat(heartbeat.outside()).isPresent();
+            assertThat(heartbeat.leaseStatus()).isPresent();
+            assertThat(heartbeat.externalAddress()).isPresent();
             assertThat(heartbeat
                             .data()
                             .orElseThrow()
-                            .isAbout(heartbeat.report().view().orElseThrow()))
+                            .isAbout(heartbeat.report().nodeState().orElseThrow()))
                     .isTrue();
             assertThat(heartbeat.capabilities().orElseThrow().has(Capability.FENCES_SCRIPTS))
                     .isTrue();

@@ -72,7 +72,7 @@ class AgentOptionsTest {
                         t.busyAfter(),
                         t.answerTimeout()))
                 .hasMessageContaining("heartbeat interval");
-        assertThatThrownBy(() -> t.withHangs(Duration.ofSeconds(2), Duration.ofSeconds(2)))
+        assertThatThrownBy(() -> t.withHangTimeouts(Duration.ofSeconds(2), Duration.ofSeconds(2)))
                 .hasMessageContaining("--busy-after");
     }
 

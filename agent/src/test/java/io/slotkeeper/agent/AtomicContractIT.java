@@ -6,8 +6,8 @@ import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.protocol.CommandReply;
 import io.slotkeeper.core.protocol.CommandReply.Result;
 import io.slotkeeper.core.protocol.Endpoint;
-import io.slotkeeper.core.protocol.MoveFigures;
-import io.slotkeeper.core.protocol.SlotOrder;
+import io.slotkeeper.core.protocol.MoveStats;
+import io.slotkeeper.core.protocol.SlotCommand;
 import io.slotkeeper.core.slot.SlotSet;
 import io.slotkeeper.local.RedisBinary;
 import io.slotkeeper.testkit.RedisProbe;
@@ -112,13 +112,13 @@ class AtomicContractIT {
     private CommandReply migrate() {
         Endpoint to =
                 new Endpoint(targetId, "127.0.0.1", harness.redis.server(1).port(), 0);
-        return harness.order(0, new SlotOrder.MigrateSlots(SLOTS, to, 50));
+        return harness.order(0, new SlotCommand.MigrateSlots(SLOTS, to, 50));
     }
 
     @Test
     void aMoveIsBegunOnceAndWaitedFor() {
-        assertThat(harness.done(0, new SlotOrder.CountKeys(SLOTS)).figures())
-                .containsEntry(SlotOrder.CountKeys.ATOMIC, 1L);
+        assertThat(harness.done(0, new SlotCommand.CountKeys(SLOTS)).stats())
+                .containsEntry(SlotCommand.CountKeys.ATOMIC, 1L);
         moves = List.of(List.of("success", ""));
         CommandReply vain = migrate();
         assertThat(vain.result())
@@ -127,7 +127,7 @@ class AtomicContractIT {
         assertThat(heard).containsExactly("CLUSTER MIGRATESLOTS SLOTSRANGE 100 102 400 400 NODE " + targetId.hex());
 
         moves = List.of(List.of("snapshotting", ""), List.of("success", ""));
-        assertThat(MoveFigures.of(migrate().figures()).left()).isEqualTo(1);
+        assertThat(MoveStats.of(migrate().stats()).remaining()).isEqualTo(1);
         assertThat(heard).as("it was under way").hasSize(1);
 
         SLOTS.stream().forEach(slot -> {
@@ -137,7 +137,7 @@ class AtomicContractIT {
         moves = List.of(List.of("success", ""));
         CommandReply done = migrate();
         assertThat(done.result()).isEqualTo(Result.DONE);
-        assertThat(MoveFigures.of(done.figures()).left()).isZero();
+        assertThat(MoveStats.of(done.stats()).remaining()).isZero();
         assertThat(heard).hasSize(1);
     }
 
@@ -153,8 +153,8 @@ class AtomicContractIT {
     @Test
     void aMoveEndsWithItsConnection() {
         moves = List.of(List.of("replicating", ""));
-        CommandReply settled = harness.done(0, new SlotOrder.SettleSlots(SLOTS, sourceId, targetId, false));
-        assertThat(settled.figures()).containsEntry(SlotOrder.SettleSlots.TAKEN, 0L);
+        CommandReply settled = harness.done(0, new SlotCommand.SettleSlots(SLOTS, sourceId, targetId, false));
+        assertThat(settled.stats()).containsEntry(SlotCommand.SettleSlots.TAKEN, 0L);
         assertThat(heard).containsExactly("CLIENT KILL ID 8");
     }
 }

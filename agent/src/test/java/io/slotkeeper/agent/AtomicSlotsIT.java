@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slotkeeper.core.protocol.CommandReply;
 import io.slotkeeper.core.protocol.CommandReply.Result;
-import io.slotkeeper.core.protocol.MoveFigures;
-import io.slotkeeper.core.protocol.Order;
-import io.slotkeeper.core.protocol.SlotOrder;
+import io.slotkeeper.core.protocol.MoveStats;
+import io.slotkeeper.core.protocol.AgentCommand;
+import io.slotkeeper.core.protocol.SlotCommand;
 import io.slotkeeper.core.slot.SlotSet;
 import io.slotkeeper.local.RedisBinary;
 import io.slotkeeper.testkit.Login;
@@ -37,8 +37,8 @@ class AtomicSlotsIT {
     void form() {
         RedisBinary binary = AgentHarness.serverOrSkip("Valkey 9", server -> server.isValkey() && server.major() >= 9);
         harness = LooseEndsIT.formedWithReplicas(binary, options -> options.withLine("enable-debug-command yes"));
-        assertThat(harness.done(1, new SlotOrder.CountKeys(SLOTS)).figures())
-                .containsEntry(SlotOrder.CountKeys.ATOMIC, 1L);
+        assertThat(harness.done(1, new SlotCommand.CountKeys(SLOTS)).stats())
+                .containsEntry(SlotCommand.CountKeys.ATOMIC, 1L);
     }
 
     @AfterEach
@@ -77,10 +77,10 @@ class AtomicSlotsIT {
                 .pollInSameThread()
                 .atMost(Duration.ofSeconds(30))
                 .until(() -> {
-                    MoveFigures figures =
-                            MoveFigures.of(harness.done(0, migrate(1)).figures());
+                    MoveStats figures =
+                            MoveStats.of(harness.done(0, migrate(1)).stats());
                     keys.accumulateAndGet(figures.moved(), Math::max);
-                    return figures.left() == 0;
+                    return figures.remaining() == 0;
                 });
         return keys.get();
     }
@@ -89,7 +89,7 @@ class AtomicSlotsIT {
     @Test
     void aTargetThatRefusesNeverTakesTheSlots() {
         debug(1, "PREVENT-FAILOVER", "1");
-        assertThat(MoveFigures.of(harness.done(0, migrate(500)).figures()).left())
+        assertThat(MoveStats.of(harness.done(0, migrate(500)).stats()).remaining())
                 .isEqualTo(1);
         CommandReply given = harness.order(0, settle(false));
         assertThat(given.result()).isEqualTo(Result.FAILED);
@@ -106,7 +106,7 @@ class AtomicSlotsIT {
         CommandReply again = harness.order(0, migrate(500));
         assertThat(again.result()).as("what comes late moves nothing").isEqualTo(Result.FAILED);
         assertThat(again.text()).contains("manually imported");
-        harness.done(1, new SlotOrder.PurgeSlots(SLOTS, harness.id(0), 250));
+        harness.done(1, new SlotCommand.PurgeSlots(SLOTS, harness.id(0), 250));
         moveAll();
         assertThat(taken(1, false)).isTrue();
     }
@@ -121,16 +121,16 @@ class AtomicSlotsIT {
         assertThat(harness.view(0).slots()).isEqualTo(SlotSet.all());
     }
 
-    private Order migrate(long millis) {
-        return new SlotOrder.MigrateSlots(SLOTS, harness.endpoint(1), millis);
+    private AgentCommand migrate(long millis) {
+        return new SlotCommand.MigrateSlots(SLOTS, harness.endpoint(1), millis);
     }
 
-    private Order settle(boolean refused) {
-        return new SlotOrder.SettleSlots(SLOTS, harness.id(0), harness.id(1), refused);
+    private AgentCommand settle(boolean refused) {
+        return new SlotCommand.SettleSlots(SLOTS, harness.id(0), harness.id(1), refused);
     }
 
     private boolean taken(int node, boolean refused) {
-        return harness.done(node, settle(refused)).figures().get(SlotOrder.SettleSlots.TAKEN) == 1;
+        return harness.done(node, settle(refused)).stats().get(SlotCommand.SettleSlots.TAKEN) == 1;
     }
 
     private void debug(int node, String what, String value) {

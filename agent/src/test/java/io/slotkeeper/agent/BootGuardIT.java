@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.slotkeeper.core.protocol.BootGuard;
-import io.slotkeeper.core.protocol.NodeView;
-import io.slotkeeper.core.protocol.Order;
+import io.slotkeeper.core.protocol.ReportedNodeState;
+import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.SyncGuard;
 import io.slotkeeper.local.RedisBinary;
 import io.slotkeeper.testkit.RedisProbe;
@@ -35,8 +35,8 @@ class BootGuardIT {
         try (AgentHarness harness = AgentHarness.of(binary, 1, options -> options.withBootGuard(true));
                 RedisProbe node = new RedisProbe(harness.redis.server(0).address())) {
             harness.awaitCondition(0, condition -> condition.bootGuard() == BootGuard.PRESENT);
-            harness.done(0, new Order.Unfence());
-            harness.done(0, new Order.AllowSync());
+            harness.done(0, new AgentCommand.Unfence());
+            harness.done(0, new AgentCommand.AllowSync());
             harness.agents.get(0).stop().await();
 
             harness.startAgent(harness.options(0));
@@ -60,7 +60,7 @@ class BootGuardIT {
                 RedisProbe node = new RedisProbe(harness.redis.server(0).address())) {
             assumeTrue(Files.exists(Path.of("/proc/self/root")), "needs /proc");
             harness.awaitView(0, view -> true);
-            harness.done(0, new Order.AllowSync());
+            harness.done(0, new AgentCommand.AllowSync());
             node.command("CONFIG", "REWRITE");
 
             Path file = harness.redis.server(0).options().directory().resolve("redis.conf");
@@ -80,7 +80,7 @@ class BootGuardIT {
 
             assertThat(harness.heard(0))
                     .allMatch(heard ->
-                            heard.report().view().filter(NodeView::isElected).isEmpty());
+                            heard.report().nodeState().filter(ReportedNodeState::isElected).isEmpty());
             Awaitility.await().atMost(SOON).until(() -> node.config(SyncGuard.SETTING)
                     .equals("999999999"));
         }

@@ -8,7 +8,7 @@ import io.slotkeeper.core.protocol.CommandReply;
 import io.slotkeeper.core.protocol.CommandReply.Result;
 import io.slotkeeper.core.protocol.Guard;
 import io.slotkeeper.core.protocol.LeaseTiming;
-import io.slotkeeper.core.protocol.Order;
+import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.slot.SlotSet;
 import io.slotkeeper.local.RedisBinary;
 import io.slotkeeper.testkit.LongScript;
@@ -69,7 +69,7 @@ class BusyCandidateIT {
     @MethodSource("binaries")
     void itKeepsWhatItsFencedPrimaryHasSent(RedisBinary binary) {
         writeToAStoppedReplica(binary, MANY_WRITES);
-        harness.done(0, new Order.Fence());
+        harness.done(0, new AgentCommand.Fence());
         Future<CommandReply> reply = promoteBefore(Long.MAX_VALUE);
 
         replica.sigcont();
@@ -99,11 +99,11 @@ class BusyCandidateIT {
     @Test
     void oneThatGoesOnWithALongScriptFails() {
         formPair(RedisBinary.find());
-        Order promotion = promotionOf(harness.view(1).runId());
+        AgentCommand promotion = promotionOf(harness.view(1).runId());
         LongScript script = new LongScript(replica.address());
         try (script) {
             write(0, FEW_WRITES);
-            harness.done(0, new Order.Fence());
+            harness.done(0, new AgentCommand.Fence());
             CommandReply reply = harness.promoted(1, promotion);
             assertThat(reply.result()).isEqualTo(Result.FAILED);
             assertThat(reply.text()).contains("refuses to say how far it has read");
@@ -155,12 +155,12 @@ class BusyCandidateIT {
     private Future<CommandReply> promoteBefore(long deadline) {
         Future<CommandReply> reply =
                 harness.send(1, promotionOf(harness.view(1).runId()), new Guard(harness.term, "s1", 1, deadline));
-        harness.order(1, new Order.Report(), new Guard(harness.term - 1, "", 0, Long.MAX_VALUE));
+        harness.order(1, new AgentCommand.Report(), new Guard(harness.term - 1, "", 0, Long.MAX_VALUE));
         return reply;
     }
 
-    private Order promotionOf(String runId) {
-        return new Order.Promote(
+    private AgentCommand promotionOf(String runId) {
+        return new AgentCommand.Promote(
                 SlotSet.all(),
                 SlotSet.empty(),
                 0,
@@ -174,6 +174,6 @@ class BusyCandidateIT {
     private void assertPromotedWithAllKeys(Future<CommandReply> promised) {
         CommandReply reply = AgentHarness.get(promised);
         assertThat(reply.result()).as(reply.text()).isEqualTo(Result.DONE);
-        assertThat(reply.report().view().orElseThrow().keys()).isEqualTo(acknowledged);
+        assertThat(reply.report().nodeState().orElseThrow().keys()).isEqualTo(acknowledged);
     }
 }

@@ -3,9 +3,9 @@ package io.slotkeeper.agent;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.slotkeeper.core.protocol.NodeView;
-import io.slotkeeper.core.protocol.Order;
-import io.slotkeeper.core.protocol.SlotOrder;
+import io.slotkeeper.core.protocol.ReportedNodeState;
+import io.slotkeeper.core.protocol.AgentCommand;
+import io.slotkeeper.core.protocol.SlotCommand;
 import io.slotkeeper.core.slot.SlotSet;
 import io.slotkeeper.local.RedisBinary;
 import io.slotkeeper.testkit.RedisProbe;
@@ -38,7 +38,7 @@ class BusyPauseIT {
                         DefaultJedisClientConfig.builder().timeoutMillis(20_000).build())) {
             serveAlone(harness);
             writer.set("count", "1");
-            harness.done(0, new Order.PauseWrites(1500));
+            harness.done(0, new AgentCommand.PauseWrites(1500));
             Future<Long> waiting = CompletableFuture.supplyAsync(() -> writer.incr("count"));
             Awaitility.await()
                     .until(() -> waiting.isDone() || reader.info("clients").contains("blocked_clients:1"));
@@ -63,10 +63,10 @@ class BusyPauseIT {
                         InetAddress.getLoopbackAddress(),
                         harness.redis.server(0).port())) {
             serveAlone(harness);
-            harness.done(0, new Order.PauseWrites(60_000));
+            harness.done(0, new AgentCommand.PauseWrites(60_000));
             slow.getOutputStream().write(SafeEncoder.encode("DEBUG SLEEP 1\r\n"));
             assumeTrue(
-                    harness.order(0, new Order.PauseWrites(100)).text().contains("too busy"),
+                    harness.order(0, new AgentCommand.PauseWrites(100)).text().contains("too busy"),
                     "too busy to come while it sleeps");
 
             Future<?> write = CompletableFuture.runAsync(() -> writer.command("SET", "k", "lost"));
@@ -80,8 +80,8 @@ class BusyPauseIT {
 
     private static void serveAlone(AgentHarness harness) {
         harness.awaitView(0, view -> true);
-        harness.done(0, new SlotOrder.AssignSlots(SlotSet.all(), 1));
-        harness.awaitView(0, NodeView::clusterOk);
-        harness.await(0, report -> report.guarding().guards());
+        harness.done(0, new SlotCommand.AssignSlots(SlotSet.all(), 1));
+        harness.awaitView(0, ReportedNodeState::clusterOk);
+        harness.await(0, report -> report.guardStatus().enforcesLease());
     }
 }

@@ -51,6 +51,6 @@ class CertificateTrialTest {
 
     private static Optional<String> objection(Path authority, Certificates shown) throws IOException {
         TlsIdentity identity = new TlsIdentity(shown.certificate(), shown.key());
-        return CertificateTrial.objection(new RedisTls(authority, Optional.of(identity)));
+        return CertificateValidator.findProblem(new RedisTls(authority, Optional.of(identity)));
     }
 }

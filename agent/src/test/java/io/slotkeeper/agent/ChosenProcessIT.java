@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.slotkeeper.core.protocol.CommandReply;
 import io.slotkeeper.core.protocol.LeaseTiming;
 import io.slotkeeper.core.protocol.NodeRole;
-import io.slotkeeper.core.protocol.Order;
+import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.slot.SlotSet;
 import io.slotkeeper.local.RedisBinary;
 import java.util.List;
@@ -31,13 +31,13 @@ class ChosenProcessIT {
 
             assertThat(refused.result()).isEqualTo(CommandReply.Result.FAILED);
             assertThat(refused.text()).contains("process that was chosen");
-            assertThat(refused.report().view().orElseThrow().role()).isEqualTo(NodeRole.REPLICA);
+            assertThat(refused.report().nodeState().orElseThrow().role()).isEqualTo(NodeRole.REPLICA);
             assertThat(promote(harness, present).result()).isEqualTo(CommandReply.Result.DONE);
         }
     }
 
     private static CommandReply promote(AgentHarness harness, String runId) {
-        Order order = new Order.Promote(
+        AgentCommand command = new AgentCommand.Promote(
                 SlotSet.all(),
                 SlotSet.empty(),
                 0,
@@ -46,6 +46,6 @@ class ChosenProcessIT {
                 LeaseTiming.defaults(),
                 List.of(),
                 List.of());
-        return harness.promoted(1, order);
+        return harness.promoted(1, command);
     }
 }

@@ -86,7 +86,7 @@ class ClientConnectionIT {
         connect(harness.options(0).withCredentials(new Credentials(Optional.empty(), password)));
         assertThat(run(PING).get(0).error()).startsWith("NOAUTH");
 
-        password.become(Secret.of("right"));
+        password.update(Secret.of("right"));
 
         assertThat(run(PING).get(0).text()).isEqualTo("PONG");
     }

@@ -8,9 +8,9 @@ import io.slotkeeper.core.protocol.CommandReply.Result;
 import io.slotkeeper.core.protocol.FormerPrimary;
 import io.slotkeeper.core.protocol.LeaseTiming;
 import io.slotkeeper.core.protocol.NodeRole;
-import io.slotkeeper.core.protocol.Order;
+import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.ProcessState;
-import io.slotkeeper.core.protocol.SlotOrder;
+import io.slotkeeper.core.protocol.SlotCommand;
 import io.slotkeeper.core.slot.SlotSet;
 import io.slotkeeper.local.RedisBinary;
 import io.slotkeeper.testkit.RedisProbe;
@@ -48,14 +48,14 @@ class ConfigEpochIT {
             harness.redis.server(0).restart();
             harness.awaitView(
                     0,
-                    view -> view.looseEnds().lostPeers().isEmpty()
+                    view -> view.anomalies().disconnectedPeers().isEmpty()
                             && !view.runId().equals(run));
-            harness.done(0, new Order.Yield());
-            Order.Meet meet = new Order.Meet(List.of(harness.endpoint(0), harness.endpoint(1)));
+            harness.done(0, new AgentCommand.Yield());
+            AgentCommand.Meet meet = new AgentCommand.Meet(List.of(harness.endpoint(0), harness.endpoint(1)));
             harness.done(0, meet);
             harness.done(1, meet);
             harness.awaitView(0, view -> view.knownNodes() == 2);
-            harness.done(0, new Order.Follow(harness.id(1)));
+            harness.done(0, new AgentCommand.Follow(harness.id(1)));
 
             assertThat(harness.awaitView(1, view -> view.knownNodes() == 2).role())
                     .isEqualTo(NodeRole.PRIMARY);
@@ -78,10 +78,10 @@ class ConfigEpochIT {
             harness.await(
                     1,
                     report -> report.process() == ProcessState.UP
-                            && report.view()
+                            && report.nodeState()
                                     .filter(view -> view.linkUp() && view.synced())
                                     .isPresent());
-            harness.done(0, new Order.Fence());
+            harness.done(0, new AgentCommand.Fence());
 
             promote(harness, run, new FormerPrimary(harness.id(0), epoch));
 
@@ -126,7 +126,7 @@ class ConfigEpochIT {
                     "127.0.0.1",
                     Integer.toString(harness.redis.server(2).port()));
             SlotSet slots = SlotSet.parse("100-199");
-            harness.done(0, new SlotOrder.SwitchSlots(slots, harness.endpoint(1), false));
+            harness.done(0, new SlotCommand.CutOverSlots(slots, harness.endpoint(1), false));
             assertThat(epoch(target)).isGreaterThan(epoch(source));
             harness.awaitView(1, view -> view.slots().equals(slots));
             harness.awaitView(2, view -> view.viewDigest() == harness.view(1).viewDigest());
@@ -147,8 +147,8 @@ class ConfigEpochIT {
             long atSuccessor = handshakes(successor);
             long atWitness = handshakes(witness);
 
-            harness.done(0, new Order.Yield());
-            harness.done(0, new Order.Follow(harness.id(1)));
+            harness.done(0, new AgentCommand.Yield());
+            harness.done(0, new AgentCommand.Follow(harness.id(1)));
 
             Awaitility.await().until(() -> handshakes(witness) > atWitness);
             assertThat(witness.command("CLUSTER", "NODES").toString()).doesNotContain("0-16383");
@@ -171,20 +171,20 @@ class ConfigEpochIT {
 
     /** The primary takes epoch 3 while its replica is stopped, and dies before the replica reads on. */
     private static void claimUnheard(AgentHarness harness) {
-        harness.done(1, new Order.BumpEpoch(1));
-        assertThat(harness.order(1, new Order.BumpEpoch(2)).result()).isEqualTo(Result.FAILED);
-        assertThat(harness.order(1, new Order.BumpEpoch(2)).text()).contains("above 2", "STILL 2");
+        harness.done(1, new AgentCommand.BumpEpoch(1));
+        assertThat(harness.order(1, new AgentCommand.BumpEpoch(2)).result()).isEqualTo(Result.FAILED);
+        assertThat(harness.order(1, new AgentCommand.BumpEpoch(2)).text()).contains("above 2", "STILL 2");
         try (RedisProbe probe = new RedisProbe(harness.redis.server(0).address())) {
             Awaitility.await()
                     .until(() -> probe.clusterInfo("cluster_current_epoch").equals("2"));
         }
         harness.redis.server(1).sigstop();
-        harness.done(0, new Order.BumpEpoch(2));
+        harness.done(0, new AgentCommand.BumpEpoch(2));
     }
 
     private static void promote(AgentHarness harness, String run, FormerPrimary former) {
-        Order order = new Order.Promote(
+        AgentCommand command = new AgentCommand.Promote(
                 SlotSet.all(), SlotSet.empty(), 0, "", run, LeaseTiming.defaults(), List.of(), List.of(former));
-        assertThat(harness.promoted(1, order).result()).isEqualTo(Result.DONE);
+        assertThat(harness.promoted(1, command).result()).isEqualTo(Result.DONE);
     }
 }

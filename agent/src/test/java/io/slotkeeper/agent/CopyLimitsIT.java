@@ -6,7 +6,7 @@ import io.slotkeeper.core.protocol.CommandReply;
 import io.slotkeeper.core.protocol.CommandReply.Result;
 import io.slotkeeper.core.protocol.CopyStep;
 import io.slotkeeper.core.protocol.Guard;
-import io.slotkeeper.core.protocol.SlotOrder;
+import io.slotkeeper.core.protocol.SlotCommand;
 import io.slotkeeper.core.slot.KeySlot;
 import io.slotkeeper.core.slot.SlotSet;
 import io.slotkeeper.local.RedisBinary;
@@ -56,7 +56,7 @@ class CopyLimitsIT {
             target.command("CONFIG", "SET", "maxmemory-policy", "allkeys-random");
             target.command("CONFIG", "SET", "maxmemory", Long.toString(limit));
             COPY.prepare(harness);
-            assertThat(harness.done(1, new SlotOrder.CountKeys(SLOTS)).figures().get(SlotOrder.CountKeys.MEMORY_LEFT))
+            assertThat(harness.done(1, new SlotCommand.CountKeys(SLOTS)).stats().get(SlotCommand.CountKeys.MEMORY_LEFT))
                     .isBetween(1L << 20, 8L << 20);
 
             assertThat(firstFailure(harness))
@@ -66,8 +66,8 @@ class CopyLimitsIT {
             assertThat(figure(target, "memory", "used_memory")).isLessThan(limit);
 
             target.command("CONFIG", "SET", "maxmemory", "0");
-            harness.done(0, COPY.order(harness, CopyStep.STOP));
-            harness.done(1, new SlotOrder.PurgeSlots(SLOTS, harness.id(0), 10_000));
+            harness.done(0, COPY.command(harness, CopyStep.STOP));
+            harness.done(1, new SlotCommand.PurgeSlots(SLOTS, harness.id(0), 10_000));
             COPY.prepare(harness);
             COPY.catchUp(harness);
             assertThat(target.command("DBSIZE")).isEqualTo((long) KEYS);
@@ -173,18 +173,18 @@ class CopyLimitsIT {
                 RedisProbe source = new RedisProbe(harness.redis.addresses().get(0))) {
             source.command("SET", TAG, "before");
             COPY.prepare(harness);
-            harness.done(0, COPY.order(harness, CopyStep.BEGIN));
-            harness.done(0, COPY.order(harness, CopyStep.GO_ON));
+            harness.done(0, COPY.command(harness, CopyStep.BEGIN));
+            harness.done(0, COPY.command(harness, CopyStep.GO_ON));
             String run = harness.view(0).runId();
 
             // As if it was writing out a big key for so long.
             harness.redis.server(0).sigstop();
             Future<CommandReply> reply = harness.send(
-                    0, COPY.order(harness, CopyStep.FINISH), new Guard(harness.term, "s1", 1, Long.MAX_VALUE));
+                    0, COPY.command(harness, CopyStep.FINISH), new Guard(harness.term, "s1", 1, Long.MAX_VALUE));
             AgentHarness.get(harness.vertx.timer(3500));
             harness.redis.server(0).sigcont();
             String text = AgentHarness.get(reply).text();
-            harness.done(0, COPY.order(harness, CopyStep.STOP));
+            harness.done(0, COPY.command(harness, CopyStep.STOP));
 
             assertThat(harness.view(0).runId()).as("after %s", text).isEqualTo(run);
             assertThat(source.command("SET", TAG, "after")).isEqualTo("OK");
@@ -205,7 +205,7 @@ class CopyLimitsIT {
 
             Awaitility.await().until(() -> figure(source, "replication", "connected_slaves") == 0);
             assertThat(COPY.refusalToFinish(harness)).contains("too many keys have changed");
-            harness.done(0, COPY.order(harness, CopyStep.BEGIN));
+            harness.done(0, COPY.command(harness, CopyStep.BEGIN));
         }
     }
 
@@ -226,7 +226,7 @@ class CopyLimitsIT {
             source.command("SORT", TAG + "list", "STORE", name + "sorted");
             source.command("DEL", TAG + "list", name + "deleted");
             COPY.complete(harness, CopyStep.FINISH);
-            harness.done(0, new SlotOrder.SwitchSlots(SLOTS, harness.endpoint(1), false));
+            harness.done(0, new SlotCommand.CutOverSlots(SLOTS, harness.endpoint(1), false));
 
             assertThat(target.get(name + "set")).contains("new");
             assertThat(target.get(name + "renamed")).contains("new");
@@ -243,9 +243,9 @@ class CopyLimitsIT {
     }
 
     private static String firstFailure(AgentHarness harness) {
-        CommandReply reply = harness.order(0, COPY.order(harness, CopyStep.BEGIN));
+        CommandReply reply = harness.order(0, COPY.command(harness, CopyStep.BEGIN));
         for (int i = 0; i < 100 && reply.result() == Result.DONE; i++) {
-            reply = harness.order(0, COPY.order(harness, CopyStep.GO_ON));
+            reply = harness.order(0, COPY.command(harness, CopyStep.GO_ON));
         }
         return reply.text();
     }

@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.slotkeeper.core.protocol.CommandReply;
 import io.slotkeeper.core.protocol.CommandReply.Result;
 import io.slotkeeper.core.protocol.CopyStep;
-import io.slotkeeper.core.protocol.MoveFigures;
+import io.slotkeeper.core.protocol.MoveStats;
 import io.slotkeeper.core.protocol.MoveLimits;
-import io.slotkeeper.core.protocol.Order;
-import io.slotkeeper.core.protocol.SlotMark;
-import io.slotkeeper.core.protocol.SlotOrder;
+import io.slotkeeper.core.protocol.AgentCommand;
+import io.slotkeeper.core.protocol.SlotStateChange;
+import io.slotkeeper.core.protocol.SlotCommand;
 import io.slotkeeper.core.slot.SlotSet;
 import java.util.List;
 import java.util.stream.Stream;
@@ -30,21 +30,21 @@ record CopyOrders(SlotSet slots, int replicas) {
 
     /** Lets the target take the keys. */
     void prepare(AgentHarness harness) {
-        harness.done(1, new SlotOrder.SetSlots(List.of(new SlotMark(SlotMark.Kind.IMPORTING, slots, harness.id(0)))));
+        harness.done(1, new SlotCommand.SetSlots(List.of(new SlotStateChange(SlotStateChange.Kind.IMPORTING, slots, harness.id(0)))));
     }
 
-    Order order(AgentHarness harness, CopyStep step) {
-        return order(harness, step, 0);
+    AgentCommand command(AgentHarness harness, CopyStep step) {
+        return command(harness, step, 0);
     }
 
-    Order order(AgentHarness harness, CopyStep step, int mostKeys) {
+    AgentCommand command(AgentHarness harness, CopyStep step, int mostKeys) {
         MoveLimits limits = new MoveLimits(mostKeys, ORDER_MILLIS, 1, 0);
-        return new SlotOrder.CopySlots(slots, harness.endpoint(1), step, replicas, limits);
+        return new SlotCommand.CopySlots(slots, harness.endpoint(1), step, replicas, limits);
     }
 
     /** Begins, and goes on until few keys are left. */
     void catchUp(AgentHarness harness) {
-        harness.done(0, order(harness, CopyStep.BEGIN));
+        harness.done(0, command(harness, CopyStep.BEGIN));
         complete(harness, CopyStep.GO_ON);
     }
 
@@ -58,15 +58,15 @@ record CopyOrders(SlotSet slots, int replicas) {
     /** Why the copy cannot be finished. */
     String refusalToFinish(AgentHarness harness) {
         CommandReply reply = lastReply(harness, CopyStep.FINISH);
-        assertThat(reply.result()).as("with %s", reply.figures()).isEqualTo(Result.FAILED);
+        assertThat(reply.result()).as("with %s", reply.stats()).isEqualTo(Result.FAILED);
         return reply.text();
     }
 
     private CommandReply lastReply(AgentHarness harness, CopyStep step) {
-        return Stream.generate(() -> harness.order(0, order(harness, step)))
+        return Stream.generate(() -> harness.order(0, command(harness, step)))
                 .limit(MOST_ORDERS)
                 .filter(reply -> reply.result() != Result.DONE
-                        || MoveFigures.of(reply.figures()).left() == 0)
+                        || MoveStats.of(reply.stats()).remaining() == 0)
                 .findFirst()
                 .orElseThrow(() -> new AssertionError(step + " comes to no end"));
     }

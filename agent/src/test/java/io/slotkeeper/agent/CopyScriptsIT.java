@@ -27,7 +27,7 @@ class CopyScriptsIT {
             ask(harness, 0, "CONFIG", "SET", "lua-replicate-commands", "no");
             count(harness);
             assertThat(COPY.refusalToFinish(harness)).contains("lua-replicate-commands");
-            harness.done(0, COPY.order(harness, CopyStep.STOP));
+            harness.done(0, COPY.command(harness, CopyStep.STOP));
 
             COPY.catchUp(harness);
             count(harness);
@@ -48,13 +48,13 @@ class CopyScriptsIT {
             ask(harness, 1, "FUNCTION", "LOAD", CopySlotsIT.FUNCTION.replace("name=answers", "name=former"));
             COPY.prepare(harness);
 
-            assertThat(harness.order(0, COPY.order(harness, CopyStep.BEGIN)).text())
+            assertThat(harness.order(0, COPY.command(harness, CopyStep.BEGIN)).text())
                     .startsWith("TARGET_REFUSES: ")
                     .contains("Function answer already exists");
 
             ask(harness, 1, "FUNCTION", "DELETE", "former");
             ask(harness, 0, "ACL", "SETUSER", "default", "-function");
-            assertThat(harness.order(0, COPY.order(harness, CopyStep.BEGIN)).text())
+            assertThat(harness.order(0, COPY.command(harness, CopyStep.BEGIN)).text())
                     .startsWith("SOURCE_REFUSES: ");
 
             ask(harness, 0, "ACL", "SETUSER", "default", "+function");

@@ -6,10 +6,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.slotkeeper.core.protocol.CommandReply;
 import io.slotkeeper.core.protocol.CommandReply.Result;
 import io.slotkeeper.core.protocol.CopyStep;
-import io.slotkeeper.core.protocol.MoveFigures;
-import io.slotkeeper.core.protocol.Order;
-import io.slotkeeper.core.protocol.SlotMark;
-import io.slotkeeper.core.protocol.SlotOrder;
+import io.slotkeeper.core.protocol.MoveStats;
+import io.slotkeeper.core.protocol.AgentCommand;
+import io.slotkeeper.core.protocol.SlotStateChange;
+import io.slotkeeper.core.protocol.SlotCommand;
 import io.slotkeeper.core.slot.KeySlot;
 import io.slotkeeper.core.slot.SlotSet;
 import io.slotkeeper.local.RedisBinary;
@@ -58,10 +58,10 @@ class CopySlotsIT {
                 ask(harness, 1, "FUNCTION", "LOAD", FUNCTION.replace("answer", "known"));
             }
             COPY.prepare(harness);
-            assertThat(figures(copy(harness, CopyStep.BEGIN, 300)).left()).isPositive();
+            assertThat(figures(copy(harness, CopyStep.BEGIN, 300)).remaining()).isPositive();
             COPY.complete(harness, CopyStep.GO_ON);
             COPY.complete(harness, CopyStep.FINISH);
-            Order change = new SlotOrder.SwitchSlots(SLOTS, harness.endpoint(1), false);
+            AgentCommand change = new SlotCommand.CutOverSlots(SLOTS, harness.endpoint(1), false);
             harness.done(0, change);
             harness.done(0, change);
             harness.awaitView(1, view -> view.slots().equals(SLOTS));
@@ -72,7 +72,7 @@ class CopySlotsIT {
             assertThat(client.wrong()).as(client.toString()).isEmpty();
             assertThat(client.unexpected()).as(client.toString()).isEmpty();
             assertThat(data.differences()).isEmpty();
-            assertThat(harness.view(0).looseEnds().openSlots()).isEmpty();
+            assertThat(harness.view(0).anomalies().openSlots()).isEmpty();
             assertThat(ask(harness, 0, "DBSIZE"))
                     .as("copies, which some servers hide once the slots are another's")
                     .isEqualTo(0L);
@@ -138,7 +138,7 @@ class CopySlotsIT {
     void aCopyCanBeGivenUpAtEveryStep(RedisBinary binary) {
         try (AgentHarness harness = LooseEndsIT.formed(binary);
                 SlotData data = new SlotData(harness.redis.addresses()).fill("g", EACH, 5, 2)) {
-            assertThat(harness.order(0, COPY.order(harness, CopyStep.GO_ON)).text())
+            assertThat(harness.order(0, COPY.command(harness, CopyStep.GO_ON)).text())
                     .contains("begin anew");
             for (int steps = 0; steps < 3; steps++) {
                 COPY.prepare(harness);
@@ -147,7 +147,7 @@ class CopySlotsIT {
                     COPY.complete(harness, CopyStep.GO_ON);
                     COPY.complete(harness, CopyStep.FINISH);
                 }
-                harness.done(0, COPY.order(harness, CopyStep.STOP));
+                harness.done(0, COPY.command(harness, CopyStep.STOP));
                 purgeAll(harness, 1, 0);
                 assertThat(data.differences()).isEmpty();
                 try (RedisProbe source =
@@ -157,7 +157,7 @@ class CopySlotsIT {
                     assertThat(source.command("SET", "foo", "written")).isEqualTo("OK");
                     assertThat(target.command("DBSIZE")).isEqualTo(0L);
                 }
-                harness.awaitView(1, view -> view.looseEnds().openSlots().isEmpty());
+                harness.awaitView(1, view -> view.anomalies().openSlots().isEmpty());
             }
         }
     }
@@ -181,10 +181,10 @@ class CopySlotsIT {
     void slotsThatAPromotionHasOpenedAreClosedBeforeTheyAreCopied(RedisBinary binary) {
         try (AgentHarness harness = LooseEndsIT.formed(binary)) {
             harness.done(
-                    0, new SlotOrder.SetSlots(List.of(new SlotMark(SlotMark.Kind.MIGRATING, SLOTS, harness.id(1)))));
-            harness.awaitView(0, view -> !view.looseEnds().openSlots().isEmpty());
-            harness.done(0, COPY.order(harness, CopyStep.STOP));
-            harness.awaitView(0, view -> view.looseEnds().openSlots().isEmpty());
+                    0, new SlotCommand.SetSlots(List.of(new SlotStateChange(SlotStateChange.Kind.MIGRATING, SLOTS, harness.id(1)))));
+            harness.awaitView(0, view -> !view.anomalies().openSlots().isEmpty());
+            harness.done(0, COPY.command(harness, CopyStep.STOP));
+            harness.awaitView(0, view -> view.anomalies().openSlots().isEmpty());
         }
     }
 
@@ -199,11 +199,11 @@ class CopySlotsIT {
             harness.redis.server(0).stop();
             Files.writeString(table, Files.readString(table).replace(" 0-16383", " 0-16383" + mark));
             harness.restart(0);
-            harness.awaitView(0, view -> view.looseEnds().open().contains(100));
+            harness.awaitView(0, view -> view.anomalies().open().contains(100));
 
-            harness.done(0, COPY.order(harness, CopyStep.STOP));
+            harness.done(0, COPY.command(harness, CopyStep.STOP));
 
-            harness.awaitView(0, view -> view.looseEnds().openSlots().isEmpty());
+            harness.awaitView(0, view -> view.anomalies().openSlots().isEmpty());
         }
     }
 
@@ -221,14 +221,14 @@ class CopySlotsIT {
                     "CLUSTER", "SETSLOT", slot, "MIGRATING", harness.id(1).hex());
             target.command("ASKING");
             target.command("SET", key, "written by a client that was sent here");
-            CommandReply reply = harness.order(0, COPY.order(harness, CopyStep.STOP));
+            CommandReply reply = harness.order(0, COPY.command(harness, CopyStep.STOP));
             assertThat(reply.result()).isEqualTo(Result.FAILED);
             assertThat(reply.text()).startsWith("MOVED_BY_HAND: ");
 
             target.command("ASKING");
             assertThat(target.command("DEL", key)).isEqualTo(1L);
-            harness.done(0, COPY.order(harness, CopyStep.STOP));
-            harness.awaitView(0, view -> view.looseEnds().openSlots().isEmpty());
+            harness.done(0, COPY.command(harness, CopyStep.STOP));
+            harness.awaitView(0, view -> view.anomalies().openSlots().isEmpty());
         }
     }
 
@@ -243,7 +243,7 @@ class CopySlotsIT {
             assertThat(ask(harness, 1, "FLUSHALL")).isEqualTo("OK");
             // The server may tell that a moment after its answer.
             Awaitility.await()
-                    .until(() -> harness.order(0, COPY.order(harness, CopyStep.GO_ON))
+                    .until(() -> harness.order(0, COPY.command(harness, CopyStep.GO_ON))
                                     .result()
                             == Result.FAILED);
             assertThat(data.differences()).isEmpty();
@@ -263,13 +263,13 @@ class CopySlotsIT {
             copy(harness, CopyStep.BEGIN, 50);
             for (int i = 0; i < 12; i++) {
                 AgentHarness.get(harness.vertx.timer(300));
-                assertThat(figures(copy(harness, CopyStep.GO_ON, 50)).left()).isPositive();
+                assertThat(figures(copy(harness, CopyStep.GO_ON, 50)).remaining()).isPositive();
             }
             COPY.complete(harness, CopyStep.GO_ON);
             COPY.complete(harness, CopyStep.FINISH);
             assertThat(ask(harness, 1, "FLUSHALL")).isEqualTo("OK");
             Awaitility.await()
-                    .until(() -> harness.order(0, COPY.order(harness, CopyStep.GO_ON))
+                    .until(() -> harness.order(0, COPY.command(harness, CopyStep.GO_ON))
                                     .result()
                             == Result.FAILED);
             assertThat(data.differences()).isEmpty();
@@ -314,10 +314,10 @@ class CopySlotsIT {
             }
             COPY.catchUp(harness);
             COPY.complete(harness, CopyStep.FINISH);
-            harness.done(0, new SlotOrder.SwitchSlots(SLOTS, harness.endpoint(1), false));
+            harness.done(0, new SlotCommand.CutOverSlots(SLOTS, harness.endpoint(1), false));
             long over = written + (LIVES_MILLIS + 20) * 1_000_000L;
             AgentHarness.get(harness.vertx.timer(Math.max(1, (over - System.nanoTime()) / 1_000_000)));
-            assertThat(figures(harness.done(0, purge(harness, 1))).left()).isZero();
+            assertThat(figures(harness.done(0, purge(harness, 1))).remaining()).isZero();
             assertThat(source.command("DBSIZE")).isEqualTo(0L);
         }
     }
@@ -330,7 +330,7 @@ class CopySlotsIT {
             COPY.prepare(harness);
             COPY.catchUp(harness);
             COPY.complete(harness, CopyStep.FINISH);
-            Order change = new SlotOrder.SwitchSlots(SLOTS, harness.endpoint(1), true);
+            AgentCommand change = new SlotCommand.CutOverSlots(SLOTS, harness.endpoint(1), true);
             harness.redis.server(1).kill9();
             harness.done(0, change);
             harness.awaitView(0, view -> view.slots().equals(SlotSet.all().minus(SLOTS)));
@@ -339,21 +339,21 @@ class CopySlotsIT {
     }
 
     private static CommandReply copy(AgentHarness harness, CopyStep step, int keys) {
-        return harness.done(0, COPY.order(harness, step, keys));
+        return harness.done(0, COPY.command(harness, step, keys));
     }
 
-    private static Order purge(AgentHarness harness, int owner) {
-        return new SlotOrder.PurgeSlots(SLOTS, harness.id(owner), 250);
+    private static AgentCommand purge(AgentHarness harness, int owner) {
+        return new SlotCommand.PurgeSlots(SLOTS, harness.id(owner), 250);
     }
 
     private static void purgeAll(AgentHarness harness, int node, int owner) {
         boolean empty = IntStream.range(0, 100)
                 .anyMatch(
-                        i -> figures(harness.done(node, purge(harness, owner))).left() == 0);
+                        i -> figures(harness.done(node, purge(harness, owner))).remaining() == 0);
         assertThat(empty).isTrue();
     }
 
-    private static MoveFigures figures(CommandReply reply) {
-        return MoveFigures.of(reply.figures());
+    private static MoveStats figures(CommandReply reply) {
+        return MoveStats.of(reply.stats());
     }
 }

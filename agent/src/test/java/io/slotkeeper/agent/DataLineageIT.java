@@ -3,15 +3,15 @@ package io.slotkeeper.agent;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.slotkeeper.core.lease.LineageNote;
+import io.slotkeeper.core.lease.HistoryMarker;
 import io.slotkeeper.core.protocol.CommandReply;
 import io.slotkeeper.core.protocol.DataReport;
-import io.slotkeeper.core.protocol.HistoryPoint;
-import io.slotkeeper.core.protocol.Lineage;
+import io.slotkeeper.core.protocol.ReplicationPosition;
+import io.slotkeeper.core.protocol.ReplicationHistory;
 import io.slotkeeper.core.protocol.NodeConfig;
-import io.slotkeeper.core.protocol.NodeView;
-import io.slotkeeper.core.protocol.Order;
-import io.slotkeeper.core.protocol.SlotOrder;
+import io.slotkeeper.core.protocol.ReportedNodeState;
+import io.slotkeeper.core.protocol.AgentCommand;
+import io.slotkeeper.core.protocol.SlotCommand;
 import io.slotkeeper.core.slot.SlotSet;
 import io.slotkeeper.local.RedisBinary;
 import io.slotkeeper.local.RedisServerOptions;
@@ -41,17 +41,17 @@ class DataLineageIT {
     void anOldFileDoesNotPassForNewData(boolean appendOnly) throws IOException {
         try (AgentHarness harness = AgentHarness.of(BINARY, 2, options -> options.withPersistence(appendOnly))) {
             harness.formPair();
-            assumeTrue(harness.awaitData(0, data -> true).lineage().isPresent(), "this server has no functions");
-            Lineage old = written(harness, "old");
+            assumeTrue(harness.awaitData(0, data -> true).history().isPresent(), "this server has no functions");
+            ReplicationHistory old = written(harness, "old");
             if (!appendOnly) {
                 command(harness, 0, "SAVE");
             }
             Path directory = harness.redis.server(0).options().directory();
             copy(directory, backup);
-            Lineage newer = written(harness, "new");
+            ReplicationHistory newer = written(harness, "new");
             assertThat(newer.covers(old)).isTrue();
             DataReport replica =
-                    harness.awaitData(1, data -> data.lineage().orElseThrow().covers(newer));
+                    harness.awaitData(1, data -> data.history().orElseThrow().covers(newer));
 
             String former = harness.view(0).runId();
             harness.redis.server(0).kill9();
@@ -59,9 +59,9 @@ class DataLineageIT {
             harness.redis.server(0).restart();
             DataReport back = harness.awaitData(0, data -> !data.runId().equals(former));
 
-            assertThat(back.lineage().orElseThrow().covers(replica.lineage().orElseThrow()))
+            assertThat(back.history().orElseThrow().covers(replica.history().orElseThrow()))
                     .isFalse();
-            assertThat(replica.lineage().orElseThrow().covers(back.lineage().orElseThrow()))
+            assertThat(replica.history().orElseThrow().covers(back.history().orElseThrow()))
                     .isTrue();
         }
     }
@@ -71,19 +71,19 @@ class DataLineageIT {
     void theNoteOfAnotherShardIsNotBuiltOn() {
         try (AgentHarness harness = AgentHarness.of(BINARY, 2)) {
             harness.formPair();
-            assumeTrue(harness.awaitData(0, data -> true).lineage().isPresent(), "this server has no functions");
+            assumeTrue(harness.awaitData(0, data -> true).history().isPresent(), "this server has no functions");
             written(harness, "first");
-            Lineage own = written(harness, "second");
-            Lineage foreign = Lineage.NONE.reached("f".repeat(40), 1, own.election() + 9);
+            ReplicationHistory own = written(harness, "second");
+            ReplicationHistory foreign = ReplicationHistory.NONE.advancedTo("f".repeat(40), 1, own.election() + 9);
 
-            command(harness, 0, LineageNote.command(foreign).toArray(String[]::new));
-            NodeView then = harness.done(0, new Order.Report()).report().view().orElseThrow();
+            command(harness, 0, HistoryMarker.command(foreign).toArray(String[]::new));
+            ReportedNodeState then = harness.done(0, new AgentCommand.Report()).report().nodeState().orElseThrow();
             command(harness, 0, "SET", "k", "later");
 
-            HistoryPoint place = HistoryPoint.of(then.replicationId(), then.offset());
-            Lineage next = harness.awaitData(
-                            0, data -> data.lineage().orElseThrow().isPast(place))
-                    .lineage()
+            ReplicationPosition place = ReplicationPosition.of(then.replicationId(), then.offset());
+            ReplicationHistory next = harness.awaitData(
+                            0, data -> data.history().orElseThrow().isPast(place))
+                    .history()
                     .orElseThrow();
             assertThat(next.election()).isEqualTo(own.election());
             assertThat(next.points()).doesNotContainAnyElementsOf(foreign.points());
@@ -97,11 +97,11 @@ class DataLineageIT {
                         AgentHarness.of(BINARY, 2, options -> options.withLine("replica-serve-stale-data no"));
                 RedisProbe replica = new RedisProbe(harness.redis.addresses().get(1))) {
             harness.formPair();
-            assumeTrue(harness.awaitData(0, data -> true).lineage().isPresent(), "this server has no functions");
-            Lineage written = written(harness, "only");
+            assumeTrue(harness.awaitData(0, data -> true).history().isPresent(), "this server has no functions");
+            ReplicationHistory written = written(harness, "only");
             harness.awaitView(1, view -> view.keys() == 100);
             harness.awaitData(
-                    1, data -> data.lineage().filter(own -> own.covers(written)).isPresent());
+                    1, data -> data.history().filter(own -> own.covers(written)).isPresent());
             harness.redis.server(0).kill9();
             harness.awaitView(1, view -> !view.linkUp());
 
@@ -109,7 +109,7 @@ class DataLineageIT {
             harness.startAgent(AgentOptions.of("a2", harness.options(1).redis()));
 
             assertThat(harness.awaitView(2, view -> true).keys()).isEqualTo(100);
-            assertThat(harness.awaitData(2, data -> true).lineage()).get().matches(own -> own.covers(written));
+            assertThat(harness.awaitData(2, data -> true).history()).get().matches(own -> own.covers(written));
             assertThat(replica.config("replica-serve-stale-data")).isEqualTo("no");
         }
     }
@@ -119,26 +119,26 @@ class DataLineageIT {
     void aPrimaryWithAPlainRedisConfHoldsBackCopiesFromItsFirstReportOn() {
         try (AgentHarness harness = new AgentHarness(BINARY, 1, RedisServerOptions::withRedisDefaults)) {
             startWithoutLease(harness);
-            harness.done(0, new Order.Configure(NodeConfig.REQUIRED));
-            harness.done(0, new SlotOrder.AssignSlots(SlotSet.all(), 1));
+            harness.done(0, new AgentCommand.Configure(NodeConfig.REQUIRED));
+            harness.done(0, new SlotCommand.AssignSlots(SlotSet.all(), 1));
 
-            assertThat(firstViewAfterRestart(harness).syncHeld()).isTrue();
-            assertThat(firstViewAfterRestart(harness).syncHeld())
+            assertThat(firstViewAfterRestart(harness).fullSyncBlocked()).isTrue();
+            assertThat(firstViewAfterRestart(harness).fullSyncBlocked())
                     .as("with no order between")
                     .isTrue();
 
             harness.redis.server(0).kill9();
-            harness.order(0, new Order.Release(NodeConfig.DEFAULTS));
-            assertThat(firstViewAfterRestart(harness).syncHeld())
+            harness.order(0, new AgentCommand.Release(NodeConfig.DEFAULTS));
+            assertThat(firstViewAfterRestart(harness).fullSyncBlocked())
                     .as("once handed back")
                     .isFalse();
 
             // An agent that has started with its node is no wiser than this one, until a leader speaks.
-            CommandReply configured = harness.done(0, new Order.Configure(NodeConfig.REQUIRED));
-            assertThat(configured.report().view().orElseThrow().syncHeld()).isTrue();
-            assertThat(harness.done(0, new Order.Report())
+            CommandReply configured = harness.done(0, new AgentCommand.Configure(NodeConfig.REQUIRED));
+            assertThat(configured.report().nodeState().orElseThrow().fullSyncBlocked()).isTrue();
+            assertThat(harness.done(0, new AgentCommand.Report())
                             .report()
-                            .view()
+                            .nodeState()
                             .orElseThrow()
                             .config()
                             .syncDelaySeconds())
@@ -151,8 +151,8 @@ class DataLineageIT {
     void aLeaseSaysAsWellThatSlotkeeperIsInCharge() {
         try (AgentHarness harness = new AgentHarness(BINARY, 1, RedisServerOptions::withRedisDefaults)) {
             startWithoutLease(harness);
-            harness.done(0, new SlotOrder.AssignSlots(SlotSet.all(), 1));
-            assertThat(firstViewAfterRestart(harness).syncHeld()).isFalse();
+            harness.done(0, new SlotCommand.AssignSlots(SlotSet.all(), 1));
+            assertThat(firstViewAfterRestart(harness).fullSyncBlocked()).isFalse();
 
             harness.granting = true;
 
@@ -166,12 +166,12 @@ class DataLineageIT {
         harness.awaitView(0, view -> true);
     }
 
-    private static NodeView firstViewAfterRestart(AgentHarness harness) {
+    private static ReportedNodeState firstViewAfterRestart(AgentHarness harness) {
         String former = harness.view(0).runId();
         harness.restart(0);
         String next = harness.awaitView(0, view -> !view.runId().equals(former)).runId();
         return harness.heard(0).stream()
-                .flatMap(heard -> heard.report().view().stream())
+                .flatMap(heard -> heard.report().nodeState().stream())
                 .filter(view -> view.runId().equals(next))
                 .findFirst()
                 .orElseThrow();
@@ -185,8 +185,8 @@ class DataLineageIT {
             command(harness, 1, "CONFIG", "SET", "masterauth", "wrong-secret");
             command(harness, 0, "CLIENT", "KILL", "TYPE", "replica");
 
-            DataReport told = harness.awaitData(1, data -> !data.linkTrouble().isEmpty());
-            assertThat(told.linkTrouble()).contains("masterauth").doesNotContain("wrong-secret");
+            DataReport told = harness.awaitData(1, data -> !data.linkDownReason().isEmpty());
+            assertThat(told.linkDownReason()).contains("masterauth").doesNotContain("wrong-secret");
         }
     }
 
@@ -194,23 +194,23 @@ class DataLineageIT {
     void settingsThatDefeatTheSyncGuardArePutRightAndWatched() {
         try (AgentHarness harness = AgentHarness.of(BINARY, 1)) {
             harness.awaitView(0, view -> true);
-            harness.done(0, new Order.Configure(NodeConfig.REQUIRED));
-            harness.awaitView(0, NodeView::configured);
+            harness.done(0, new AgentCommand.Configure(NodeConfig.REQUIRED));
+            harness.awaitView(0, ReportedNodeState::configured);
             command(harness, 0, "CONFIG", "SET", "replica-ignore-maxmemory", "no");
             harness.awaitView(0, view -> !view.configured());
-            harness.done(0, new Order.Configure(NodeConfig.REQUIRED));
-            harness.awaitView(0, NodeView::configured);
+            harness.done(0, new AgentCommand.Configure(NodeConfig.REQUIRED));
+            harness.awaitView(0, ReportedNodeState::configured);
         }
     }
 
     /** The lineage once it says that these writes are in the data. */
-    private static Lineage written(AgentHarness harness, String value) {
-        Lineage before = harness.awaitData(0, data -> true).lineage().orElseThrow();
+    private static ReplicationHistory written(AgentHarness harness, String value) {
+        ReplicationHistory before = harness.awaitData(0, data -> true).history().orElseThrow();
         for (int i = 0; i < 100; i++) {
             command(harness, 0, "SET", "k" + i, value);
         }
-        return harness.awaitData(0, data -> !data.lineage().orElseThrow().equals(before))
-                .lineage()
+        return harness.awaitData(0, data -> !data.history().orElseThrow().equals(before))
+                .history()
                 .orElseThrow();
     }
 

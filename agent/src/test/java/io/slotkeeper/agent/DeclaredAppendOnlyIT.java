@@ -5,9 +5,9 @@ import static org.awaitility.Awaitility.await;
 
 import io.slotkeeper.core.protocol.CommandReply;
 import io.slotkeeper.core.protocol.Declared;
-import io.slotkeeper.core.protocol.NodeView;
-import io.slotkeeper.core.protocol.Order;
-import io.slotkeeper.core.protocol.SlotOrder;
+import io.slotkeeper.core.protocol.ReportedNodeState;
+import io.slotkeeper.core.protocol.AgentCommand;
+import io.slotkeeper.core.protocol.SlotCommand;
 import io.slotkeeper.core.slot.SlotSet;
 import io.slotkeeper.local.RedisBinary;
 import io.slotkeeper.testkit.RedisProbe;
@@ -30,10 +30,10 @@ class DeclaredAppendOnlyIT {
     @BeforeEach
     void writeAndRestart() {
         harness.awaitView(0, view -> true);
-        harness.done(0, new SlotOrder.AssignSlots(SlotSet.all(), 1));
-        String former = harness.awaitView(0, NodeView::clusterOk).runId();
+        harness.done(0, new SlotCommand.AssignSlots(SlotSet.all(), 1));
+        String former = harness.awaitView(0, ReportedNodeState::clusterOk).runId();
         command("SET", "key", "value");
-        harness.done(0, new Order.Declare(APPENDS, true));
+        harness.done(0, new AgentCommand.Declare(APPENDS, true));
         awaitFile();
         harness.restart(0);
         harness.awaitView(0, view -> !view.runId().equals(former));
@@ -46,10 +46,10 @@ class DeclaredAppendOnlyIT {
 
     @Test
     void theFileIsLeftUntilTheServerHasReadIt() {
-        CommandReply toldAgain = harness.order(0, new Order.Declare(APPENDS, false));
+        CommandReply toldAgain = harness.order(0, new AgentCommand.Declare(APPENDS, false));
         assertThat(toldAgain.text()).contains("without reading its append-only file");
         // Nor does that stand in the way of other declarations.
-        harness.done(0, new Order.Declare(APPENDS.with(Declared.SETTING + "hz", Optional.of("20")), true));
+        harness.done(0, new AgentCommand.Declare(APPENDS.with(Declared.SETTING + "hz", Optional.of("20")), true));
 
         RedisServer plain = harness.redis.server(0);
         plain.close();
@@ -62,11 +62,11 @@ class DeclaredAppendOnlyIT {
 
     @Test
     void whoSwitchesItOnByHandEndsTheComplaint() {
-        assertThat(harness.order(0, new Order.Declare(APPENDS, false)).text()).isNotEmpty();
+        assertThat(harness.order(0, new AgentCommand.Declare(APPENDS, false)).text()).isNotEmpty();
 
         command("CONFIG", "SET", "appendonly", "yes");
 
-        assertThat(harness.order(0, new Order.Declare(APPENDS, false)).text()).isEmpty();
+        assertThat(harness.order(0, new AgentCommand.Declare(APPENDS, false)).text()).isEmpty();
     }
 
     private void awaitFile() {

@@ -3,7 +3,7 @@ package io.slotkeeper.agent;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.slotkeeper.agent.declare.DeclaredKeeper;
+import io.slotkeeper.agent.declare.DeclaredReconciler;
 import io.slotkeeper.agent.node.ClientConnection;
 import io.slotkeeper.agent.node.NodeState;
 import io.slotkeeper.agent.node.SideConnection;
@@ -11,7 +11,7 @@ import io.slotkeeper.agent.order.Outcome;
 import io.slotkeeper.core.protocol.Declared;
 import io.slotkeeper.core.protocol.NodeCondition;
 import io.slotkeeper.core.protocol.NodeProblem;
-import io.slotkeeper.core.protocol.Order;
+import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.ProcessState;
 import io.slotkeeper.testkit.RedisProbe;
 import io.vertx.core.Context;
@@ -33,7 +33,7 @@ class DeclaredKeeperIT {
     private final AgentHarness harness =
             AgentHarness.of(AgentHarness.serverOrSkip("Redis 7", server -> server.major() >= 7), 1);
     private final Context context = harness.vertx.getOrCreateContext();
-    private final DeclaredKeeper keeper = new DeclaredKeeper(
+    private final DeclaredReconciler keeper = new DeclaredReconciler(
             new ClientConnection(harness.vertx, harness.options(0)),
             new SideConnection(harness.vertx, harness.options(0)),
             Optional.empty());
@@ -43,7 +43,7 @@ class DeclaredKeeperIT {
         NodeState state =
                 new NodeState(ProcessState.UP, 0, 0, NodeProblem.NONE, Optional.of(harness.awaitView(0, view -> true)));
         call(() -> {
-            keeper.stateRead(state);
+            keeper.onStateRead(state);
             return Future.succeededFuture();
         });
     }
@@ -106,12 +106,12 @@ class DeclaredKeeperIT {
         assertThat(check("other", "on +get")).isEqualTo(Outcome.DONE);
         assertThat(check("app", "on +gte").text()).contains("+gte");
         assertThat(check("app", "on (~a +set").text()).contains("parenthesis");
-        assertThat(check("default", "on +get").figures()).containsKey(Order.CheckUser.AGENT_USER);
+        assertThat(check("default", "on +get").stats()).containsKey(AgentCommand.CheckUser.AGENT_USER);
         assertThat(command("ACL", "LIST")).isEqualTo(before);
     }
 
     private Outcome check(String user, String rules) {
-        return call(() -> keeper.queries().check(new Order.CheckUser(user, rules)));
+        return call(() -> keeper.queries().check(new AgentCommand.CheckUser(user, rules)));
     }
 
     private static Declared library(String version) {
@@ -123,7 +123,7 @@ class DeclaredKeeperIT {
 
     private Map<String, String> changedByHand() {
         NodeCondition plain = NodeCondition.of("a0", "i", Optional.empty(), Optional.empty(), Optional.empty());
-        return call(() -> keeper.look().map(looked -> keeper.addTo(plain).changedByHand()));
+        return call(() -> keeper.checkDrift().map(looked -> keeper.addTo(plain).manualChanges()));
     }
 
     private <T> T call(Supplier<Future<T>> work) {

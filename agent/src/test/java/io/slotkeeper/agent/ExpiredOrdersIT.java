@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.slotkeeper.core.protocol.CommandReply;
 import io.slotkeeper.core.protocol.CommandReply.Result;
 import io.slotkeeper.core.protocol.Guard;
-import io.slotkeeper.core.protocol.NodeView;
-import io.slotkeeper.core.protocol.Order;
-import io.slotkeeper.core.protocol.SlotOrder;
+import io.slotkeeper.core.protocol.ReportedNodeState;
+import io.slotkeeper.core.protocol.AgentCommand;
+import io.slotkeeper.core.protocol.SlotCommand;
 import io.slotkeeper.core.slot.SlotSet;
 import io.slotkeeper.local.RedisBinary;
 import io.vertx.core.Future;
@@ -30,11 +30,11 @@ class ExpiredOrdersIT {
     @Test
     void aPrimaryKeepsItsSlotsAndKeys() {
         harness.awaitView(0, view -> true);
-        harness.done(0, new SlotOrder.AssignSlots(SlotSet.all(), 1));
-        harness.awaitView(0, NodeView::clusterOk);
+        harness.done(0, new SlotCommand.AssignSlots(SlotSet.all(), 1));
+        harness.awaitView(0, ReportedNodeState::clusterOk);
         CopySlotsIT.ask(harness, 0, "SET", "only", "copy");
 
-        NodeView after = outlast(new Order.Yield());
+        ReportedNodeState after = outlast(new AgentCommand.Yield());
 
         assertThat(after.slots()).isEqualTo(SlotSet.all());
         assertThat(after.keys()).isOne();
@@ -44,20 +44,20 @@ class ExpiredOrdersIT {
     void aPrimaryTakesNeitherSlotsNorAnEpoch() {
         long epoch = harness.awaitView(0, view -> true).configEpoch();
 
-        NodeView after = outlast(new SlotOrder.TakeSlots(SlotSet.parse("0-9")));
+        ReportedNodeState after = outlast(new SlotCommand.TakeSlots(SlotSet.parse("0-9")));
 
         assertThat(after.slots()).isEqualTo(SlotSet.empty());
         assertThat(after.configEpoch()).isEqualTo(epoch);
     }
 
-    private NodeView outlast(Order order) {
+    private ReportedNodeState outlast(AgentCommand command) {
         harness.redis.server(0).sigstop();
         long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(300);
-        Future<CommandReply> reply = harness.send(0, order, new Guard(1, "s1", 1, deadline));
+        Future<CommandReply> reply = harness.send(0, command, new Guard(1, "s1", 1, deadline));
         Awaitility.await().until(() -> System.nanoTime() - deadline > 0);
         harness.redis.server(0).sigcont();
 
         assertThat(AgentHarness.get(reply).result()).isNotEqualTo(Result.DONE);
-        return harness.done(0, new Order.Report()).report().view().orElseThrow();
+        return harness.done(0, new AgentCommand.Report()).report().nodeState().orElseThrow();
     }
 }

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.protocol.CommandReply.Result;
-import io.slotkeeper.core.protocol.NodeView;
-import io.slotkeeper.core.protocol.Order;
-import io.slotkeeper.core.protocol.SlotOrder;
+import io.slotkeeper.core.protocol.ReportedNodeState;
+import io.slotkeeper.core.protocol.AgentCommand;
+import io.slotkeeper.core.protocol.SlotCommand;
 import io.slotkeeper.core.slot.SlotSet;
 import io.slotkeeper.local.HashTags;
 import io.slotkeeper.local.RedisBinary;
@@ -27,7 +27,7 @@ class FormerTargetIT {
     @BeforeEach
     void form() {
         harness = LooseEndsIT.formedWithReplicas(AgentHarness.serverOrSkip("Valkey", RedisBinary::isValkey));
-        harness.done(0, new SlotOrder.SwitchSlots(OWN, harness.endpoint(1), false));
+        harness.done(0, new SlotCommand.CutOverSlots(OWN, harness.endpoint(1), false));
         harness.awaitView(1, view -> view.clusterOk() && !view.fenced());
         try (RedisProbe target = new RedisProbe(harness.redis.server(1).address())) {
             target.command("SET", "{" + HashTags.forSlot(8) + "}", "own");
@@ -49,9 +49,9 @@ class FormerTargetIT {
     void oneThatStaysFencedStopsImportingWithoutItsReplica() {
         harness.redis.server(3).sigstop();
         harness.granting = false;
-        harness.done(1, new Order.Fence());
+        harness.done(1, new AgentCommand.Fence());
 
-        NodeView after = harness.awaitView(1, FormerTargetIT::isUnmarked);
+        ReportedNodeState after = harness.awaitView(1, FormerTargetIT::isUnmarked);
 
         assertThat(after.slots()).isEqualTo(OWN);
         assertThat(after.keys()).isEqualTo(2);
@@ -59,30 +59,30 @@ class FormerTargetIT {
 
     @Test
     void oneThatWasTakenOutGivesUpSlotsAndMarksForItsOwnClusterOnly() {
-        Order ofAnother = new Order.Disclaim(List.of(new NodeId("f".repeat(40))));
+        AgentCommand ofAnother = new AgentCommand.DropSlotClaims(List.of(new NodeId("f".repeat(40))));
         assertThat(harness.order(1, ofAnother).result()).isEqualTo(Result.FAILED);
         assertThat(harness.view(1).slots()).isEqualTo(OWN);
 
-        harness.done(1, new Order.Disclaim(List.of(harness.id(0))));
-        harness.done(1, new Order.Disclaim(List.of(harness.id(0))));
+        harness.done(1, new AgentCommand.DropSlotClaims(List.of(harness.id(0))));
+        harness.done(1, new AgentCommand.DropSlotClaims(List.of(harness.id(0))));
 
-        NodeView after = harness.awaitView(1, view -> view.slots().isEmpty() && isUnmarked(view));
+        ReportedNodeState after = harness.awaitView(1, view -> view.slots().isEmpty() && isUnmarked(view));
         assertThat(after.keys()).isEqualTo(2);
     }
 
     @Test
     void oneThatDisownsASlotKeepsItsKeys() {
-        Order disown = new SlotOrder.DisownSlots(SlotSet.parse("8,9000"));
+        AgentCommand disown = new SlotCommand.DisownSlots(SlotSet.parse("8,9000"));
 
         harness.done(1, disown);
         harness.done(1, disown);
 
-        NodeView after = harness.awaitView(1, view -> !view.slots().contains(8));
+        ReportedNodeState after = harness.awaitView(1, view -> !view.slots().contains(8));
         assertThat(after.slots()).isEqualTo(OWN.minus(SlotSet.parse("8")));
         assertThat(after.keys()).isEqualTo(2);
     }
 
-    private static boolean isUnmarked(NodeView view) {
-        return view.looseEnds().open().isEmpty();
+    private static boolean isUnmarked(ReportedNodeState view) {
+        return view.anomalies().open().isEmpty();
     }
 }

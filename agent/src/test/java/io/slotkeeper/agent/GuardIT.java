@@ -9,10 +9,10 @@ import io.slotkeeper.core.protocol.DrillFault;
 import io.slotkeeper.core.protocol.DrillPermission;
 import io.slotkeeper.core.protocol.LeaseTiming;
 import io.slotkeeper.core.protocol.NodeRole;
-import io.slotkeeper.core.protocol.NodeView;
-import io.slotkeeper.core.protocol.Order;
+import io.slotkeeper.core.protocol.ReportedNodeState;
+import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.ProcessState;
-import io.slotkeeper.core.protocol.Resumed;
+import io.slotkeeper.core.protocol.ResumePoint;
 import io.slotkeeper.core.protocol.SyncGuard;
 import io.slotkeeper.core.slot.SlotSet;
 import io.slotkeeper.local.RedisBinary;
@@ -44,7 +44,7 @@ class GuardIT {
 
             assertThat(harness.heard(0))
                     .noneMatch(heard ->
-                            heard.report().view().filter(NodeView::fenced).isPresent());
+                            heard.report().nodeState().filter(ReportedNodeState::fenced).isPresent());
         }
     }
 
@@ -56,10 +56,10 @@ class GuardIT {
             AgentHarness.get(harness.agents.get(1).stop());
             harness.granting = false;
             long start = System.nanoTime();
-            harness.awaitView(0, NodeView::fenced);
+            harness.awaitView(0, ReportedNodeState::fenced);
 
             assertThat(Duration.ofNanos(System.nanoTime() - start)).isLessThan(Duration.ofSeconds(5));
-            assertThat(harness.order(0, new Order.Unfence()).result()).isEqualTo(Result.FAILED);
+            assertThat(harness.order(0, new AgentCommand.Unfence()).result()).isEqualTo(Result.FAILED);
             harness.granting = true;
             harness.awaitView(0, view -> !view.fenced());
         }
@@ -72,9 +72,9 @@ class GuardIT {
                 RedisProbe probe = new RedisProbe(harness.redis.server(0).address())) {
             harness.formPair();
             probe.command("CONFIG", "SET", "min-replicas-max-lag", "0");
-            harness.done(0, new Order.Fence());
+            harness.done(0, new AgentCommand.Fence());
             assertThatThrownBy(() -> probe.command("SET", "foo", "bar")).hasMessageContaining("NOREPLICAS");
-            harness.awaitView(0, NodeView::fenced);
+            harness.awaitView(0, ReportedNodeState::fenced);
         }
     }
 
@@ -85,7 +85,7 @@ class GuardIT {
                 RedisProbe probe = new RedisProbe(harness.redis.server(0).address())) {
             harness.lease = PATIENT;
             harness.formPair();
-            harness.done(0, new Order.Fence());
+            harness.done(0, new AgentCommand.Fence());
             String held = SyncGuard.FENCED.value();
             Awaitility.await().until(() -> probe.config("repl-diskless-sync-delay"), held::equals);
 
@@ -103,16 +103,16 @@ class GuardIT {
             harness.formPair();
             harness.granting = false;
             AgentHarness.get(harness.vertx.timer(1500));
-            Order order = new Order.Promote(SlotSet.all(), 0, "", LeaseTiming.defaults());
-            CommandReply refused = harness.order(1, order);
+            AgentCommand command = new AgentCommand.Promote(SlotSet.all(), 0, "", LeaseTiming.defaults());
+            CommandReply refused = harness.order(1, command);
 
             assertThat(refused.result()).isEqualTo(Result.REFUSED_PROMISED);
-            harness.awaitView(0, NodeView::fenced);
+            harness.awaitView(0, ReportedNodeState::fenced);
             assertThat(harness.promoted(1, "").result()).isEqualTo(Result.DONE);
             assertThat(harness.awaitView(1, view -> view.role() == NodeRole.PRIMARY)
-                            .resumed())
+                            .resumePoint())
                     .as("the end of a dump: it was a primary at its start, and a replica since")
-                    .isEqualTo(Resumed.UNKNOWN);
+                    .isEqualTo(ResumePoint.UNKNOWN);
         }
     }
 
@@ -122,34 +122,34 @@ class GuardIT {
         try (AgentHarness harness = AgentHarness.of(BINARY, 2)) {
             harness.lease = PATIENT;
             harness.formPair();
-            harness.await(0, report -> report.guarding().guards());
+            harness.await(0, report -> report.guardStatus().enforcesLease());
             harness.granting = false;
             AgentHarness.get(harness.agents.get(1).stop());
-            harness.awaitView(0, NodeView::fenced);
+            harness.awaitView(0, ReportedNodeState::fenced);
             CopySlotsIT.ask(harness, 1, "CLUSTER", "FAILOVER", "TAKEOVER");
             harness.awaitView(0, view -> view.fenced() && view.role() == NodeRole.REPLICA);
 
             CommandReply reply = harness.promoted(
-                    0, new Order.Promote(SlotSet.all(), 0, harness.view(1).runId(), LeaseTiming.ofLease(10_000)));
+                    0, new AgentCommand.Promote(SlotSet.all(), 0, harness.view(1).runId(), LeaseTiming.ofLease(10_000)));
 
             assertThat(reply.result()).as(reply.text()).isEqualTo(Result.DONE);
-            assertThat(reply.report().view().orElseThrow().fenced()).isFalse();
+            assertThat(reply.report().nodeState().orElseThrow().fenced()).isFalse();
         }
     }
 
     @Test
     void stoppedNodeIsKilledOnlyAsTheProcessThatIsMeant() {
         try (AgentHarness harness = AgentHarness.of(BINARY, 1)) {
-            NodeView view = harness.awaitView(0, v -> true);
-            harness.await(0, report -> report.guarding().canKill());
+            ReportedNodeState view = harness.awaitView(0, v -> true);
+            harness.await(0, report -> report.guardStatus().canKill());
             harness.redis.server(0).sigstop();
             harness.await(0, report -> report.process() == ProcessState.HUNG);
 
-            assertThat(harness.order(0, new Order.KillNode("another")).text()).contains("another process");
-            assertThat(harness.order(0, new Order.KillNode(view.runId())).result())
+            assertThat(harness.order(0, new AgentCommand.KillNode("another")).text()).contains("another process");
+            assertThat(harness.order(0, new AgentCommand.KillNode(view.runId())).result())
                     .isEqualTo(Result.DONE);
             harness.await(0, report -> report.process() == ProcessState.GONE);
-            assertThat(harness.order(0, new Order.KillNode(view.runId())).result())
+            assertThat(harness.order(0, new AgentCommand.KillNode(view.runId())).result())
                     .isEqualTo(Result.DONE);
         }
     }
@@ -157,9 +157,9 @@ class GuardIT {
     @Test
     void drillsAreRefusedUnlessAllowed() {
         try (AgentHarness harness = AgentHarness.of(BINARY, 1)) {
-            NodeView view = harness.awaitView(0, v -> true);
-            harness.await(0, report -> report.guarding().canKill());
-            CommandReply reply = harness.order(0, new Order.Drill(DrillFault.CRASH, view.runId(), 0, false));
+            ReportedNodeState view = harness.awaitView(0, v -> true);
+            harness.await(0, report -> report.guardStatus().canKill());
+            CommandReply reply = harness.order(0, new AgentCommand.Drill(DrillFault.CRASH, view.runId(), 0, false));
 
             assertThat(reply.result()).isEqualTo(Result.FAILED);
             assertThat(reply.text()).contains("--allow-drills");
@@ -171,20 +171,20 @@ class GuardIT {
     void aHangEndsByItselfAndACrashKills() {
         try (AgentHarness harness = new AgentHarness(BINARY, 1, UnaryOperator.identity())) {
             harness.startAgent(harness.options(0).withDrills(DrillPermission.SHARED_PROCESS));
-            NodeView view = harness.awaitView(0, v -> true);
-            harness.await(0, report -> report.guarding().canKill());
-            assertThat(harness.order(0, new Order.Drill(DrillFault.CRASH, "another", 0, false))
+            ReportedNodeState view = harness.awaitView(0, v -> true);
+            harness.await(0, report -> report.guardStatus().canKill());
+            assertThat(harness.order(0, new AgentCommand.Drill(DrillFault.CRASH, "another", 0, false))
                             .text())
                     .contains("another process");
-            assertThat(harness.order(0, new Order.Drill(DrillFault.KILL_AGENT, view.runId(), 0, true))
+            assertThat(harness.order(0, new AgentCommand.Drill(DrillFault.KILL_AGENT, view.runId(), 0, true))
                             .text())
                     .contains("shares its process");
-            harness.done(0, new Order.Drill(DrillFault.CRASH, view.runId(), 0, true));
+            harness.done(0, new AgentCommand.Drill(DrillFault.CRASH, view.runId(), 0, true));
 
-            harness.done(0, new Order.Drill(DrillFault.HANG, view.runId(), 4000, false));
+            harness.done(0, new AgentCommand.Drill(DrillFault.HANG, view.runId(), 4000, false));
             harness.await(0, report -> report.process() == ProcessState.HUNG);
             harness.await(0, report -> report.process() == ProcessState.UP);
-            harness.done(0, new Order.Drill(DrillFault.CRASH, view.runId(), 0, false));
+            harness.done(0, new AgentCommand.Drill(DrillFault.CRASH, view.runId(), 0, false));
             harness.await(0, report -> report.process() == ProcessState.GONE);
         }
     }
@@ -193,7 +193,7 @@ class GuardIT {
     void nodeWithALongScriptIsBusyAndSurvives() {
         try (AgentHarness harness = AgentHarness.of(BINARY, 1)) {
             harness.awaitView(0, v -> true);
-            harness.await(0, report -> report.guarding().canKill());
+            harness.await(0, report -> report.guardStatus().canKill());
             try (RedisProbe probe = new RedisProbe(harness.redis.server(0).address())) {
                 // How long it takes is up to the machine, so the next one is longer.
                 for (long turns = 400_000_000; turns < 2_000_000_000 && !wasBusy(harness); turns *= 2) {
@@ -227,13 +227,13 @@ class GuardIT {
                 RedisProbe probe = new RedisProbe(harness.redis.server(0).address())) {
             harness.awaitView(0, v -> true);
             probe.command("CONFIG", "SET", "min-replicas-to-write", "2");
-            harness.done(0, new Order.Fence());
+            harness.done(0, new AgentCommand.Fence());
             assertThat(probe.config("min-replicas-to-write")).isEqualTo("253");
             AgentHarness.get(harness.agents.remove(0).stop());
 
             harness.startAgent(harness.options(0));
-            harness.awaitView(0, NodeView::fenced);
-            harness.done(0, new Order.Unfence());
+            harness.awaitView(0, ReportedNodeState::fenced);
+            harness.done(0, new AgentCommand.Unfence());
             Awaitility.await().until(() -> probe.config("min-replicas-to-write").equals("2"));
         }
     }
@@ -243,22 +243,22 @@ class GuardIT {
         try (AgentHarness harness = AgentHarness.of(BINARY, 1);
                 RedisProbe probe = new RedisProbe(harness.redis.server(0).address())) {
             harness.awaitView(0, v -> true);
-            harness.done(0, new Order.RequireReplicas(1));
-            harness.done(0, new Order.RequireReplicas(1));
+            harness.done(0, new AgentCommand.RequireReplicas(1));
+            harness.done(0, new AgentCommand.RequireReplicas(1));
             assertThat(probe.config("min-replicas-to-write")).isEqualTo("1");
             assertThat(probe.config("min-replicas-max-lag")).isEqualTo("1");
-            NodeView view = harness.awaitView(0, v -> v.redundancy().required() == 1);
+            ReportedNodeState view = harness.awaitView(0, v -> v.replicaRequirement().required() == 1);
             assertThat(view.fenced()).isFalse();
 
-            harness.done(0, new Order.Fence());
+            harness.done(0, new AgentCommand.Fence());
             assertThat(probe.config("min-replicas-to-write")).isEqualTo("254");
-            harness.done(0, new Order.RequireReplicas(0));
+            harness.done(0, new AgentCommand.RequireReplicas(0));
             assertThat(probe.config("min-replicas-to-write")).isEqualTo("255");
-            harness.done(0, new Order.RequireReplicas(1));
+            harness.done(0, new AgentCommand.RequireReplicas(1));
             assertThat(probe.config("min-replicas-to-write")).isEqualTo("254");
-            harness.done(0, new Order.Unfence());
+            harness.done(0, new AgentCommand.Unfence());
             assertThat(probe.config("min-replicas-to-write")).isEqualTo("1");
-            harness.done(0, new Order.RequireReplicas(0));
+            harness.done(0, new AgentCommand.RequireReplicas(0));
             assertThat(probe.config("min-replicas-to-write")).isEqualTo("0");
         }
     }
@@ -267,9 +267,9 @@ class GuardIT {
     void primaryCountsItsReplicasInTimeAsTheServerDoes() {
         try (AgentHarness harness = AgentHarness.of(BINARY, 2)) {
             harness.formPair();
-            harness.awaitView(0, v -> v.redundancy().inTime() == 1);
+            harness.awaitView(0, v -> v.replicaRequirement().goodReplicas() == 1);
             harness.redis.server(1).kill9();
-            harness.awaitView(0, v -> v.redundancy().inTime() == 0);
+            harness.awaitView(0, v -> v.replicaRequirement().goodReplicas() == 0);
         }
     }
 }

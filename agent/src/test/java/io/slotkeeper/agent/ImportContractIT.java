@@ -6,8 +6,8 @@ import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.protocol.CommandReply;
 import io.slotkeeper.core.protocol.CommandReply.Result;
 import io.slotkeeper.core.protocol.Endpoint;
-import io.slotkeeper.core.protocol.MoveFigures;
-import io.slotkeeper.core.protocol.SlotOrder;
+import io.slotkeeper.core.protocol.MoveStats;
+import io.slotkeeper.core.protocol.SlotCommand;
 import io.slotkeeper.core.slot.SlotSet;
 import io.slotkeeper.local.RedisBinary;
 import io.slotkeeper.testkit.RedisProbe;
@@ -140,13 +140,13 @@ class ImportContractIT {
     private CommandReply migrate(int agent) {
         Endpoint to =
                 new Endpoint(targetId, "127.0.0.1", harness.redis.server(1).port(), 0);
-        return harness.order(agent, new SlotOrder.MigrateSlots(SLOTS, to, 50));
+        return harness.order(agent, new SlotCommand.MigrateSlots(SLOTS, to, 50));
     }
 
     private long taken(int agent) {
-        return harness.done(agent, new SlotOrder.SettleSlots(SLOTS, sourceId, targetId, false))
-                .figures()
-                .get(SlotOrder.SettleSlots.TAKEN);
+        return harness.done(agent, new SlotCommand.SettleSlots(SLOTS, sourceId, targetId, false))
+                .stats()
+                .get(SlotCommand.SettleSlots.TAKEN);
     }
 
     /** With the newer claim, as at the end of a task: else the source's gossip may take the slots back. */
@@ -168,22 +168,22 @@ class ImportContractIT {
 
     @Test
     void theTargetTakesTheSlots() {
-        assertThat(harness.done(1, new SlotOrder.CountKeys(SLOTS)).figures())
-                .containsEntry(SlotOrder.CountKeys.ATOMIC, 1L);
-        assertThat(migrate(0).figures())
-                .containsEntry(SlotOrder.MigrateSlots.BY_TARGET, 1L)
+        assertThat(harness.done(1, new SlotCommand.CountKeys(SLOTS)).stats())
+                .containsEntry(SlotCommand.CountKeys.ATOMIC, 1L);
+        assertThat(migrate(0).stats())
+                .containsEntry(SlotCommand.MigrateSlots.BY_TARGET, 1L)
                 .containsEntry("left", 1L);
         assertThat(source.heard).isEmpty();
 
-        assertThat(MoveFigures.of(migrate(1).figures()).left()).isEqualTo(1);
-        assertThat(MoveFigures.of(migrate(1).figures()).left()).isEqualTo(1);
+        assertThat(MoveStats.of(migrate(1).stats()).remaining()).isEqualTo(1);
+        assertThat(MoveStats.of(migrate(1).stats()).remaining()).isEqualTo(1);
         assertThat(target.heard).as("begun once").containsExactly("CLUSTER MIGRATION IMPORT 100 102 400 400");
 
         handOver();
         target.task = Optional.of(List.of("completed", ""));
         CommandReply done = migrate(1);
         assertThat(done.result()).isEqualTo(Result.DONE);
-        assertThat(MoveFigures.of(done.figures()).left()).isZero();
+        assertThat(MoveStats.of(done.stats()).remaining()).isZero();
         // The handover above may take so long that the agent, which nobody asks meanwhile, cancels.
         assertThat(target.heard).filteredOn(command -> !command.equals(CANCEL)).hasSize(1);
     }
@@ -200,12 +200,12 @@ class ImportContractIT {
     @Test
     void slotsWaitForTheirTurn() {
         target.refusal = Optional.of("ERR another ASM task is already in progress");
-        assertThat(MoveFigures.of(migrate(1).figures()).left()).isEqualTo(1);
+        assertThat(MoveStats.of(migrate(1).stats()).remaining()).isEqualTo(1);
         target.task = Optional.of(List.of(
                 "failed",
                 "Main channel - Failed to sync with source node: Error reply to CLUSTER SYNCSLOTS SYNC from the"
                         + " source: -ERR Another ASM task is already in progress"));
-        assertThat(MoveFigures.of(migrate(1).figures()).left()).isEqualTo(1);
+        assertThat(MoveStats.of(migrate(1).stats()).remaining()).isEqualTo(1);
     }
 
     @Test

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slotkeeper.agent.gate.ImportGate;
-import io.slotkeeper.core.protocol.NodeView;
+import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.slotkeeper.core.slot.KeySlot;
 import io.slotkeeper.local.RedisBinary;
 import io.slotkeeper.resp.RespWriter;
@@ -40,7 +40,7 @@ class ImportGateIT {
     @BeforeAll
     static void start() {
         harness = LooseEndsIT.formed(RedisBinary.find());
-        harness.awaitView(1, NodeView::clusterOk);
+        harness.awaitView(1, ReportedNodeState::clusterOk);
         source = new Jedis(harness.redis.addresses().get(0));
         target = new Jedis(harness.redis.addresses().get(1));
     }
@@ -210,7 +210,7 @@ class ImportGateIT {
     }
 
     private static int gate() {
-        return harness.last(1).guarding().importPort();
+        return harness.last(1).guardStatus().importPort();
     }
 
     private static void migrate(String key, String text) throws IOException {
@@ -251,10 +251,10 @@ class ImportGateIT {
         }
 
         RespWriter restore(String... options) {
-            RespWriter restore = new RespWriter().begin(4 + options.length);
-            Stream.of("RESTORE-ASKING", key, "0").map(RespWriter::bytes).forEach(restore::word);
-            restore.word(value);
-            Stream.of(options).map(RespWriter::bytes).forEach(restore::word);
+            RespWriter restore = new RespWriter().arrayHeader(4 + options.length);
+            Stream.of("RESTORE-ASKING", key, "0").map(RespWriter::bytes).forEach(restore::bulkString);
+            restore.bulkString(value);
+            Stream.of(options).map(RespWriter::bytes).forEach(restore::bulkString);
             return restore;
         }
 

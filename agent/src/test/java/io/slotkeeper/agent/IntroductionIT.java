@@ -2,8 +2,8 @@ package io.slotkeeper.agent;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.slotkeeper.core.protocol.Order;
-import io.slotkeeper.core.protocol.SlotOrder;
+import io.slotkeeper.core.protocol.AgentCommand;
+import io.slotkeeper.core.protocol.SlotCommand;
 import io.slotkeeper.core.slot.SlotSet;
 import io.slotkeeper.local.RedisBinary;
 import io.slotkeeper.testkit.RedisProbe;
@@ -21,9 +21,9 @@ class IntroductionIT {
                 RedisProbe met = new RedisProbe(harness.redis.server(1).address())) {
             harness.awaitView(0, view -> true);
             harness.awaitView(1, view -> true);
-            harness.done(0, new SlotOrder.AssignSlots(SlotSet.all(), 1));
+            harness.done(0, new SlotCommand.AssignSlots(SlotSet.all(), 1));
 
-            harness.done(0, new Order.Meet(List.of(harness.endpoint(1))));
+            harness.done(0, new AgentCommand.Meet(List.of(harness.endpoint(1))));
 
             Awaitility.await()
                     .ignoreException(IllegalArgumentException.class)

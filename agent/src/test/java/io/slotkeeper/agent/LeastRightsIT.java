@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slotkeeper.core.protocol.CopyStep;
 import io.slotkeeper.core.protocol.MoveLimits;
-import io.slotkeeper.core.protocol.SlotMark;
-import io.slotkeeper.core.protocol.SlotOrder;
+import io.slotkeeper.core.protocol.SlotStateChange;
+import io.slotkeeper.core.protocol.SlotCommand;
 import io.slotkeeper.core.slot.KeySlot;
 import io.slotkeeper.core.slot.SlotRange;
 import io.slotkeeper.core.slot.SlotSet;
@@ -44,16 +44,16 @@ class LeastRightsIT {
             try (RedisProbe source = new RedisProbe(harness.redis.addresses().get(0));
                     RedisProbe target = new RedisProbe(harness.redis.addresses().get(1))) {
                 source.command("SET", "foo", "1");
-                harness.done(0, new SlotOrder.ScanSlots(FOO, 1000));
+                harness.done(0, new SlotCommand.ScanSlots(FOO, 1000));
                 copy(harness);
                 assertThat(target.command("GET", "foo")).isEqualTo("1");
                 awaitNewsOf(target, source);
 
-                mark(harness, 0, SlotMark.Kind.IMPORTING, 1);
-                mark(harness, 1, SlotMark.Kind.MIGRATING, 0);
-                harness.done(1, new SlotOrder.MoveKeys(FOO, harness.endpoint(0), new MoveLimits(0, 500, 20, 1000)));
-                mark(harness, 0, SlotMark.Kind.NODE, 0);
-                mark(harness, 1, SlotMark.Kind.NODE, 0);
+                mark(harness, 0, SlotStateChange.Kind.IMPORTING, 1);
+                mark(harness, 1, SlotStateChange.Kind.MIGRATING, 0);
+                harness.done(1, new SlotCommand.MoveKeys(FOO, harness.endpoint(0), new MoveLimits(0, 500, 20, 1000)));
+                mark(harness, 0, SlotStateChange.Kind.NODE, 0);
+                mark(harness, 1, SlotStateChange.Kind.NODE, 0);
                 assertThat(source.command("GET", "foo")).isEqualTo("1");
             }
         }
@@ -70,14 +70,14 @@ class LeastRightsIT {
     private static void copy(AgentHarness harness) {
         CopyOrders copy = new CopyOrders(FOO, 1);
         copy.prepare(harness);
-        harness.done(0, copy.order(harness, CopyStep.BEGIN));
+        harness.done(0, copy.command(harness, CopyStep.BEGIN));
         copy.complete(harness, CopyStep.FINISH);
-        harness.done(0, new SlotOrder.SwitchSlots(FOO, harness.endpoint(1), false));
+        harness.done(0, new SlotCommand.CutOverSlots(FOO, harness.endpoint(1), false));
         harness.awaitView(0, view -> !view.slots().intersects(FOO));
-        harness.done(0, new SlotOrder.PurgeSlots(FOO, harness.id(1), 500));
+        harness.done(0, new SlotCommand.PurgeSlots(FOO, harness.id(1), 500));
     }
 
-    private static void mark(AgentHarness harness, int node, SlotMark.Kind kind, int other) {
-        harness.done(node, new SlotOrder.SetSlots(List.of(new SlotMark(kind, FOO, harness.id(other)))));
+    private static void mark(AgentHarness harness, int node, SlotStateChange.Kind kind, int other) {
+        harness.done(node, new SlotCommand.SetSlots(List.of(new SlotStateChange(kind, FOO, harness.id(other)))));
     }
 }

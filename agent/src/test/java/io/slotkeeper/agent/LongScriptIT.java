@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slotkeeper.core.protocol.CopyStep;
 import io.slotkeeper.core.protocol.NodeConfig;
-import io.slotkeeper.core.protocol.Order;
-import io.slotkeeper.core.protocol.SlotOrder;
+import io.slotkeeper.core.protocol.AgentCommand;
+import io.slotkeeper.core.protocol.SlotCommand;
 import io.slotkeeper.core.slot.SlotSet;
 import io.slotkeeper.local.RedisBinary;
 import io.slotkeeper.testkit.LongScript;
@@ -31,20 +31,20 @@ class LongScriptIT {
     @MethodSource("binaries")
     void aNodeThatRunsOneIsNotAskedFurther(RedisBinary binary) {
         try (AgentHarness harness = LooseEndsIT.formed(binary)) {
-            List<Order> orders = List.of(
-                    new SlotOrder.PurgeSlots(SLOTS, harness.id(1), 250),
-                    new Order.Configure(Map.of("maxmemory-samples", "7")),
-                    new Order.Release(NodeConfig.DEFAULTS));
+            List<AgentCommand> commands = List.of(
+                    new SlotCommand.PurgeSlots(SLOTS, harness.id(1), 250),
+                    new AgentCommand.Configure(Map.of("maxmemory-samples", "7")),
+                    new AgentCommand.Release(NodeConfig.DEFAULTS));
             LongScript script = new LongScript(harness.redis.server(0).address());
             try (script) {
-                assertThat(harness.order(0, new Order.ResumeWrites(true)).text())
+                assertThat(harness.order(0, new AgentCommand.ResumeWrites(true)).text())
                         .contains("a primary still");
-                assertThat(orders)
-                        .allSatisfy(order ->
-                                assertThat(harness.order(0, order).text()).startsWith("the node does not serve: BUSY"));
-                assertThat(harness.order(0, new Order.Report()).figures()).containsKey(Order.Report.OUTDATED);
+                assertThat(commands)
+                        .allSatisfy(command ->
+                                assertThat(harness.order(0, command).text()).startsWith("the node does not serve: BUSY"));
+                assertThat(harness.order(0, new AgentCommand.Report()).stats()).containsKey(AgentCommand.Report.OUTDATED);
             }
-            assertThat(harness.done(0, new Order.Report()).figures()).isEmpty();
+            assertThat(harness.done(0, new AgentCommand.Report()).stats()).isEmpty();
         }
     }
 
@@ -55,8 +55,8 @@ class LongScriptIT {
             LongScript onPrimary = new LongScript(harness.redis.server(0).address());
             LongScript onReplica = new LongScript(harness.redis.server(1).address());
             try (onPrimary) {
-                assertThat(harness.order(0, new Order.StopScript()).text()).contains("not a replica");
-                harness.done(1, new Order.StopScript());
+                assertThat(harness.order(0, new AgentCommand.StopScript()).text()).contains("not a replica");
+                harness.done(1, new AgentCommand.StopScript());
 
                 Awaitility.await().until(onReplica::hasEnded);
                 assertThat(onPrimary.hasEnded()).isFalse();
@@ -75,7 +75,7 @@ class LongScriptIT {
             copy.catchUp(harness);
             LongScript script = new LongScript(harness.redis.server(1).address());
             try (script) {
-                Awaitility.await().untilAsserted(() -> assertThat(harness.order(0, copy.order(harness, CopyStep.GO_ON))
+                Awaitility.await().untilAsserted(() -> assertThat(harness.order(0, copy.command(harness, CopyStep.GO_ON))
                                 .text())
                         .contains("the target runs a long script"));
             }

@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.protocol.CommandReply;
 import io.slotkeeper.core.protocol.CommandReply.Result;
-import io.slotkeeper.core.protocol.LooseEnds;
-import io.slotkeeper.core.protocol.MoveFigures;
+import io.slotkeeper.core.protocol.TopologyAnomalies;
+import io.slotkeeper.core.protocol.MoveStats;
 import io.slotkeeper.core.protocol.OpenSlotGroup;
 import io.slotkeeper.core.protocol.OpenSlotGroup.Direction;
-import io.slotkeeper.core.protocol.Order;
-import io.slotkeeper.core.protocol.SlotOrder;
+import io.slotkeeper.core.protocol.AgentCommand;
+import io.slotkeeper.core.protocol.SlotCommand;
 import io.slotkeeper.core.slot.KeySlot;
 import io.slotkeeper.core.slot.SlotRange;
 import io.slotkeeper.core.slot.SlotSet;
@@ -53,27 +53,27 @@ class LooseEndsIT {
             source.command("SET", "foo", "bar");
             target.command("CLUSTER", "SETSLOT", "" + SLOT, "IMPORTING", sourceId.hex());
             source.command("CLUSTER", "SETSLOT", "" + SLOT, "MIGRATING", targetId.hex());
-            harness.awaitView(0, v -> v.looseEnds()
+            harness.awaitView(0, v -> v.anomalies()
                     .openSlots()
                     .equals(List.of(new OpenSlotGroup(Direction.MIGRATING, targetId, SLOTS))));
-            harness.awaitView(1, v -> v.looseEnds()
+            harness.awaitView(1, v -> v.anomalies()
                     .openSlots()
                     .equals(List.of(new OpenSlotGroup(Direction.IMPORTING, sourceId, SLOTS))));
 
             source.command("MIGRATE", "127.0.0.1", "" + harness.redis.server(1).port(), "foo", "0", "2000");
-            assertThat(harness.done(1, new SlotOrder.CountKeys(SLOTS)).offset()).isEqualTo(1);
-            CommandReply kept = harness.order(1, new SlotOrder.CloseSlots(SLOTS));
+            assertThat(harness.done(1, new SlotCommand.CountKeys(SLOTS)).offset()).isEqualTo(1);
+            CommandReply kept = harness.order(1, new SlotCommand.CloseSlots(SLOTS));
             assertThat(kept.result()).isEqualTo(Result.FAILED);
             assertThat(kept.text()).contains("holds keys of slots that it does not own: " + SLOT);
-            harness.awaitView(1, v -> v.looseEnds().openSlots().size() == 1);
+            harness.awaitView(1, v -> v.anomalies().openSlots().size() == 1);
 
             // A node that migrates a slot takes no keys of it.
             source.command("CLUSTER", "SETSLOT", "" + SLOT, "STABLE");
             target.command("MIGRATE", "127.0.0.1", "" + harness.redis.server(0).port(), "foo", "0", "2000");
             for (int node = 0; node < 2; node++) {
-                harness.done(node, new SlotOrder.CloseSlots(SLOTS));
-                harness.done(node, new SlotOrder.CloseSlots(SLOTS));
-                harness.awaitView(node, v -> v.looseEnds().equals(LooseEnds.NONE));
+                harness.done(node, new SlotCommand.CloseSlots(SLOTS));
+                harness.done(node, new SlotCommand.CloseSlots(SLOTS));
+                harness.awaitView(node, v -> v.anomalies().equals(TopologyAnomalies.NONE));
             }
             assertThat(source.command("GET", "foo")).isEqualTo("bar");
             source.close();
@@ -94,12 +94,12 @@ class LooseEndsIT {
             target.command("CLUSTER", "SETSLOT", "7", "STABLE");
             target.command("CONFIG", "SET", "maxmemory", "1");
 
-            assertThat(harness.done(1, new SlotOrder.CountKeys(SlotSet.parse("0-1023")))
+            assertThat(harness.done(1, new SlotCommand.CountKeys(SlotSet.parse("0-1023")))
                             .offset())
                     .isEqualTo(2);
-            assertThat(harness.done(1, new SlotOrder.CountKeys(SlotSet.empty())).figures())
-                    .containsEntry(SlotOrder.CountKeys.KEYS, 0L)
-                    .containsKey(SlotOrder.CountKeys.MEMORY_LEFT);
+            assertThat(harness.done(1, new SlotCommand.CountKeys(SlotSet.empty())).stats())
+                    .containsEntry(SlotCommand.CountKeys.KEYS, 0L)
+                    .containsKey(SlotCommand.CountKeys.MEMORY_LEFT);
             assertThat((String) target.command("CLUSTER", "NODES"))
                     .containsOnlyOnce("[")
                     .contains("[8-<-" + source.nodeId() + "]");
@@ -110,18 +110,18 @@ class LooseEndsIT {
     @Test
     void hiddenKeysAreCountedAndDeletedWithoutTheRightToCommand() {
         RedisBinary hiding =
-                AgentHarness.serverOrSkip("Redis 8.4", server -> server.movesSlots() && !server.isValkey());
+                AgentHarness.serverOrSkip("Redis 8.4", server -> server.hasAtomicMigration() && !server.isValkey());
         try (AgentHarness harness = formed(hiding);
                 RedisProbe target = new RedisProbe(harness.redis.addresses().get(1))) {
             target.command("ACL", "SETUSER", "default", "-command");
             importKey(target, SLOT, harness.id(0));
             target.command("CLUSTER", "SETSLOT", "" + SLOT, "STABLE");
 
-            assertThat(harness.done(1, new SlotOrder.CountKeys(SLOTS)).offset()).isEqualTo(1);
-            Order purge = new SlotOrder.PurgeSlots(SLOTS, harness.id(0), 50);
+            assertThat(harness.done(1, new SlotCommand.CountKeys(SLOTS)).offset()).isEqualTo(1);
+            AgentCommand purge = new SlotCommand.PurgeSlots(SLOTS, harness.id(0), 50);
             Awaitility.await()
                     .until(() ->
-                            MoveFigures.of(harness.done(1, purge).figures()).left() == 0);
+                            MoveStats.of(harness.done(1, purge).stats()).remaining() == 0);
             assertThat((String) target.command("INFO", "keyspace")).doesNotContain("db0");
         }
     }
@@ -142,7 +142,7 @@ class LooseEndsIT {
     void copiesAreNotTakenForDeletedWhenTheirMarksGo(RedisBinary binary) {
         try (AgentHarness harness = formed(binary);
                 RedisProbe target = new RedisProbe(harness.redis.addresses().get(1))) {
-            Order purge = new SlotOrder.PurgeSlots(SLOTS, harness.id(0), 50);
+            AgentCommand purge = new SlotCommand.PurgeSlots(SLOTS, harness.id(0), 50);
             for (int round = 0; round < PURGES; round++) {
                 importKey(target, SLOT, harness.id(0));
                 CompletableFuture<CommandReply> reply = CompletableFuture.supplyAsync(() -> harness.order(1, purge));
@@ -150,30 +150,30 @@ class LooseEndsIT {
                     target.command("CLUSTER", "SETSLOT", "" + SLOT, "STABLE");
                 }
                 if (reply.join().result() == Result.DONE
-                        && MoveFigures.of(reply.join().figures()).left() == 0) {
-                    assertThat(harness.done(1, new SlotOrder.CountKeys(SLOTS)).offset())
+                        && MoveStats.of(reply.join().stats()).remaining() == 0) {
+                    assertThat(harness.done(1, new SlotCommand.CountKeys(SLOTS)).offset())
                             .isZero();
                 }
             }
             Awaitility.await()
                     .until(() ->
-                            MoveFigures.of(harness.done(1, purge).figures()).left() == 0);
-            assertThat(harness.done(1, new SlotOrder.CountKeys(SLOTS)).offset()).isZero();
+                            MoveStats.of(harness.done(1, purge).stats()).remaining() == 0);
+            assertThat(harness.done(1, new SlotCommand.CountKeys(SLOTS)).offset()).isZero();
         }
     }
 
     private static void forgetsAndLoses(AgentHarness harness, NodeId first, NodeId second) {
-        harness.done(1, new Order.Forget(List.of(first, second)));
+        harness.done(1, new AgentCommand.Forget(List.of(first, second)));
         assertThat(harness.view(1).knownNodes()).isEqualTo(2);
 
-        CommandReply refused = harness.order(1, new Order.Forget(List.of(second)));
+        CommandReply refused = harness.order(1, new AgentCommand.Forget(List.of(second)));
         assertThat(refused.result()).isEqualTo(Result.FAILED);
         assertThat(refused.text()).contains(first.abbreviated() + " (0-16383)");
-        harness.done(0, new Order.Forget(List.of(first)));
+        harness.done(0, new AgentCommand.Forget(List.of(first)));
         assertThat(harness.view(0).knownNodes()).isEqualTo(1);
 
         harness.redis.server(0).kill9();
-        harness.awaitView(1, v -> v.looseEnds().lostPeers().equals(List.of(first)));
+        harness.awaitView(1, v -> v.anomalies().disconnectedPeers().equals(List.of(first)));
     }
 
     /** Two primaries: the first owns all slots, the second none. */
@@ -198,8 +198,8 @@ class LooseEndsIT {
         for (int primary = 0; primary < 2; primary++) {
             int replica = primary + 2;
             NodeId followed = harness.id(primary);
-            harness.done(primary, new Order.AllowSync());
-            harness.done(replica, new Order.Follow(followed));
+            harness.done(primary, new AgentCommand.AllowSync());
+            harness.done(replica, new AgentCommand.Follow(followed));
             harness.awaitView(replica, view -> view.primary().equals(Optional.of(followed)) && view.synced());
         }
     }
@@ -216,10 +216,10 @@ class LooseEndsIT {
         for (int node = 0; node < nodes; node++) {
             harness.awaitView(node, view -> true);
         }
-        harness.done(0, new SlotOrder.AssignSlots(SlotSet.all(), 1));
+        harness.done(0, new SlotCommand.AssignSlots(SlotSet.all(), 1));
         harness.done(
                 1,
-                new Order.Meet(
+                new AgentCommand.Meet(
                         IntStream.range(0, nodes).mapToObj(harness::endpoint).toList()));
         // Primaries without slots join only after their node timeout, or 5 s.
         nodeTimeout(harness, 500);

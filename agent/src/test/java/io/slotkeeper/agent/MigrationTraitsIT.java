@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slotkeeper.core.protocol.CommandReply;
 import io.slotkeeper.core.protocol.MigrationTraits;
-import io.slotkeeper.core.protocol.SlotOrder;
+import io.slotkeeper.core.protocol.SlotCommand;
 import io.slotkeeper.core.slot.SlotSet;
 import io.slotkeeper.local.RedisBinary;
 import io.slotkeeper.testkit.RedisProbe;
@@ -40,7 +40,7 @@ class MigrationTraitsIT {
     }
 
     private static MigrationTraits traits(AgentHarness harness) {
-        CommandReply reply = harness.done(0, new SlotOrder.CountKeys(SlotSet.empty()));
-        return MigrationTraits.of(reply.figures()).orElseThrow();
+        CommandReply reply = harness.done(0, new SlotCommand.CountKeys(SlotSet.empty()));
+        return MigrationTraits.of(reply.stats()).orElseThrow();
     }
 }

@@ -3,7 +3,7 @@ package io.slotkeeper.agent;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.slotkeeper.core.protocol.NodeView;
+import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.slotkeeper.core.protocol.ProcessState;
 import io.slotkeeper.local.RedisBinary;
 import io.slotkeeper.testkit.Ballast;
@@ -81,7 +81,7 @@ class MisleadingServerIT {
                             usual.hangAfter(),
                             usual.busyAfter(),
                             usual.answerTimeout())));
-            harness.await(0, report -> report.guarding().canKill());
+            harness.await(0, report -> report.guardStatus().canKill());
             RedisServer server = harness.redis.server(0);
             Ballast ballast = Ballast.on(server.address(), 1024);
             try (ballast) {
@@ -110,7 +110,7 @@ class MisleadingServerIT {
                             Duration.ofMillis(100),
                             Duration.ofSeconds(2),
                             Duration.ofMillis(500))));
-            harness.await(0, report -> report.guarding().canKill());
+            harness.await(0, report -> report.guardStatus().canKill());
             RedisServer server = harness.redis.server(0);
             command(server, "CONFIG", "SET", "lua-time-limit", silentMillis);
 
@@ -129,7 +129,7 @@ class MisleadingServerIT {
     void aServerWhoseTitleNamesNoPortIsFound() {
         try (AgentHarness harness =
                 AgentHarness.of(RedisBinary.find(), 1, options -> options.withLine("set-proc-title no"))) {
-            harness.await(0, report -> report.guarding().canKill());
+            harness.await(0, report -> report.guardStatus().canKill());
         }
     }
 
@@ -160,7 +160,7 @@ class MisleadingServerIT {
             harness.await(0, report -> report.process() == ProcessState.GONE);
             int reports = harness.heard(1).size();
             await().atMost(Duration.ofSeconds(30)).until(() -> harness.heard(1).size() > reports + 3);
-            NodeView replica = harness.view(1);
+            ReportedNodeState replica = harness.view(1);
             assertThat(replica.keys()).isEqualTo(1);
             assertThat(replica.offset()).isGreaterThanOrEqualTo(offset);
         }

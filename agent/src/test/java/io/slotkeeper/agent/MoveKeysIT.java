@@ -6,9 +6,9 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.slotkeeper.core.protocol.CommandReply;
 import io.slotkeeper.core.protocol.Endpoint;
 import io.slotkeeper.core.protocol.MoveLimits;
-import io.slotkeeper.core.protocol.Order;
-import io.slotkeeper.core.protocol.SlotMark;
-import io.slotkeeper.core.protocol.SlotOrder;
+import io.slotkeeper.core.protocol.AgentCommand;
+import io.slotkeeper.core.protocol.SlotStateChange;
+import io.slotkeeper.core.protocol.SlotCommand;
 import io.slotkeeper.core.slot.SlotSet;
 import io.slotkeeper.local.HashTags;
 import io.slotkeeper.local.RedisBinary;
@@ -78,7 +78,7 @@ class MoveKeysIT {
         assumeTrue(
                 (Long) source.command("MEMORY", "USAGE", key) < 1_000_000,
                 "this server weighs lists exactly, as Redis 8.8 does");
-        Order move = openSlots();
+        AgentCommand move = openSlots();
         target.command("CLIENT", "PAUSE", "60000", "WRITE");
         assertThat(harness.order(0, move).text()).contains("IOERR");
         target.command("CLIENT", "UNPAUSE");
@@ -97,7 +97,7 @@ class MoveKeysIT {
         source.command("SET", key(1, 1, 0), "kept");
         openSlots();
         try (LostRepliesProxy proxy = new LostRepliesProxy(gatePort())) {
-            Order move = moveThrough(proxy.port());
+            AgentCommand move = moveThrough(proxy.port());
             CompletableFuture<CommandReply> attempt = CompletableFuture.supplyAsync(() -> harness.order(0, move));
             Awaitility.await().pollInterval(Duration.ofMillis(5)).until(() -> target.dbSize() == 2 || attempt.isDone());
             assertThat(source.command("DEL", key)).isEqualTo(1L);
@@ -136,7 +136,7 @@ class MoveKeysIT {
         source.command("SET", stale, "new");
         atTarget("SET", unknown, "of the target");
 
-        Order move = moveThrough(gatePort());
+        AgentCommand move = moveThrough(gatePort());
         Awaitility.await().until(() -> harness.order(0, move).text().startsWith("BUSY_KEY: "));
         assertThat(atTarget("GET", unknown)).isEqualTo("of the target");
         atTarget("DEL", unknown);
@@ -147,7 +147,7 @@ class MoveKeysIT {
     @Test
     void writesAreNotPausedWhileBatchesSucceedAndADeniedMigrateIsNamed() {
         source.command("SET", key(1, 0, 0), "v");
-        Order move = openSlots();
+        AgentCommand move = openSlots();
         source.command("ACL", "SETUSER", "default", "-migrate");
         assertThat(harness.order(0, move).text()).startsWith("SOURCE_REFUSES: ");
         source.command("ACL", "SETUSER", "default", "+migrate");
@@ -159,10 +159,10 @@ class MoveKeysIT {
     }
 
     private int gatePort() {
-        return harness.last(1).guarding().importPort();
+        return harness.last(1).guardStatus().importPort();
     }
 
-    private Order moveThrough(int port) {
+    private AgentCommand moveThrough(int port) {
         return moveTo(new Endpoint(harness.id(1), "127.0.0.1", port, 0));
     }
 
@@ -181,27 +181,27 @@ class MoveKeysIT {
     }
 
     /** Returns the order that moves their keys. */
-    private Order openSlots() {
-        mark(1, SlotMark.Kind.IMPORTING);
-        mark(0, SlotMark.Kind.MIGRATING);
+    private AgentCommand openSlots() {
+        mark(1, SlotStateChange.Kind.IMPORTING);
+        mark(0, SlotStateChange.Kind.MIGRATING);
         source.command("CONFIG", "SET", "slowlog-max-len", "10000");
         source.command("CONFIG", "SET", "slowlog-log-slower-than", "0");
         return moveTo(harness.endpoint(1));
     }
 
-    private static Order moveTo(Endpoint target) {
-        return new SlotOrder.MoveKeys(SLOTS, target, new MoveLimits(0, 500, 20, 0));
+    private static AgentCommand moveTo(Endpoint target) {
+        return new SlotCommand.MoveKeys(SLOTS, target, new MoveLimits(0, 500, 20, 0));
     }
 
     /** A batch that a busy target does not take in time fails its order. */
-    private void moveAll(Order order) {
+    private void moveAll(AgentCommand command) {
         for (int orders = 0; source.dbSize() > 0; orders++) {
-            CommandReply reply = harness.order(0, order);
+            CommandReply reply = harness.order(0, command);
             assertThat(orders).as("orders; the last said: %s", reply.text()).isLessThan(MOST_ORDERS);
         }
     }
 
-    private void mark(int node, SlotMark.Kind kind) {
-        harness.done(node, new SlotOrder.SetSlots(List.of(new SlotMark(kind, SLOTS, harness.id(1 - node)))));
+    private void mark(int node, SlotStateChange.Kind kind) {
+        harness.done(node, new SlotCommand.SetSlots(List.of(new SlotStateChange(kind, SLOTS, harness.id(1 - node)))));
     }
 }

@@ -7,9 +7,9 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import io.slotkeeper.core.protocol.NodeProblem;
-import io.slotkeeper.core.protocol.Order;
+import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.ProcessState;
-import io.slotkeeper.core.protocol.SlotOrder;
+import io.slotkeeper.core.protocol.SlotCommand;
 import io.slotkeeper.core.slot.KeySlot;
 import io.slotkeeper.core.slot.SlotSet;
 import io.slotkeeper.local.FreePorts;
@@ -73,7 +73,7 @@ class NodeProblemIT {
             }
             harness.formPair();
             AgentHarness.get(harness.agents.get(0).restoreSettings());
-            assertThat(harness.order(1, new Order.Configure(Map.of("maxmemory", PASSWORD)))
+            assertThat(harness.order(1, new AgentCommand.Configure(Map.of("maxmemory", PASSWORD)))
                             .text())
                     .contains("maxmemory")
                     .doesNotContain(PASSWORD);
@@ -163,7 +163,7 @@ class NodeProblemIT {
             probe.command("CLUSTER", "DELSLOTS", "12182");
             harness.startAgent(harness.options(0));
             harness.await(0, report -> report.problem() == NodeProblem.DATA_WITHOUT_SLOTS);
-            assertThat(harness.order(0, new SlotOrder.AssignSlots(SlotSet.all(), 1))
+            assertThat(harness.order(0, new SlotCommand.AssignSlots(SlotSet.all(), 1))
                             .text())
                     .contains("FLUSHALL");
             probe.command("FLUSHALL");
@@ -236,7 +236,7 @@ class NodeProblemIT {
             harness.await(
                     0,
                     report -> report.process() == ProcessState.GONE
-                            && report.view().isEmpty());
+                            && report.nodeState().isEmpty());
             harness.redis.server(0).start();
             String run = harness.awaitView(0, view -> true).runId();
             harness.redis.server(0).restart();
@@ -253,7 +253,7 @@ class NodeProblemIT {
             int port = FreePorts.reserve();
             Agent agent = harness.startAgent(harness.options(0).withHealthPort(port));
             harness.awaitView(0, view -> true);
-            harness.done(0, new Order.Configure(Map.of("no-such-setting", "1", "maxmemory", "0")));
+            harness.done(0, new AgentCommand.Configure(Map.of("no-such-setting", "1", "maxmemory", "0")));
             assertThat(body(port, "/health/live")).contains("live");
             assertThat(body(port, "/health/ready")).contains("ready");
             assertThat(body(port, "/metrics"))
@@ -262,8 +262,8 @@ class NodeProblemIT {
             harness.redis.server(0).kill9();
             harness.await(0, report -> report.process() == ProcessState.GONE);
             assertThat(body(port, "/health/ready")).contains("GONE");
-            assertThat(harness.order(0, new Order.Fence()).text()).contains("no connection");
-            harness.done(0, new Order.Dismiss("DUPLICATE_NAME", "two agents are called a0; rename one"));
+            assertThat(harness.order(0, new AgentCommand.Fence()).text()).contains("no connection");
+            harness.done(0, new AgentCommand.Dismiss("DUPLICATE_NAME", "two agents are called a0; rename one"));
             assertThat(agent.dismissed().await(1, TimeUnit.SECONDS).code()).isEqualTo("DUPLICATE_NAME");
             FreePorts.release(port);
         }

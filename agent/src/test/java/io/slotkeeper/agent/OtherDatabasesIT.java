@@ -3,9 +3,9 @@ package io.slotkeeper.agent;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slotkeeper.core.protocol.MoveLimits;
-import io.slotkeeper.core.protocol.Order;
-import io.slotkeeper.core.protocol.SlotMark;
-import io.slotkeeper.core.protocol.SlotOrder;
+import io.slotkeeper.core.protocol.AgentCommand;
+import io.slotkeeper.core.protocol.SlotStateChange;
+import io.slotkeeper.core.protocol.SlotCommand;
 import io.slotkeeper.core.slot.SlotSet;
 import io.slotkeeper.local.HashTags;
 import io.slotkeeper.local.RedisBinary;
@@ -34,8 +34,8 @@ class OtherDatabasesIT {
         source.command("SELECT", "2");
         target.command("SELECT", "2");
         source.command("SET", KEY, "v");
-        harness.done(1, mark(SlotMark.Kind.IMPORTING, 0));
-        harness.done(0, mark(SlotMark.Kind.MIGRATING, 1));
+        harness.done(1, mark(SlotStateChange.Kind.IMPORTING, 0));
+        harness.done(0, mark(SlotStateChange.Kind.MIGRATING, 1));
     }
 
     @AfterEach
@@ -60,18 +60,18 @@ class OtherDatabasesIT {
         target.command("ASKING");
         target.command("SET", "{" + KEY + "}new", "v");
 
-        assertThat(harness.done(1, new SlotOrder.CountKeys(SLOTS)).offset()).isEqualTo(1);
-        harness.order(1, mark(SlotMark.Kind.STABLE, 0));
-        harness.order(1, new SlotOrder.CloseSlots(SLOTS));
+        assertThat(harness.done(1, new SlotCommand.CountKeys(SLOTS)).offset()).isEqualTo(1);
+        harness.order(1, mark(SlotStateChange.Kind.STABLE, 0));
+        harness.order(1, new SlotCommand.CloseSlots(SLOTS));
 
-        assertThat(harness.view(1).looseEnds().open()).isEqualTo(SlotSet.parse("7"));
+        assertThat(harness.view(1).anomalies().open()).isEqualTo(SlotSet.parse("7"));
     }
 
-    private Order move(SlotSet slots) {
-        return new SlotOrder.MoveKeys(slots, harness.endpoint(1), new MoveLimits(0, 500, 20, 0));
+    private AgentCommand move(SlotSet slots) {
+        return new SlotCommand.MoveKeys(slots, harness.endpoint(1), new MoveLimits(0, 500, 20, 0));
     }
 
-    private Order mark(SlotMark.Kind kind, int peer) {
-        return new SlotOrder.SetSlots(List.of(new SlotMark(kind, SLOTS, harness.id(peer))));
+    private AgentCommand mark(SlotStateChange.Kind kind, int peer) {
+        return new SlotCommand.SetSlots(List.of(new SlotStateChange(kind, SLOTS, harness.id(peer))));
     }
 }

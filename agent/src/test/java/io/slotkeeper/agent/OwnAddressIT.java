@@ -3,7 +3,7 @@ package io.slotkeeper.agent;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.slotkeeper.core.protocol.Order;
+import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.local.RedisBinary;
 import io.slotkeeper.testkit.RedisProbe;
 import io.slotkeeper.testkit.RedisServer;
@@ -33,7 +33,7 @@ class OwnAddressIT {
         try (RedisProbe probe = new RedisProbe(server.address())) {
             assertThat(probe.command("CLUSTER", "NODES").toString()).contains("127.0.0.9:");
 
-            harness.order(0, new Order.Meet(List.of(harness.endpoint(0))));
+            harness.order(0, new AgentCommand.Meet(List.of(harness.endpoint(0))));
 
             await().untilAsserted(
                             () -> assertThat(probe.command("CLUSTER", "NODES").toString())

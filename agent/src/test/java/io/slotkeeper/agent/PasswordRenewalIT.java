@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slotkeeper.core.protocol.NodeConfig;
 import io.slotkeeper.core.protocol.NodeProblem;
-import io.slotkeeper.core.protocol.Order;
+import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.ProcessState;
 import io.slotkeeper.local.RedisBinary;
 import io.slotkeeper.testkit.RedisProbe;
@@ -32,7 +32,7 @@ class PasswordRenewalIT {
                     harness.options(0).withCredentials(new Credentials(Optional.empty(), Secret.ofFile(file))));
             harness.await(0, report -> report.process() == ProcessState.UP && report.problem() == NodeProblem.NONE);
 
-            harness.done(0, new Order.Configure(NodeConfig.REQUIRED));
+            harness.done(0, new AgentCommand.Configure(NodeConfig.REQUIRED));
 
             Files.writeString(file, NEW + "\r\n");
             Awaitility.await()
@@ -73,10 +73,10 @@ class PasswordRenewalIT {
             probe.command("ACL", "SETUSER", "default", ">" + NEW);
             Files.writeString(file, NEW);
             Awaitility.await().until(() -> password.reveal().equals(NEW));
-            harness.done(0, new Order.Report());
+            harness.done(0, new AgentCommand.Report());
             assertThat(probe.config("masterauth")).isEqualTo("own-for-test");
 
-            harness.done(0, new Order.Configure(NodeConfig.REQUIRED));
+            harness.done(0, new AgentCommand.Configure(NodeConfig.REQUIRED));
             assertThat(probe.config("masteruser")).isEmpty();
             assertThat(probe.config("masterauth")).isEqualTo(NEW);
         }

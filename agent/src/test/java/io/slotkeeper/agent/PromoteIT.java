@@ -7,8 +7,8 @@ import io.slotkeeper.core.protocol.CommandReply.Result;
 import io.slotkeeper.core.protocol.Guard;
 import io.slotkeeper.core.protocol.LeaseTiming;
 import io.slotkeeper.core.protocol.NodeRole;
-import io.slotkeeper.core.protocol.Order;
-import io.slotkeeper.core.protocol.SlotMark;
+import io.slotkeeper.core.protocol.AgentCommand;
+import io.slotkeeper.core.protocol.SlotStateChange;
 import io.slotkeeper.core.slot.SlotSet;
 import io.slotkeeper.local.HashTags;
 import io.slotkeeper.local.RedisBinary;
@@ -40,8 +40,8 @@ class PromoteIT {
                             SlotSet.all().stream().mapToObj(Integer::toString))
                     .toArray(String[]::new);
             assertThat(replica.command(forget)).isEqualTo("OK");
-            harness.done(1, new Order.Report());
-            harness.done(0, new Order.Fence());
+            harness.done(1, new AgentCommand.Report());
+            harness.done(0, new AgentCommand.Fence());
 
             CommandReply promoted = harness.promoted(1, harness.view(0).runId());
 
@@ -61,7 +61,7 @@ class PromoteIT {
             harness.formPair();
             Awaitility.await().ignoreExceptions().until(() -> former.command("SET", "key", "v")
                     .equals("OK"));
-            harness.done(0, new Order.Fence());
+            harness.done(0, new AgentCommand.Fence());
             Awaitility.await().until(() -> heir.dbSize() == 1);
             heir.command("MULTI");
             heir.command("CLUSTER", "DELSLOTS", "0");
@@ -69,9 +69,9 @@ class PromoteIT {
             heir.command("CLUSTER", "ADDSLOTS", "0");
             heir.command("EXEC");
             harness.awaitView(0, view -> view.slots().isEmpty());
-            harness.order(0, new Order.PauseWrites(10_000));
+            harness.order(0, new AgentCommand.PauseWrites(10_000));
 
-            harness.done(0, new Order.Follow(harness.id(1)));
+            harness.done(0, new AgentCommand.Follow(harness.id(1)));
             heir.command("CONFIG", "SET", "repl-diskless-sync-delay", "0");
 
             harness.awaitView(0, view -> view.synced() && view.linkUp());
@@ -85,14 +85,14 @@ class PromoteIT {
     void aReplicaTakesTheSlotsOfAnEarlierPrimaryAndNoneOfAnotherShards(RedisBinary binary) {
         try (AgentHarness harness = AgentHarness.of(binary, 3)) {
             harness.formPair();
-            harness.done(2, new Order.Meet(List.of(harness.endpoint(0), harness.endpoint(1))));
+            harness.done(2, new AgentCommand.Meet(List.of(harness.endpoint(0), harness.endpoint(1))));
             harness.awaitView(1, view -> view.knownNodes() == 3);
-            harness.done(1, new Order.Follow(harness.id(2)));
+            harness.done(1, new AgentCommand.Follow(harness.id(2)));
             String run = harness.view(0).runId();
             harness.redis.server(0).kill9();
             harness.redis.server(2).kill9();
 
-            Order beside = new Order.Promote(
+            AgentCommand beside = new AgentCommand.Promote(
                     SlotSet.parse("0-99"),
                     SlotSet.parse("100-199"),
                     0,
@@ -126,11 +126,11 @@ class PromoteIT {
             String run = harness.view(1).runId();
             // The source's nodes too, which stands for its having given the slots up.
             List.of(0, 1, 2).forEach(node -> harness.redis.server(node).kill9());
-            List<SlotMark> given = List.of(new SlotMark(SlotMark.Kind.NODE, first, harness.id(3)));
+            List<SlotStateChange> given = List.of(new SlotStateChange(SlotStateChange.Kind.NODE, first, harness.id(3)));
 
             CommandReply reply = harness.promoted(
                     3,
-                    new Order.Promote(
+                    new AgentCommand.Promote(
                             first, SlotSet.all().minus(first), 0, "", run, LeaseTiming.defaults(), given, List.of()));
 
             assertThat(reply.text()).isEmpty();
@@ -146,16 +146,16 @@ class PromoteIT {
         Assumptions.assumeFalse(binary.isValkey(), "Valkey lets no replica follow a replica");
         try (AgentHarness harness = AgentHarness.of(binary, 3)) {
             harness.formPair();
-            harness.done(2, new Order.Meet(List.of(harness.endpoint(0), harness.endpoint(1))));
+            harness.done(2, new AgentCommand.Meet(List.of(harness.endpoint(0), harness.endpoint(1))));
             harness.awaitView(1, view -> view.knownNodes() == 3);
-            harness.done(1, new Order.Follow(harness.id(2)));
+            harness.done(1, new AgentCommand.Follow(harness.id(2)));
             harness.awaitView(2, view -> view.viewDigest() == harness.view(0).viewDigest());
-            harness.done(2, new Order.Follow(harness.id(0)));
+            harness.done(2, new AgentCommand.Follow(harness.id(0)));
             try (RedisProbe replica = new RedisProbe(harness.redis.addresses().get(1))) {
                 Awaitility.await().until(() -> replica.clusterNodes().stream()
                         .anyMatch(node -> node.id().equals(harness.id(2).hex()) && !node.primary()));
             }
-            harness.done(1, new Order.Report());
+            harness.done(1, new AgentCommand.Report());
             assertThat(harness.view(1).primary()).contains(harness.id(2));
 
             CommandReply promoted = harness.promoted(1, harness.view(0).runId());
@@ -195,8 +195,8 @@ class PromoteIT {
     }
 
     /** A promise to the primary, whose lease may come late on a busy machine, is no obstacle to it. */
-    private static Order promotion(AgentHarness harness, SlotSet others, long offset, String history) {
-        return new Order.Promote(
+    private static AgentCommand promotion(AgentHarness harness, SlotSet others, long offset, String history) {
+        return new AgentCommand.Promote(
                 SlotSet.all(),
                 others,
                 offset,

@@ -3,8 +3,8 @@ package io.slotkeeper.agent;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
-import io.slotkeeper.core.protocol.NodeView;
-import io.slotkeeper.core.protocol.Order;
+import io.slotkeeper.core.protocol.ReportedNodeState;
+import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.local.RedisBinary;
 import io.slotkeeper.testkit.RedisProbe;
 import io.slotkeeper.testkit.RedisServer;
@@ -47,7 +47,7 @@ class ReplicaAcksIT {
     void replicaThatServesSlowCommandsStaysInTime() {
         start(RedisBinary.find());
         harness.formPair();
-        harness.done(0, new Order.RequireReplicas(1));
+        harness.done(0, new AgentCommand.RequireReplicas(1));
         replica.command("CONFIG", "SET", "hz", "100");
 
         await("writes that are all accepted")
@@ -67,7 +67,7 @@ class ReplicaAcksIT {
         start(binary);
         long child = copyByAChildThatIsStoppedBeforeItsEnd();
         try {
-            harness.awaitView(1, NodeView::linkUp);
+            harness.awaitView(1, ReportedNodeState::linkUp);
             replica.command("DEBUG", "PAUSE-CRON", "1");
             primary.command("SET", "after", "the copy");
         } finally {
@@ -89,8 +89,8 @@ class ReplicaAcksIT {
         harness.acquaintPair();
         primary.command("SET", "before", "the copy");
         primary.command("CONFIG", "SET", "rdb-key-save-delay", "900000");
-        harness.done(0, new Order.AllowSync());
-        harness.done(1, new Order.Follow(harness.id(0)));
+        harness.done(0, new AgentCommand.AllowSync());
+        harness.done(1, new AgentCommand.Follow(harness.id(0)));
         await("a copy").atMost(PATIENCE).until(() -> !primary.info("total_forks")
                 .equals("0"));
         server.sigstop();

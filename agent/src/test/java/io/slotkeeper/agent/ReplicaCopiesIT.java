@@ -2,9 +2,9 @@ package io.slotkeeper.agent;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.slotkeeper.core.protocol.MoveFigures;
-import io.slotkeeper.core.protocol.Order;
-import io.slotkeeper.core.protocol.SlotOrder;
+import io.slotkeeper.core.protocol.MoveStats;
+import io.slotkeeper.core.protocol.AgentCommand;
+import io.slotkeeper.core.protocol.SlotCommand;
 import io.slotkeeper.core.slot.SlotSet;
 import io.slotkeeper.local.HashTags;
 import io.slotkeeper.local.RedisBinary;
@@ -44,8 +44,8 @@ class ReplicaCopiesIT {
                             "{" + HashTags.forSlot(slot) + "}"));
             Awaitility.await().atMost(PATIENCE).until(() -> replica.dbSize() == 901);
             Awaitility.await().atMost(PATIENCE).untilAsserted(() -> {
-                harness.done(1, new Order.BumpEpoch(harness.view(0).configEpoch()));
-                harness.done(1, new SlotOrder.TakeSlots(SLOTS));
+                harness.done(1, new AgentCommand.BumpEpoch(harness.view(0).configEpoch()));
+                harness.done(1, new SlotCommand.TakeSlots(SLOTS));
                 assertThat(source.dbSize()).isOne();
             });
 
@@ -61,14 +61,14 @@ class ReplicaCopiesIT {
             assertThat(replica.command("KEYS", "*")).isEqualTo(List.of(STAYS));
             assertThat(source.dbSize()).isOne();
             assertThat(source.info("sync_full")).isEqualTo(fullCopies);
-            harness.awaitView(0, view -> view.looseEnds().openSlots().isEmpty());
+            harness.awaitView(0, view -> view.anomalies().openSlots().isEmpty());
         }
     }
 
     private static void purge(AgentHarness harness) {
-        SlotOrder purge = new SlotOrder.PurgeSlots(SLOTS, harness.id(1), 250);
+        SlotCommand purge = new SlotCommand.PurgeSlots(SLOTS, harness.id(1), 250);
         Awaitility.await().atMost(PATIENCE).untilAsserted(() -> assertThat(
-                        MoveFigures.of(harness.done(0, purge).figures()).left())
+                        MoveStats.of(harness.done(0, purge).stats()).remaining())
                 .isZero());
     }
 }

@@ -5,10 +5,10 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.slotkeeper.core.protocol.CommandReply;
 import io.slotkeeper.core.protocol.CopyStep;
-import io.slotkeeper.core.protocol.HistoryPoint;
-import io.slotkeeper.core.protocol.MoveFigures;
-import io.slotkeeper.core.protocol.Order;
-import io.slotkeeper.core.protocol.SlotOrder;
+import io.slotkeeper.core.protocol.ReplicationPosition;
+import io.slotkeeper.core.protocol.MoveStats;
+import io.slotkeeper.core.protocol.AgentCommand;
+import io.slotkeeper.core.protocol.SlotCommand;
 import io.slotkeeper.core.slot.KeySlot;
 import io.slotkeeper.core.slot.SlotSet;
 import io.slotkeeper.local.RedisBinary;
@@ -49,7 +49,7 @@ class RestoreKeysIT {
     }
 
     /** The point of a history that the owner's data does not go back to. */
-    private static final Optional<HistoryPoint> LOST = Optional.of(new HistoryPoint(1, 1));
+    private static final Optional<ReplicationPosition> LOST = Optional.of(new ReplicationPosition(1, 1));
 
     @ParameterizedTest
     @MethodSource("binaries")
@@ -62,18 +62,18 @@ class RestoreKeysIT {
             assertThat(target.command("SET", KEYS.get(0), "new")).isEqualTo("OK");
 
             repeat(harness, restore(harness, SLOTS, LOST));
-            harness.done(0, new SlotOrder.PurgeSlots(SLOTS, harness.id(1), NO_TIME));
+            harness.done(0, new SlotCommand.PurgeSlots(SLOTS, harness.id(1), NO_TIME));
             assertThat(source.command("DBSIZE"))
                     .as("after a purge that is late")
                     .isEqualTo((long) KEYS.size());
-            repeat(harness, new SlotOrder.PurgeSlots(SLOTS, harness.id(1), 10_000));
+            repeat(harness, new SlotCommand.PurgeSlots(SLOTS, harness.id(1), 10_000));
 
             assertThat(target.command("DBSIZE")).isEqualTo((long) KEYS.size());
             assertThat(source.command("DBSIZE")).isEqualTo(0L);
             assertThat(target.command("GET", KEYS.get(0))).isEqualTo("new");
             assertThat(target.command("GET", KEYS.get(1))).isEqualTo("old");
             assertThat((Long) target.command("PTTL", KEYS.get(2))).isPositive();
-            harness.awaitView(0, view -> view.looseEnds().openSlots().isEmpty());
+            harness.awaitView(0, view -> view.anomalies().openSlots().isEmpty());
         }
     }
 
@@ -84,13 +84,13 @@ class RestoreKeysIT {
         try (AgentHarness harness = LooseEndsIT.formed(RedisBinary.find());
                 RedisProbe source = new RedisProbe(harness.redis.addresses().get(0));
                 RedisProbe target = new RedisProbe(harness.redis.addresses().get(1))) {
-            Optional<HistoryPoint> reached = give(harness, source);
+            Optional<ReplicationPosition> reached = give(harness, source);
             assertThat(reached).isPresent();
             assertThat(target.command("DEL", KEYS.get(0))).isEqualTo(1L);
 
             repeat(
                     harness,
-                    new SlotOrder.RestoreKeys(SLOTS, harness.endpoint(1), 20, told ? reached : Optional.empty()));
+                    new SlotCommand.RestoreKeys(SLOTS, harness.endpoint(1), 20, told ? reached : Optional.empty()));
 
             assertThat(target.get(KEYS.get(0))).isEmpty();
             assertThat(target.get(KEYS.get(1))).contains("old");
@@ -106,7 +106,7 @@ class RestoreKeysIT {
         try (AgentHarness harness = LooseEndsIT.formed(RedisBinary.find());
                 RedisProbe source = new RedisProbe(harness.redis.addresses().get(0));
                 RedisProbe target = new RedisProbe(harness.redis.addresses().get(1))) {
-            Order first = restore(harness, SLOTS, give(harness, source));
+            AgentCommand first = restore(harness, SLOTS, give(harness, source));
             assertThat(target.command("FLUSHALL")).isEqualTo("OK");
             restoreSome(harness, first, target);
 
@@ -127,13 +127,13 @@ class RestoreKeysIT {
         try (AgentHarness harness = LooseEndsIT.formed(binary);
                 RedisProbe source = new RedisProbe(harness.redis.addresses().get(0));
                 RedisProbe target = new RedisProbe(harness.redis.addresses().get(1))) {
-            Order order = restore(harness, SLOTS, give(harness, source));
+            AgentCommand command = restore(harness, SLOTS, give(harness, source));
             target.command("DEL", KEYS.get(0));
             target.command("ACL", "SETUSER", "default", "-cluster|countkeysinslot");
-            harness.order(0, order);
+            harness.order(0, command);
             target.command("ACL", "SETUSER", "default", "+@all");
 
-            repeat(harness, order);
+            repeat(harness, command);
 
             assertThat(target.get(KEYS.get(0))).isEmpty();
         }
@@ -146,13 +146,13 @@ class RestoreKeysIT {
                 RedisProbe source = new RedisProbe(harness.redis.addresses().get(0));
                 RedisProbe target = new RedisProbe(harness.redis.addresses().get(1))) {
             give(harness, source);
-            Order order = restore(harness, SLOTS, LOST);
+            AgentCommand command = restore(harness, SLOTS, LOST);
             assertThat(target.command("FLUSHALL")).isEqualTo("OK");
-            restoreSome(harness, order, target);
+            restoreSome(harness, command, target);
 
             assertThat(target.command("FLUSHALL")).isEqualTo("OK");
-            cutOff(harness, order, target);
-            repeat(harness, order);
+            cutOff(harness, command, target);
+            repeat(harness, command);
 
             assertThat(target.command("DBSIZE")).isEqualTo((long) KEYS.size());
         }
@@ -163,14 +163,14 @@ class RestoreKeysIT {
         try (AgentHarness harness = LooseEndsIT.formed(RedisBinary.find());
                 RedisProbe source = new RedisProbe(harness.redis.addresses().get(0));
                 RedisProbe target = new RedisProbe(harness.redis.addresses().get(1))) {
-            Optional<HistoryPoint> reached = give(harness, source);
+            Optional<ReplicationPosition> reached = give(harness, source);
             assertThat(target.command("FLUSHALL")).isEqualTo("OK");
-            List<Order> open = new ArrayList<>(List.of(
+            List<AgentCommand> open = new ArrayList<>(List.of(
                     restore(harness, SlotSet.parse("100-119"), reached),
                     restore(harness, SlotSet.parse("120-139"), reached)));
 
             for (int i = 0; i < MOST_ORDERS; i++) {
-                open.removeIf(order -> isOver(harness.done(0, order)));
+                open.removeIf(command -> isOver(harness.done(0, command)));
             }
 
             assertThat(open).isEmpty();
@@ -178,46 +178,46 @@ class RestoreKeysIT {
         }
     }
 
-    private static void restoreSome(AgentHarness harness, Order order, RedisProbe target) {
+    private static void restoreSome(AgentHarness harness, AgentCommand command, RedisProbe target) {
         for (int i = 0; i < MOST_ORDERS && target.command("DBSIZE").equals(0L); i++) {
-            harness.done(0, order);
+            harness.done(0, command);
         }
         assertThat((Long) target.command("DBSIZE")).isBetween(1L, KEYS.size() - 1L);
     }
 
     /** Breaks the connections to the owner, and lets an order find that out. */
-    private static void cutOff(AgentHarness harness, Order order, RedisProbe target) {
+    private static void cutOff(AgentHarness harness, AgentCommand command, RedisProbe target) {
         target.command("CLIENT", "KILL", "TYPE", "normal");
         assertThat(IntStream.range(0, MOST_ORDERS)
-                        .anyMatch(i -> harness.order(0, order).result() != CommandReply.Result.DONE))
+                        .anyMatch(i -> harness.order(0, command).result() != CommandReply.Result.DONE))
                 .isTrue();
     }
 
-    private static Order restore(AgentHarness harness, SlotSet slots, Optional<HistoryPoint> copied) {
-        return new SlotOrder.RestoreKeys(slots, harness.endpoint(1), NO_TIME, copied);
+    private static AgentCommand restore(AgentHarness harness, SlotSet slots, Optional<ReplicationPosition> copied) {
+        return new SlotCommand.RestoreKeys(slots, harness.endpoint(1), NO_TIME, copied);
     }
 
     private static boolean isOver(CommandReply reply) {
-        return MoveFigures.of(reply.figures()).left() == 0;
+        return MoveStats.of(reply.stats()).remaining() == 0;
     }
 
     /** Copies all keys and gives the slots away; the source keeps its copies. Returns where the target's history was. */
-    private static Optional<HistoryPoint> give(AgentHarness harness, RedisProbe source) {
+    private static Optional<ReplicationPosition> give(AgentHarness harness, RedisProbe source) {
         KEYS.forEach(key -> source.command("SET", key, "old"));
         source.command("PEXPIRE", KEYS.get(2), "100000000");
         CopyOrders copy = CopyOrders.of(SLOTS);
         copy.prepare(harness);
         copy.catchUp(harness);
         CommandReply finished = copy.complete(harness, CopyStep.FINISH);
-        harness.done(0, new SlotOrder.SwitchSlots(SLOTS, harness.endpoint(1), false));
-        return HistoryPoint.of(finished.figures());
+        harness.done(0, new SlotCommand.CutOverSlots(SLOTS, harness.endpoint(1), false));
+        return ReplicationPosition.of(finished.stats());
     }
 
-    private static CommandReply repeat(AgentHarness harness, Order order) {
+    private static CommandReply repeat(AgentHarness harness, AgentCommand command) {
         return IntStream.range(0, MOST_ORDERS)
-                .mapToObj(i -> harness.done(0, order))
+                .mapToObj(i -> harness.done(0, command))
                 .filter(RestoreKeysIT::isOver)
                 .findFirst()
-                .orElseThrow(() -> new AssertionError(order.toString()));
+                .orElseThrow(() -> new AssertionError(command.toString()));
     }
 }

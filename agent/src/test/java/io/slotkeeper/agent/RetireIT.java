@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.protocol.CommandReply;
-import io.slotkeeper.core.protocol.MoveFigures;
-import io.slotkeeper.core.protocol.NodeView;
-import io.slotkeeper.core.protocol.Order;
-import io.slotkeeper.core.protocol.SlotOrder;
+import io.slotkeeper.core.protocol.MoveStats;
+import io.slotkeeper.core.protocol.ReportedNodeState;
+import io.slotkeeper.core.protocol.AgentCommand;
+import io.slotkeeper.core.protocol.SlotCommand;
 import io.slotkeeper.core.slot.SlotSet;
 import io.slotkeeper.local.RedisBinary;
 import io.slotkeeper.testkit.RedisProbe;
@@ -37,10 +37,10 @@ class RetireIT {
                         .ignoreExceptions()
                         .until(() -> replica.command("SAVE") != null
                                 && replica.info("aof_rewrite_in_progress").equals("0"));
-                harness.done(1, new Order.Fence());
+                harness.done(1, new AgentCommand.Fence());
 
-                assertThat(harness.order(0, new Order.Retire()).result()).isEqualTo(CommandReply.Result.FAILED);
-                harness.done(1, new Order.Retire());
+                assertThat(harness.order(0, new AgentCommand.Retire()).result()).isEqualTo(CommandReply.Result.FAILED);
+                harness.done(1, new AgentCommand.Retire());
 
                 assertThat(primary.dbSize()).isOne();
                 assertThat(harness.view(1).fenced()).isTrue();
@@ -58,7 +58,7 @@ class RetireIT {
         try (AgentHarness harness =
                 AgentHarness.of(RedisBinary.find(), 1, options -> options.withLine("rename-command SAVE \"\""))) {
             harness.awaitView(0, view -> true);
-            CommandReply reply = harness.order(0, new Order.Retire());
+            CommandReply reply = harness.order(0, new AgentCommand.Retire());
             assertThat(reply.result()).isEqualTo(CommandReply.Result.FAILED);
             assertThat(reply.text()).contains("RDB file", "unknown command").doesNotContain("AOF", "functions");
         }
@@ -71,8 +71,8 @@ class RetireIT {
         try (AgentHarness harness = LooseEndsIT.formed(binary);
                 RedisProbe owner = new RedisProbe(harness.redis.addresses().get(0));
                 RedisProbe node = new RedisProbe(harness.redis.addresses().get(1))) {
-            Order purge = new SlotOrder.PurgeSlots(SlotSet.parse("12182"), harness.id(0), 500);
-            harness.awaitView(1, NodeView::clusterOk);
+            AgentCommand purge = new SlotCommand.PurgeSlots(SlotSet.parse("12182"), harness.id(0), 500);
+            harness.awaitView(1, ReportedNodeState::clusterOk);
             node.command("CONFIG", "SET", "appendonly", "yes");
             Awaitility.await().until(() -> node.info("aof_rewrite_in_progress").equals("0"));
             node.command("CLUSTER", "SETSLOT", "12182", "IMPORTING", owner.nodeId());
@@ -87,15 +87,15 @@ class RetireIT {
             follow(harness, 0, 1);
             assertThat(node.role().offset()).isLessThan(former);
 
-            assertThat(MoveFigures.of(harness.done(1, purge).figures()).left()).isZero();
+            assertThat(MoveStats.of(harness.done(1, purge).stats()).remaining()).isZero();
         }
     }
 
     private static void follow(AgentHarness harness, int replica, int primary) {
         NodeId followed = harness.id(primary);
         Awaitility.await().untilAsserted(() -> {
-            harness.done(primary, new Order.AllowSync());
-            harness.done(replica, new Order.Follow(followed));
+            harness.done(primary, new AgentCommand.AllowSync());
+            harness.done(replica, new AgentCommand.Follow(followed));
         });
         harness.awaitView(replica, view -> view.primary().equals(Optional.of(followed)) && view.linkUp());
     }

@@ -5,8 +5,8 @@ import static org.awaitility.Awaitility.await;
 
 import io.slotkeeper.core.protocol.CommandReply;
 import io.slotkeeper.core.protocol.Guard;
-import io.slotkeeper.core.protocol.Order;
-import io.slotkeeper.core.protocol.SlotOrder;
+import io.slotkeeper.core.protocol.AgentCommand;
+import io.slotkeeper.core.protocol.SlotCommand;
 import io.slotkeeper.core.slot.SlotSet;
 import io.slotkeeper.local.RedisBinary;
 import io.vertx.core.Future;
@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 /** A replica is asked what the keys of some slots weigh. */
 @Tag("quick")
 class ScanSlotsIT {
-    private static final Order SCAN = new SlotOrder.ScanSlots(SlotSet.parse("0-99"), 1000);
+    private static final AgentCommand SCAN = new SlotCommand.ScanSlots(SlotSet.parse("0-99"), 1000);
     private static final long ORDER_NANOS = Duration.ofSeconds(1).toNanos();
 
     /** Its leader has asked again by then, and the scans would pile up at a node that is too slow for one. */

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.slotkeeper.core.protocol.ProcessState;
-import io.slotkeeper.core.protocol.SlotOrder;
+import io.slotkeeper.core.protocol.SlotCommand;
 import io.slotkeeper.core.slot.SlotSet;
 import io.slotkeeper.local.RedisBinary;
 import io.slotkeeper.testkit.RedisProbe;
@@ -42,11 +42,11 @@ class ShutdownIT {
     void fill() {
         assumeTrue(Files.exists(Path.of("/proc/self/root")), "needs /proc");
         harness.awaitView(0, view -> true);
-        harness.done(0, new SlotOrder.AssignSlots(SlotSet.all(), 1));
+        harness.done(0, new SlotCommand.AssignSlots(SlotSet.all(), 1));
         harness.await(
                 0,
-                report -> report.guarding().canKill()
-                        && report.view().orElseThrow().clusterOk());
+                report -> report.guardStatus().canKill()
+                        && report.nodeState().orElseThrow().clusterOk());
         try (RedisProbe node = new RedisProbe(server.address())) {
             IntStream.range(0, KEYS).forEach(i -> node.command("SET", "k" + i, "v"));
             node.command("CONFIG", "SET", "rdb-key-save-delay", "30000");
@@ -81,7 +81,7 @@ class ShutdownIT {
         harness.await(
                 0,
                 report -> report.process() == ProcessState.UP
-                        && report.view().orElseThrow().fenced());
+                        && report.nodeState().orElseThrow().fenced());
     }
 
     @Test

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.slotkeeper.core.protocol.KeysLeft;
-import io.slotkeeper.core.protocol.MoveFigures;
+import io.slotkeeper.core.protocol.MoveStats;
 import io.slotkeeper.core.protocol.OpenSlotGroup;
-import io.slotkeeper.core.protocol.SlotMark;
-import io.slotkeeper.core.protocol.SlotOrder;
+import io.slotkeeper.core.protocol.SlotStateChange;
+import io.slotkeeper.core.protocol.SlotCommand;
 import io.slotkeeper.core.slot.SlotSet;
 import io.slotkeeper.local.HashTags;
 import io.slotkeeper.local.RedisBinary;
@@ -36,8 +36,8 @@ class SlotLanesIT {
             assertMarked(harness, 3);
             Awaitility.await().until(() -> clients(target) < 10);
 
-            SlotMark closed = new SlotMark(SlotMark.Kind.STABLE, SLOTS, harness.id(1));
-            assertThat(connectionsFor(harness, new SlotOrder.SetSlots(List.of(closed)), target))
+            SlotStateChange closed = new SlotStateChange(SlotStateChange.Kind.STABLE, SLOTS, harness.id(1));
+            assertThat(connectionsFor(harness, new SlotCommand.SetSlots(List.of(closed)), target))
                     .isGreaterThan(20);
         }
     }
@@ -59,12 +59,12 @@ class SlotLanesIT {
                             "1"))
                     .hasMessageContaining("NOREPLICAS");
             harness.redis.server(3).sigcont();
-            harness.awaitView(3, view -> view.looseEnds().open().contains(7));
+            harness.awaitView(3, view -> view.anomalies().open().contains(7));
             assertThat((String) target.command("CLUSTER", "NODES")).doesNotContain("-<-");
 
-            harness.done(1, new SlotOrder.CloseSlots(SlotSet.parse("7")));
+            harness.done(1, new SlotCommand.CloseSlots(SlotSet.parse("7")));
 
-            harness.awaitView(3, view -> view.looseEnds().open().isEmpty());
+            harness.awaitView(3, view -> view.anomalies().open().isEmpty());
         }
     }
 
@@ -80,10 +80,10 @@ class SlotLanesIT {
                 target.command("SET", "{" + HashTags.forSlot(slot) + "}", "copy");
             });
 
-            SlotOrder purge = new SlotOrder.PurgeSlots(SLOTS, harness.id(0), 100);
+            SlotCommand purge = new SlotCommand.PurgeSlots(SLOTS, harness.id(0), 100);
             Awaitility.await()
                     .until(() ->
-                            MoveFigures.of(harness.done(1, purge).figures()).left() == 0);
+                            MoveStats.of(harness.done(1, purge).stats()).remaining() == 0);
 
             assertThat(target.dbSize()).isZero();
             // The primary counts a command twice that has waited for it.
@@ -100,10 +100,10 @@ class SlotLanesIT {
         try (AgentHarness harness = LooseEndsIT.formedWithReplicas(valkey);
                 RedisProbe source = new RedisProbe(harness.redis.server(0).address())) {
             source.command("SET", "{" + HashTags.forSlot(177) + "}", "");
-            SlotMark given = new SlotMark(SlotMark.Kind.NODE, SLOTS, harness.id(1));
+            SlotStateChange given = new SlotStateChange(SlotStateChange.Kind.NODE, SLOTS, harness.id(1));
 
-            assertThat(harness.order(0, new SlotOrder.SetSlots(List.of(given))).text())
-                    .isEqualTo(KeysLeft.say(177));
+            assertThat(harness.order(0, new SlotCommand.SetSlots(List.of(given))).text())
+                    .isEqualTo(KeysLeft.message(177));
         }
     }
 
@@ -117,7 +117,7 @@ class SlotLanesIT {
             assertThat(connectionsFor(harness, importing(harness, some), target))
                     .isLessThan(10);
             harness.awaitView(
-                    1, view -> OpenSlotGroup.all(view.looseEnds().openSlots()).equals(some));
+                    1, view -> OpenSlotGroup.all(view.anomalies().openSlots()).equals(some));
         }
     }
 
@@ -134,29 +134,29 @@ class SlotLanesIT {
                     .isZero();
 
             harness.awaitView(
-                    1, view -> OpenSlotGroup.all(view.looseEnds().openSlots()).equals(some));
+                    1, view -> OpenSlotGroup.all(view.anomalies().openSlots()).equals(some));
         }
     }
 
-    private static SlotOrder.SetSlots importing(AgentHarness harness, SlotSet slots) {
-        return new SlotOrder.SetSlots(List.of(new SlotMark(SlotMark.Kind.IMPORTING, slots, harness.id(0))));
+    private static SlotCommand.SetSlots importing(AgentHarness harness, SlotSet slots) {
+        return new SlotCommand.SetSlots(List.of(new SlotStateChange(SlotStateChange.Kind.IMPORTING, slots, harness.id(0))));
     }
 
     private static void assertMarked(AgentHarness harness, int node) {
         harness.awaitView(
-                node, view -> OpenSlotGroup.all(view.looseEnds().openSlots()).equals(SLOTS));
+                node, view -> OpenSlotGroup.all(view.anomalies().openSlots()).equals(SLOTS));
     }
 
     /** How many the target takes while its agent carries the order out. */
-    private static long connectionsFor(AgentHarness harness, SlotOrder.SetSlots order, RedisProbe target) {
+    private static long connectionsFor(AgentHarness harness, SlotCommand.SetSlots command, RedisProbe target) {
         long before = Long.parseLong(target.info("total_connections_received"));
-        tellTarget(harness, order);
+        tellTarget(harness, command);
         return Long.parseLong(target.info("total_connections_received")) - before;
     }
 
     /** Until it is done, as the leader does it: on a slow disk one order has not the time for all slots. */
-    private static void tellTarget(AgentHarness harness, SlotOrder.SetSlots order) {
-        Awaitility.await().atMost(Duration.ofMinutes(1)).untilAsserted(() -> harness.done(1, order));
+    private static void tellTarget(AgentHarness harness, SlotCommand.SetSlots command) {
+        Awaitility.await().atMost(Duration.ofMinutes(1)).untilAsserted(() -> harness.done(1, command));
     }
 
     /** Marks are passed on only to one that the primary calls online. */

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.protocol.NodeConfig;
 import io.slotkeeper.core.protocol.NodeRole;
-import io.slotkeeper.core.protocol.NodeView;
-import io.slotkeeper.core.protocol.Order;
+import io.slotkeeper.core.protocol.ReportedNodeState;
+import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.local.HashTags;
 import io.slotkeeper.local.RedisBinary;
 import io.slotkeeper.testkit.RedisProbe;
@@ -33,13 +33,13 @@ class StrayReplicaIT {
                         && (server.major() > 7 || server.version().matches("7\\.[24]\\..*")));
         try (AgentHarness harness = withStrayReplica(binary)) {
             NodeId primary = harness.id(2);
-            NodeView stray = harness.awaitView(
+            ReportedNodeState stray = harness.awaitView(
                     1, view -> view.role() == NodeRole.REPLICA && view.primary().isEmpty());
             assertThat(stray.keys()).isEqualTo(KEYS);
 
-            harness.done(1, new Order.Follow(primary));
+            harness.done(1, new AgentCommand.Follow(primary));
 
-            NodeView mended = harness.awaitView(
+            ReportedNodeState mended = harness.awaitView(
                     1,
                     view -> view.primary().equals(Optional.of(primary))
                             && view.linkUp()
@@ -79,15 +79,15 @@ class StrayReplicaIT {
         NodeId second = harness.id(1);
         NodeId third = harness.id(2);
         for (int node = 0; node < 3; node++) {
-            harness.done(node, new Order.Configure(NodeConfig.REQUIRED));
+            harness.done(node, new AgentCommand.Configure(NodeConfig.REQUIRED));
         }
-        harness.done(0, new Order.AllowSync());
+        harness.done(0, new AgentCommand.AllowSync());
         // The first slots that are tried hold keys.
         for (int slot = 0; slot < KEYS; slot++) {
             command(harness, 0, "SET", "{" + HashTags.forSlot(slot) + "}", "");
         }
         for (int replica = 1; replica < 3; replica++) {
-            harness.done(replica, new Order.Follow(first));
+            harness.done(replica, new AgentCommand.Follow(first));
             harness.awaitView(replica, view -> view.synced() && view.keys() == KEYS);
         }
         harness.redis.server(0).kill9();
@@ -99,7 +99,7 @@ class StrayReplicaIT {
         harness.redis.server(0).kill9();
         harness.restart(1);
         command(harness, 2, "CLUSTER", "FAILOVER", "TAKEOVER");
-        harness.done(2, new Order.AllowSync());
+        harness.done(2, new AgentCommand.AllowSync());
         awaitFollowing(harness, 1, third);
         harness.awaitView(1, view -> view.synced() && view.linkUp());
         harness.restart(0);

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slotkeeper.core.protocol.CommandReply.Result;
 import io.slotkeeper.core.protocol.CopyStep;
-import io.slotkeeper.core.protocol.Order;
-import io.slotkeeper.core.protocol.SlotOrder;
+import io.slotkeeper.core.protocol.AgentCommand;
+import io.slotkeeper.core.protocol.SlotCommand;
 import io.slotkeeper.core.slot.SlotSet;
 import io.slotkeeper.local.HashTags;
 import io.slotkeeper.local.RedisBinary;
@@ -71,15 +71,15 @@ class SwitchSlotsIT {
     }
 
     private static void step(AgentHarness harness, int slot, CopyStep step) {
-        harness.done(0, CopyOrders.of(only(slot)).order(harness, step));
+        harness.done(0, CopyOrders.of(only(slot)).command(harness, step));
     }
 
     private static void finish(AgentHarness harness, int slot) {
         CopyOrders.of(only(slot)).complete(harness, CopyStep.FINISH);
     }
 
-    private static Order change(AgentHarness harness, int slot) {
-        return new SlotOrder.SwitchSlots(only(slot), harness.endpoint(1), false);
+    private static AgentCommand change(AgentHarness harness, int slot) {
+        return new SlotCommand.CutOverSlots(only(slot), harness.endpoint(1), false);
     }
 
     private static void awaitSwitchConnections(AgentHarness harness, int count) {

@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.protocol.Endpoint;
 import io.slotkeeper.core.protocol.NodeProblem;
-import io.slotkeeper.core.protocol.Order;
+import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.Presence;
 import io.slotkeeper.core.protocol.ProcessState;
 import io.slotkeeper.local.RedisBinary;
@@ -54,7 +54,7 @@ class TlsNodesIT {
 
             harness.startAgent(harness.options(1).withTls(mine));
             harness.awaitView(1, view -> true);
-            harness.done(0, new Order.Look(harness.endpoint(1)));
+            harness.done(0, new AgentCommand.ProbeNode(harness.endpoint(1)));
             assertTakesKeysIn(harness);
         }
     }
@@ -69,12 +69,12 @@ class TlsNodesIT {
             harness.awaitView(0, view -> true);
             RedisServer seen = harness.redis.server(1);
             try (RedisProbe probe = new RedisProbe(seen.address(), Login.to(seen.options()))) {
-                Order look = new Order.Look(new Endpoint(
+                AgentCommand look = new AgentCommand.ProbeNode(new Endpoint(
                         new NodeId(probe.command("CLUSTER", "MYID").toString()), "127.0.0.1", seen.port(), 1));
                 Awaitility.await().untilAsserted(() -> {
                     probe.command("CONFIG", "RESETSTAT");
                     for (int i = 0; i < 5; i++) {
-                        assertThat(Presence.told(harness.order(0, look).figures()))
+                        assertThat(Presence.fromStats(harness.order(0, look).stats()))
                                 .contains(Presence.ITSELF);
                     }
                     assertThat(probe.command("INFO", "commandstats").toString())
@@ -108,7 +108,7 @@ class TlsNodesIT {
 
     /** The gate has begun with the foreign certificate: the source's first attempt fails and has it read the new one. */
     private static void assertTakesKeysIn(AgentHarness harness) {
-        String gate = Integer.toString(harness.last(0).guarding().importPort());
+        String gate = Integer.toString(harness.last(0).guardStatus().importPort());
         try (RedisProbe source = new RedisProbe(
                 harness.redis.server(1).address(),
                 Login.to(harness.redis.server(1).options()))) {
@@ -129,7 +129,7 @@ class TlsNodesIT {
                 RedisBinary.find(), 1, options -> options.withTls(certificates).withLine("tls-auth-clients no"))) {
             harness.startAgent(harness.options(0).withTls(new RedisTls(certificates.authority(), Optional.empty())));
             harness.awaitView(0, view -> true);
-            assertThat(harness.last(0).guarding().importPort()).isZero();
+            assertThat(harness.last(0).guardStatus().importPort()).isZero();
         }
     }
 

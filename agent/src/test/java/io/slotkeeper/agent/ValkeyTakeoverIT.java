@@ -3,9 +3,9 @@ package io.slotkeeper.agent;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slotkeeper.core.protocol.LeaseTiming;
-import io.slotkeeper.core.protocol.NodeView;
-import io.slotkeeper.core.protocol.Order;
-import io.slotkeeper.core.protocol.SlotMark;
+import io.slotkeeper.core.protocol.ReportedNodeState;
+import io.slotkeeper.core.protocol.AgentCommand;
+import io.slotkeeper.core.protocol.SlotStateChange;
 import io.slotkeeper.core.slot.SlotSet;
 import io.slotkeeper.local.HashTags;
 import io.slotkeeper.local.RedisBinary;
@@ -36,8 +36,8 @@ class ValkeyTakeoverIT {
     @BeforeEach
     void form() {
         harness = LooseEndsIT.formedWithReplicas(AgentHarness.serverOrSkip("Valkey", RedisBinary::isValkey));
-        harness.awaitView(1, NodeView::clusterOk);
-        harness.awaitView(3, NodeView::clusterOk);
+        harness.awaitView(1, ReportedNodeState::clusterOk);
+        harness.awaitView(3, ReportedNodeState::clusterOk);
         try (RedisProbe primary = probe(1)) {
             primary.command(
                     "CLUSTER", "SETSLOT", SLOT, "IMPORTING", harness.id(0).hex());
@@ -45,7 +45,7 @@ class ValkeyTakeoverIT {
             primary.command("SET", KEY, "held");
             primary.command("CLUSTER", "SETSLOT", SLOT, "STABLE");
         }
-        harness.awaitView(3, view -> view.keys() == 1 && view.looseEnds().open().isEmpty());
+        harness.awaitView(3, view -> view.keys() == 1 && view.anomalies().open().isEmpty());
     }
 
     @AfterEach
@@ -94,22 +94,22 @@ class ValkeyTakeoverIT {
     @CsvSource({"the log has given them to its shard, 100-16383", "their keys come one by one, 0-16383"})
     void keysStayOfSlotsThatItIsToImportAndNobodyHearsOfAClaim(String when, String ofOthers) {
         SlotSet window = SlotSet.parse("0-99");
-        List<SlotMark> marks = List.of(new SlotMark(SlotMark.Kind.IMPORTING, window, harness.id(0)));
+        List<SlotStateChange> marks = List.of(new SlotStateChange(SlotStateChange.Kind.IMPORTING, window, harness.id(0)));
         try (RedisProbe source = probe(0)) {
             source.command("SET", KEY + "left", "behind");
         }
 
-        promote(new Order.Promote(
+        promote(new AgentCommand.Promote(
                 SlotSet.empty(), SlotSet.parse(ofOthers), 0, "", "", LeaseTiming.defaults(), marks, List.of()));
 
         assertThat(harness.view(3).keys()).isEqualTo(1);
         assertThat(harness.view(3).slots()).isEqualTo(SlotSet.empty());
-        assertThat(harness.view(3).looseEnds().open()).isEqualTo(window);
+        assertThat(harness.view(3).anomalies().open()).isEqualTo(window);
         try (RedisProbe source = probe(0)) {
             Awaitility.await().until(() -> source.clusterNodes().stream()
                     .anyMatch(node -> node.id().equals(harness.id(3).hex()) && node.primary()));
         }
-        harness.done(0, new Order.Report());
+        harness.done(0, new AgentCommand.Report());
         assertThat(harness.view(0).slots()).isEqualTo(SlotSet.all());
         assertThat(harness.view(0).keys()).isEqualTo(1);
     }
@@ -117,12 +117,12 @@ class ValkeyTakeoverIT {
     /** Three commands for each, in one transaction: far more than one write takes. */
     @Test
     void theTargetOfAllSlotsTakesOver() {
-        List<SlotMark> marks = List.of(new SlotMark(SlotMark.Kind.IMPORTING, SlotSet.all(), harness.id(0)));
+        List<SlotStateChange> marks = List.of(new SlotStateChange(SlotStateChange.Kind.IMPORTING, SlotSet.all(), harness.id(0)));
 
-        promote(new Order.Promote(SlotSet.empty(), SlotSet.all(), 0, "", "", LeaseTiming.defaults(), marks, List.of()));
+        promote(new AgentCommand.Promote(SlotSet.empty(), SlotSet.all(), 0, "", "", LeaseTiming.defaults(), marks, List.of()));
 
         assertThat(harness.view(3).keys()).isEqualTo(1);
-        assertThat(harness.view(3).looseEnds().open()).isEqualTo(SlotSet.all());
+        assertThat(harness.view(3).anomalies().open()).isEqualTo(SlotSet.all());
     }
 
     @Test
@@ -138,12 +138,12 @@ class ValkeyTakeoverIT {
     }
 
     private void promote(SlotSet slots) {
-        promote(new Order.Promote(slots, SlotSet.empty(), 0, "", "", LeaseTiming.defaults(), List.of(), List.of()));
+        promote(new AgentCommand.Promote(slots, SlotSet.empty(), 0, "", "", LeaseTiming.defaults(), List.of(), List.of()));
     }
 
     /** An agent that has just started refuses it. */
-    private void promote(Order order) {
-        Awaitility.await().untilAsserted(() -> harness.done(3, order));
+    private void promote(AgentCommand command) {
+        Awaitility.await().untilAsserted(() -> harness.done(3, command));
     }
 
     private RedisProbe probe(int node) {

@@ -4,7 +4,7 @@ import io.slotkeeper.cli.Cli.Entry;
 import io.slotkeeper.cli.command.AddReplicaCommand;
 import io.slotkeeper.cli.command.AddShardCommand;
 import io.slotkeeper.cli.command.AdoptCommand;
-import io.slotkeeper.cli.command.BackupCommand;
+import io.slotkeeper.cli.command.CoordinatorBackupCommand;
 import io.slotkeeper.cli.command.BackupVerifyCommand;
 import io.slotkeeper.cli.command.CertsCommand;
 import io.slotkeeper.cli.command.CoordinatorAddCommand;
@@ -46,7 +46,7 @@ import io.slotkeeper.cli.command.UsersRemoveCommand;
 import io.slotkeeper.cli.command.UsersSetCommand;
 import io.slotkeeper.cli.command.WatchCommand;
 import io.slotkeeper.cli.process.ProcessLauncher;
-import io.slotkeeper.cli.quickstart.RehearseCommand;
+import io.slotkeeper.cli.quickstart.BuildCdsCommand;
 import io.slotkeeper.cli.server.ConfigCheckCommand;
 import io.slotkeeper.cli.server.ConfigShowCommand;
 import java.util.List;
@@ -65,7 +65,7 @@ final class AllCommands {
         return List.of(
                 Cli.quickstart(launcher),
                 Cli.coordinator(launcher),
-                new Entry(BackupCommand.class, BackupCommand::new),
+                new Entry(CoordinatorBackupCommand.class, CoordinatorBackupCommand::new),
                 new Entry(CoordinatorListCommand.class, CoordinatorListCommand::new),
                 new Entry(CoordinatorAddCommand.class, CoordinatorAddCommand::new),
                 new Entry(CoordinatorRemoveCommand.class, CoordinatorRemoveCommand::new),
@@ -112,6 +112,6 @@ final class AllCommands {
                 new Entry(CertsCommand.class, CertsCommand::new),
                 new Entry(ConfigCheckCommand.class, () -> new ConfigCheckCommand(environment)),
                 new Entry(ConfigShowCommand.class, () -> new ConfigShowCommand(environment)),
-                new Entry(RehearseCommand.class, () -> new RehearseCommand(launcher)));
+                new Entry(BuildCdsCommand.class, () -> new BuildCdsCommand(launcher)));
     }
 }

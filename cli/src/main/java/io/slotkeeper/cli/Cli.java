@@ -5,8 +5,8 @@ import io.slotkeeper.cli.config.ConfiguredDefaults;
 import io.slotkeeper.cli.config.FormerNames;
 import io.slotkeeper.cli.process.ProcessLauncher;
 import io.slotkeeper.cli.quickstart.QuickstartCommand;
-import io.slotkeeper.cli.server.AgentCommand;
-import io.slotkeeper.cli.server.CoordinatorCommand;
+import io.slotkeeper.cli.server.RunAgentCommand;
+import io.slotkeeper.cli.server.RunCoordinatorCommand;
 import io.slotkeeper.commandline.CommandFailure;
 import io.slotkeeper.commandline.ExitCode;
 import io.slotkeeper.commandline.SubcommandProvider;
@@ -49,14 +49,14 @@ public final class Cli {
      */
     public static Cli of(Map<String, String> environment, ProcessLauncher launcher, String... words) {
         List<Entry> all =
-                server(launcher, words).map(List::of).orElseGet(() -> AllCommands.entries(launcher, environment));
+                serverCommand(launcher, words).map(List::of).orElseGet(() -> AllCommands.entries(launcher, environment));
         return IntStream.of(2, 1)
                 .filter(count -> count <= words.length)
                 .mapToObj(count -> String.join(" ", Arrays.copyOf(words, count)))
                 .map(FormerNames::current)
                 .flatMap(name -> all.stream().filter(command -> command.name().equals(name)))
                 .findFirst()
-                .filter(command -> !looksAtFiles(command.name()))
+                .filter(command -> !isConfigCommand(command.name()))
                 .map(command -> new Cli(environment, commandTree(List.of(command), false)))
                 .orElseGet(() -> new Cli(environment, launcher));
     }
@@ -68,19 +68,19 @@ public final class Cli {
 
     /** Runs a command and returns its exit code. */
     public int execute(String... words) {
-        String[] args = withNameAsOneWord(withCurrentCommandName(words));
+        String[] args = joinCommandName(withCurrentCommandName(words));
         ConfiguredDefaults defaults;
         try {
-            defaults = new ConfiguredDefaults(environment, wantsHelp(args) ? ConfigFile.none() : configFile(args));
+            defaults = new ConfiguredDefaults(environment, isHelpRequested(args) ? ConfigFile.none() : configFile(args));
             subcommand(args)
                     .map(CommandLine::getCommandSpec)
-                    .filter(command -> !looksAtFiles(command.name()))
+                    .filter(command -> !isConfigCommand(command.name()))
                     .ifPresent(defaults::requireKnownKeys);
         } catch (CommandFailure e) {
             return Errors.report(root, e);
         }
         root.setDefaultValueProvider(defaults);
-        root.setParameterExceptionHandler((failure, given) -> Errors.usage(failure, given, defaults));
+        root.setParameterExceptionHandler((failure, given) -> Errors.reportUsageError(failure, given, defaults));
         root.setExecutionExceptionHandler((failure, command, parsed) -> Errors.report(command, failure));
         return root.execute(args);
     }
@@ -97,7 +97,7 @@ public final class Cli {
      * Joins a two-word command name into one argument. Such commands are not subcommands of their first word, because
      * {@code coordinator} runs a server and requires flags that {@code coordinator backup} does not need.
      */
-    private String[] withNameAsOneWord(String... words) {
+    private String[] joinCommandName(String... words) {
         if (words.length < 2 || !root.getSubcommands().containsKey(words[0] + " " + words[1])) {
             return words;
         }
@@ -110,7 +110,7 @@ public final class Cli {
      * A command that is instantiated on demand. Instantiating all commands would take a fifth of a short command's run
      * time.
      */
-    record Entry(Class<?> type, Supplier<Object> maker) {
+    record Entry(Class<?> type, Supplier<Object> factory) {
         String name() {
             return type.getAnnotation(Command.class).name();
         }
@@ -120,10 +120,10 @@ public final class Cli {
      * Finds the server command that the arguments name. It avoids loading other commands, because a server keeps loaded
      * classes in memory.
      */
-    private static Optional<Entry> server(ProcessLauncher launcher, String... words) {
+    private static Optional<Entry> serverCommand(ProcessLauncher launcher, String... words) {
         boolean oneWord = words.length == 1 || (words.length > 1 && words[1].startsWith("-"));
         return Stream.of(agent(launcher), coordinator(launcher), quickstart(launcher))
-                .filter(server -> oneWord && server.name().equals(words[0]))
+                .filter(serverCommand -> oneWord && serverCommand.name().equals(words[0]))
                 .findFirst();
     }
 
@@ -132,26 +132,26 @@ public final class Cli {
     }
 
     static Entry coordinator(ProcessLauncher launcher) {
-        return new Entry(CoordinatorCommand.class, () -> new CoordinatorCommand(launcher));
+        return new Entry(RunCoordinatorCommand.class, () -> new RunCoordinatorCommand(launcher));
     }
 
     static Entry agent(ProcessLauncher launcher) {
-        return new Entry(AgentCommand.class, () -> new AgentCommand(launcher));
+        return new Entry(RunAgentCommand.class, () -> new RunAgentCommand(launcher));
     }
 
     private static CommandLine commandTree(List<Entry> commands, boolean all) {
         CommandLine root = new CommandLine(new Root());
-        commands.forEach(command -> root.addSubcommand(command.maker().get()));
+        commands.forEach(command -> root.addSubcommand(command.factory().get()));
         if (all) {
             ServiceLoader.load(SubcommandProvider.class)
                     .forEach(provider -> provider.commands().forEach(root::addSubcommand));
         }
         root.getSubcommands().values().forEach(command -> FormerNames.acceptIn(command.getCommandSpec()));
-        describe(root);
+        configureHelp(root);
         return root;
     }
 
-    private static void describe(CommandLine command) {
+    private static void configureHelp(CommandLine command) {
         CommandSpec spec = command.getCommandSpec();
         spec.versionProvider(new VersionText());
         Map<String, String> codes = new LinkedHashMap<>();
@@ -164,17 +164,17 @@ public final class Cli {
                 .exitCodeList(codes)
                 .optionListHeading("%nOptions:%n")
                 .commandListHeading("%nCommands:%n");
-        command.getSubcommands().values().forEach(Cli::describe);
+        command.getSubcommands().values().forEach(Cli::configureHelp);
     }
 
     /**
      * Returns whether this is a {@code config} command. These determine for themselves which command a file belongs to.
      */
-    private static boolean looksAtFiles(String command) {
+    private static boolean isConfigCommand(String command) {
         return command.startsWith("config ");
     }
 
-    private static boolean wantsHelp(String... args) {
+    private static boolean isHelpRequested(String... args) {
         return Arrays.stream(args).anyMatch(List.of("-h", "--help", "-V", "--version")::contains);
     }
 

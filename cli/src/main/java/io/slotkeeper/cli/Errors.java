@@ -16,7 +16,7 @@ final class Errors {
     private Errors() {}
 
     /** Reports an invalid command line or setting, and returns the exit code. */
-    static int usage(ParameterException failure, String[] args, ConfiguredDefaults defaults) {
+    static int reportUsageError(ParameterException failure, String[] args, ConfiguredDefaults defaults) {
         CommandLine command = failure.getCommandLine();
         PrintWriter err = command.getErr();
         String origin = defaults.origin(failure.getArgSpec())

@@ -15,15 +15,15 @@ public enum ServerClassPath {
     AGENT("ratis"),
     COORDINATOR("jna|vertx-redis-client");
 
-    private static final String OF_NO_SERVER = "kubernetes|embedded-redis|slotkeeper-client"
+    private static final String UNUSED_BY_SERVERS = "kubernetes|embedded-redis|slotkeeper-client"
             // The AWS SDK.
             + "|s3|sts|aws|sdk-core|annotations|arns|auth|checksums|crt-core|endpoints-spi|eventstream|http-auth|http-client-spi"
             + "|identity-spi|metrics-spi|profiles|protocol-core|regions|retries|third-party-jackson-core|url-connection-client|utils";
 
-    private final Pattern ofOtherParts;
+    private final Pattern unusedJars;
 
-    ServerClassPath(String ofTheOtherServer) {
-        this.ofOtherParts = Pattern.compile("(" + ofTheOtherServer + "|" + OF_NO_SERVER + ")[-/].*");
+    ServerClassPath(String otherServerJars) {
+        this.unusedJars = Pattern.compile("(" + otherServerJars + "|" + UNUSED_BY_SERVERS + ")[-/].*");
     }
 
     /**
@@ -35,9 +35,9 @@ public enum ServerClassPath {
     }
 
     /** Returns the entries of a manifest class path that the server needs. */
-    public String within(String names) {
+    public String filter(String names) {
         return Arrays.stream(names.split(" "))
-                .filter(name -> !ofOtherParts.matcher(name).matches())
+                .filter(name -> !unusedJars.matcher(name).matches())
                 .collect(Collectors.joining(" "));
     }
 
@@ -45,7 +45,7 @@ public enum ServerClassPath {
      * Returns the server's class path, given the full one. Falls back to the full class path if the build has not
      * created the server's jar.
      */
-    public String of(String classPath) {
+    public String resolve(String classPath) {
         Path jar = Path.of(classPath).resolveSibling(jar());
         return classPath.endsWith("slotkeeper.jar") && Files.exists(jar) ? jar.toString() : classPath;
     }

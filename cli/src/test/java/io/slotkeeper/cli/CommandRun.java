@@ -3,7 +3,7 @@ package io.slotkeeper.cli;
 import io.slotkeeper.cli.process.AgentSettings;
 import io.slotkeeper.cli.process.CoordinatorSettings;
 import io.slotkeeper.cli.process.ProcessLauncher;
-import io.slotkeeper.cli.process.Starting;
+import io.slotkeeper.cli.process.StartingServer;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.List;
@@ -37,22 +37,22 @@ public record CommandRun(int code, String out, String err) {
     /** Fails with the settings as the text, so that tests can read them. */
     private static final class RefusingLauncher implements ProcessLauncher {
         @Override
-        public Starting startCoordinator(CoordinatorSettings settings) {
+        public StartingServer startCoordinator(CoordinatorSettings settings) {
             return failed(settings);
         }
 
         @Override
-        public Starting startAgent(AgentSettings settings) {
+        public StartingServer startAgent(AgentSettings settings) {
             return failed(settings);
         }
 
         @Override
-        public Starting startAgents(List<AgentSettings> settings) {
+        public StartingServer startAgents(List<AgentSettings> settings) {
             return failed(settings);
         }
 
-        private static Starting failed(Object settings) {
-            return Starting.of(CompletableFuture.failedFuture(new IllegalStateException(settings.toString())));
+        private static StartingServer failed(Object settings) {
+            return StartingServer.of(CompletableFuture.failedFuture(new IllegalStateException(settings.toString())));
         }
     }
 }

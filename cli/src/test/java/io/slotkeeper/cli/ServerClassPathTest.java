@@ -17,9 +17,9 @@ class ServerClassPathTest {
         String all =
                 "slotkeeper-cli-1.jar ratis-server-3.jar hazelcast-5.jar kubernetes/snakeyaml-engine-2.jar s3-2.jar vertx-redis-client-5.jar";
 
-        assertThat(ServerClassPath.AGENT.within(all))
+        assertThat(ServerClassPath.AGENT.filter(all))
                 .isEqualTo("slotkeeper-cli-1.jar hazelcast-5.jar vertx-redis-client-5.jar");
-        assertThat(ServerClassPath.COORDINATOR.within(all))
+        assertThat(ServerClassPath.COORDINATOR.filter(all))
                 .isEqualTo("slotkeeper-cli-1.jar ratis-server-3.jar hazelcast-5.jar");
     }
 
@@ -28,7 +28,7 @@ class ServerClassPathTest {
         String program = lib.resolve("slotkeeper.jar").toString();
         Path agent = Files.createFile(lib.resolve("agent.jar"));
 
-        assertThat(ServerClassPath.AGENT.of(program)).isEqualTo(agent.toString());
-        assertThat(ServerClassPath.COORDINATOR.of(program)).isEqualTo(program);
+        assertThat(ServerClassPath.AGENT.resolve(program)).isEqualTo(agent.toString());
+        assertThat(ServerClassPath.COORDINATOR.resolve(program)).isEqualTo(program);
     }
 }

@@ -25,10 +25,10 @@ import io.slotkeeper.coordinator.consensus.RatisConsensusLog;
 import io.slotkeeper.coordinator.consensus.Voter;
 import io.slotkeeper.coordinator.control.Control;
 import io.slotkeeper.coordinator.group.CoordinatorGroup;
-import io.slotkeeper.coordinator.group.Enrolment;
+import io.slotkeeper.coordinator.group.GroupReconfigurer;
 import io.slotkeeper.coordinator.group.GroupView;
 import io.slotkeeper.coordinator.group.KnownSeeds;
-import io.slotkeeper.coordinator.group.Neighbours;
+import io.slotkeeper.coordinator.group.PeerAddresses;
 import io.slotkeeper.coordinator.membership.MemberStates;
 import io.slotkeeper.coordinator.notify.Notifications;
 import io.slotkeeper.coordinator.publish.CoordinatorMetrics;
@@ -67,16 +67,16 @@ public final class Coordinator {
     private static final long CATCH_UP_POLL_MILLIS = 20;
     private static final long PRUNE_MEMBERS_MILLIS = 60_000;
     /** The name of a Raft group that has a single coordinator. Larger groups generate a random name. */
-    private static final String GROUP = "slotkeeper";
+    private static final String SINGLE_GROUP_NAME = "slotkeeper";
 
     private final CoordinatorOptions options;
     private final PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
-    private final StartedParts parts = new StartedParts();
+    private final StartedComponents parts = new StartedComponents();
     private final Promise<Void> cancelled = Promise.promise();
     private final Control control;
     private final boolean alone;
     private final GroupView view = new GroupView(List.of());
-    private final Promise<String> dismissed = Promise.promise();
+    private final Promise<String> removed = Promise.promise();
     private ConsensusLog log;
     private Access access;
     private Optional<WaitingApi> waiting = Optional.empty();
@@ -88,7 +88,7 @@ public final class Coordinator {
         this.alone = KnownGroup.size(options.dataDir()).orElse(options.peers().size()) == 1;
         this.control = new Control(
                 options.id(),
-                options.keepWayBack() ? FeatureLevel.ROLLBACK : FeatureLevel.LATEST,
+                options.allowRollback() ? FeatureLevel.ROLLBACK : FeatureLevel.LATEST,
                 options.control(),
                 options.drills(),
                 registry);
@@ -103,10 +103,10 @@ public final class Coordinator {
      * @param future completes when the coordinator's interfaces are listening. Fails if a port is in use, the data
      *     directory is unusable, or the cluster cannot be joined. All components are stopped in that case, and the
      *     exception message names the remedy
-     * @param giveUp cancels the wait for the other coordinators, so that the future completes or fails soon. May be
+     * @param cancel cancels the wait for the other coordinators, so that the future completes or fails soon. May be
      *     called from any thread, also after the start has completed
      */
-    public record Start(Future<Coordinator> future, Runnable giveUp) {}
+    public record Start(Future<Coordinator> future, Runnable cancel) {}
 
     /** Starts a coordinator. */
     public static Start starting(CoordinatorOptions options) {
@@ -118,35 +118,35 @@ public final class Coordinator {
     }
 
     private Future<Void> startParts() {
-        options.identity().ifPresent(this::follow);
+        options.identity().ifPresent(this::watchCertificates);
         Future<ClusterBus> joining = HazelcastBus.start(busOptions()).onSuccess(bus -> parts.add(bus::close));
-        boolean foundsAlone = alone && KnownGroup.size(options.dataDir()).isEmpty();
-        WarmUp warmUp = WarmUp.begin(options.control().warmUpRounds(), foundsAlone);
+        boolean bootstrapsAlone = alone && KnownGroup.size(options.dataDir()).isEmpty();
+        WarmUp warmUp = WarmUp.start(options.control().warmUpRounds(), bootstrapsAlone);
         Future<ClusterBus> ready = Future.join(joining, warmUp.beforeServing())
                 .compose(v -> Access.open(joining.result().vertx(), options.access()))
-                .onSuccess(this::guard)
+                .onSuccess(this::useAccess)
                 .map(v -> joining.result());
         Future<Void> started = alone ? startAlone(ready) : ready.compose(this::startInGroup);
-        return started.onSuccess(v -> warmUp.finish(joining.result().vertx(), control::isOrdering));
+        return started.onSuccess(v -> warmUp.finish(joining.result().vertx(), control::hasCommandsInFlight));
     }
 
-    private void follow(ClusterIdentity identity) {
+    private void watchCertificates(ClusterIdentity identity) {
         identity.watch();
-        identity.measure(registry);
+        identity.registerMetrics(registry);
         parts.addImmediate(identity::close);
     }
 
     private Future<Void> startAlone(Future<ClusterBus> ready) {
-        Future<ConsensusLog> opening = open(Admission.alone(GROUP));
+        Future<ConsensusLog> opening = open(Admission.alone(SINGLE_GROUP_NAME));
         return Future.join(opening, ready).compose(v -> {
-            among(ready.result()).openedAlone(opening.result());
+            createGroup(ready.result()).openedAlone(opening.result());
             return serve(opening.result(), ready.result());
         });
     }
 
-    private CoordinatorGroup among(ClusterBus bus) {
+    private CoordinatorGroup createGroup(ClusterBus bus) {
         CoordinatorGroup group = new CoordinatorGroup(bus, options.id(), options.peers(), options.replacement());
-        group.dismissed().onSuccess(dismissed::tryComplete);
+        group.removed().onSuccess(removed::tryComplete);
         return group;
     }
 
@@ -154,13 +154,13 @@ public final class Coordinator {
      * Starts the bus first and the log second, because a coordinator must not vote before it has queried the others.
      */
     private Future<Void> startInGroup(ClusterBus bus) {
-        CoordinatorGroup group = among(bus);
+        CoordinatorGroup group = createGroup(bus);
         cancelled.future().onSuccess(v -> group.cancel());
-        return answerMeanwhile(bus.vertx(), group)
+        return startWaitingApi(bus.vertx(), group)
                 .compose(v -> open(group))
                 .compose(opened -> {
                     group.opened(opened);
-                    return opened.replacing()
+                    return opened.isJoining()
                             ? Blocking.call("rejoin", () -> {
                                 group.rejoin(opened);
                                 return opened;
@@ -174,7 +174,7 @@ public final class Coordinator {
      * Starts a temporary HTTP server that reports what this coordinator is waiting for. The other coordinators may
      * start late or never. The server is skipped for an ephemeral port, which no client could know.
      */
-    private Future<Void> answerMeanwhile(Vertx vertx, CoordinatorGroup group) {
+    private Future<Void> startWaitingApi(Vertx vertx, CoordinatorGroup group) {
         if (options.httpPort() == 0) {
             return Future.succeededFuture();
         }
@@ -206,32 +206,32 @@ public final class Coordinator {
         SlotMapPublisher publisher = new SlotMapPublisher(
                 vertx.eventBus(),
                 bus.isEventBusShared(),
-                control::leads,
+                control::isLeader,
                 new CoordinatorMetrics(registry),
                 control::published);
-        consensus.watchContact(publisher::inTouch);
-        publisher.add(new RedisChannel(bus.carrier(), bus.lines(), publisher::current)::published);
+        consensus.watchLeaderContact(publisher::setLeaderContact);
+        publisher.addChannel(new RedisChannel(bus.controlVertx(), bus.transport(), publisher::current)::published);
         EventBusApi busApi = new EventBusApi(vertx, bus.isEventBusShared(), control, publisher);
         parts.add(control::stop);
         Notifications notifications =
-                new Notifications(options.notifications(), consensus::state, control::leads, registry);
+                new Notifications(options.notifications(), consensus::state, control::isLeader, registry);
         parts.addImmediate(notifications::close);
-        KnownSeeds.keep(bus, options.dataDir());
+        KnownSeeds.saveOnJoin(bus, options.dataDir());
         MemberStates memberStates = trackMembers(bus, consensus);
-        Enrolment enrolment = new Enrolment(options.id(), bus, consensus);
+        GroupReconfigurer reconfigurer = new GroupReconfigurer(options.id(), bus, consensus);
         return control.start(bus, consensus, publisher)
                 .onSuccess(started -> notifications.start())
-                .compose(v -> catchUp(vertx, alone ? control::leads : consensus::caughtUp))
+                .compose(v -> catchUp(vertx, alone ? control::isLeader : consensus::hasCaughtUp))
                 .compose(v -> waiting.map(WaitingApi::close).orElseGet(Future::succeededFuture))
                 .compose(v -> HttpApi.start(
                         vertx,
-                        new ApiServices(control, publisher, registry, access, view, enrolment, memberStates),
+                        new ApiServices(control, publisher, registry, access, view, reconfigurer, memberStates),
                         new HttpApiOptions(options.host(), options.httpPort(), HTTP_EVENT_LOOPS)))
                 .compose(api -> {
                     http = api;
                     parts.add(api::close);
-                    Neighbours neighbours = view.start(bus, consensus, httpPort());
-                    parts.addImmediate(neighbours::stop);
+                    PeerAddresses peerAddresses = view.start(bus, consensus, httpPort());
+                    parts.addImmediate(peerAddresses::stop);
                     return busApi.start();
                 })
                 .compose(v -> startBridge(vertx))
@@ -263,14 +263,14 @@ public final class Coordinator {
         return new BusMember(options.id(), BusMember.Role.COORDINATOR, options.zone());
     }
 
-    private void guard(Access opened) {
+    private void useAccess(Access opened) {
         access = opened;
         if (options.identity().isEmpty() && !isLocal(options.host())) {
             LOG.warn(
                     "Agents and coordinators do not authenticate each other, so anyone who can reach {} can send them commands." + " Create certificates with `slotkeeper certs`, and set --cluster-ca-file, --cluster-cert-file and" + " --cluster-key-file.",
                     options.host());
         }
-        if (!opened.isGuarded() && !isLocal(options.host())) {
+        if (!opened.hasTokens() && !isLocal(options.host())) {
             LOG.warn(
                     "The REST API requires no token, so anyone who can reach {} can change the cluster. Set --api-tokens-file.",
                     options.host());
@@ -290,14 +290,14 @@ public final class Coordinator {
      * several seconds to reconnect to a restarted follower (more than three on a busy machine). A single coordinator
      * has applied its whole log as soon as it is the leader.
      */
-    private Future<Void> catchUp(Vertx vertx, BooleanSupplier knowsAll) {
+    private Future<Void> catchUp(Vertx vertx, BooleanSupplier hasCaughtUp) {
         Promise<Void> caughtUp = Promise.promise();
         long deadline = System.nanoTime() + CATCH_UP_NANOS;
         vertx.setPeriodic(CATCH_UP_POLL_MILLIS, timer -> {
-            boolean late = System.nanoTime() - deadline > 0;
-            if (knowsAll.getAsBoolean() || late) {
+            boolean timedOut = System.nanoTime() - deadline > 0;
+            if (hasCaughtUp.getAsBoolean() || timedOut) {
                 vertx.cancelTimer(timer);
-                if (late) {
+                if (timedOut) {
                     LOG.warn("Coordinator {} has not caught up with a leader, and starts serving requests anyway.", options.id());
                 }
                 caughtUp.complete();
@@ -315,14 +315,14 @@ public final class Coordinator {
     }
 
     private Future<Void> startTopologyPort(ClusterBus bus, SlotMapPublisher publisher) {
-        var sources = new TopologyPort.Sources(control, publisher, bus.lines(), reachedAt());
+        var sources = new TopologyPort.Sources(control, publisher, bus.transport(), advertisedHost());
         return TopologyPort.start(bus.vertx(), options.host(), options.topology(), sources)
                 .onSuccess(port -> parts.add(port::close))
                 .mapEmpty();
     }
 
     /** Returns the host at which the other coordinators reach this one. The host may be a DNS name. */
-    private String reachedAt() {
+    private String advertisedHost() {
         String raft = options.peers().get(options.id());
         return raft.substring(0, raft.lastIndexOf(':')).replaceAll("[\\[\\]]", "");
     }
@@ -337,7 +337,7 @@ public final class Coordinator {
                 self(),
                 options.host(),
                 options.clusterPort(),
-                KnownSeeds.with(options.seeds(), options.dataDir()),
+                KnownSeeds.mergeWithSaved(options.seeds(), options.dataDir()),
                 Optional.of(registry),
                 options.eventBusPort(),
                 options.identity());
@@ -350,7 +350,7 @@ public final class Coordinator {
     public synchronized Future<Void> stop() {
         Future<Void> handedOver = log == null
                 ? Future.succeededFuture()
-                : Blocking.call("hand-over", log::handOver).mapEmpty();
+                : Blocking.call("hand-over", log::transferLeadership).mapEmpty();
         return parts.stopAfter(handedOver);
     }
 
@@ -363,7 +363,7 @@ public final class Coordinator {
      * Returns a stage that completes with a message for the operator when this coordinator has failed and must be
      * stopped.
      */
-    public CompletionStage<String> ended() {
+    public CompletionStage<String> failed() {
         return log.failed().thenApply(reason -> "Coordinator " + options.id() + " cannot continue: " + reason + ".");
     }
 
@@ -371,7 +371,7 @@ public final class Coordinator {
      * Returns a future that completes with a message for the operator when this coordinator has been removed from its
      * group and must be stopped.
      */
-    public Future<String> dismissed() {
-        return dismissed.future();
+    public Future<String> removed() {
+        return removed.future();
     }
 }

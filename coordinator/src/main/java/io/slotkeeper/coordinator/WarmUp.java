@@ -1,6 +1,6 @@
 package io.slotkeeper.coordinator;
 
-import io.slotkeeper.coordinator.rehearsal.Rehearsal;
+import io.slotkeeper.coordinator.rehearsal.WarmUpScenario;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -10,7 +10,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Schedules the JIT warm-up ({@link Rehearsal}).
+ * Schedules the JIT warm-up ({@link WarmUpScenario}).
  *
  * <p>The warm-up normally runs during startup, which mostly waits for other processes. Later the coordinator may be the
  * leader and needs the CPU for lease renewals. A single coordinator that bootstraps a new cluster defers all rounds but
@@ -18,15 +18,15 @@ import org.slf4j.LoggerFactory;
  */
 final class WarmUp {
     private static final Logger LOG = LoggerFactory.getLogger(WarmUp.class);
-    private static final int MOST_LATE_ROUNDS = 6;
+    private static final int MAX_LATE_ROUNDS = 6;
     /** A short warm-up needs few late rounds, because it leaves the JIT compiler little backlog. */
     private static final int ROUNDS_PER_LATE_ROUND = 40;
 
     private static final long LATE_ROUND_MILLIS = 1000;
     /** Limits the time that deferred rounds yield to other work to about three seconds in total. */
-    private static final int MOST_LOOKS = 150;
+    private static final int MAX_POLLS = 150;
 
-    private static final long LOOK_NANOS = 20_000_000;
+    private static final long POLL_NANOS = 20_000_000;
 
     private final int rounds;
     private final boolean deferred;
@@ -35,12 +35,12 @@ final class WarmUp {
     private WarmUp(int rounds, boolean deferred) {
         this.rounds = rounds;
         this.deferred = deferred;
-        this.beforeServing = play(deferred ? 1 : 1 + rounds);
+        this.beforeServing = runRounds(deferred ? 1 : 1 + rounds);
     }
 
     /** Starts the warm-up on a dedicated thread. */
-    static WarmUp begin(int rounds, boolean foundsAlone) {
-        return new WarmUp(rounds, foundsAlone && Runtime.getRuntime().availableProcessors() > 1);
+    static WarmUp start(int rounds, boolean bootstrapsAlone) {
+        return new WarmUp(rounds, bootstrapsAlone && Runtime.getRuntime().availableProcessors() > 1);
     }
 
     /** Returns the part of the warm-up that must complete before the coordinator serves requests. */
@@ -56,9 +56,9 @@ final class WarmUp {
         if (rounds == 0) {
             return Future.succeededFuture();
         }
-        return (deferred ? playInGaps(busy) : beforeServing)
+        return (deferred ? runWhenIdle(busy) : beforeServing)
                 .onFailure(failure -> LOG.warn("The warm-up failed.", failure))
-                .compose(played -> playCompiledCode(vertx))
+                .compose(completed -> runCompiledCode(vertx))
                 .onFailure(stopped -> LOG.debug("The warm-up ended early: {}", stopped.toString()));
     }
 
@@ -66,26 +66,26 @@ final class WarmUp {
      * Runs a few late rounds to execute the compiled code once. The JIT compiler lags seconds behind the warm-up, and
      * the first run of compiled code has to link every call.
      */
-    private Future<?> playCompiledCode(Vertx vertx) {
-        Future<?> played = Future.succeededFuture();
-        for (int i = 0; i < Math.min(MOST_LATE_ROUNDS, rounds / ROUNDS_PER_LATE_ROUND); i++) {
-            played = played.compose(before -> vertx.timer(LATE_ROUND_MILLIS)).compose(due -> play(1));
+    private Future<?> runCompiledCode(Vertx vertx) {
+        Future<?> completed = Future.succeededFuture();
+        for (int i = 0; i < Math.min(MAX_LATE_ROUNDS, rounds / ROUNDS_PER_LATE_ROUND); i++) {
+            completed = completed.compose(before -> vertx.timer(LATE_ROUND_MILLIS)).compose(due -> runRounds(1));
         }
-        return played;
+        return completed;
     }
 
-    private Future<Integer> playInGaps(BooleanSupplier busy) {
-        AtomicInteger looksLeft = new AtomicInteger(MOST_LOOKS);
+    private Future<Integer> runWhenIdle(BooleanSupplier busy) {
+        AtomicInteger pollsLeft = new AtomicInteger(MAX_POLLS);
         return Blocking.call(
                 "jit-warm-up",
-                () -> Rehearsal.play(rounds, () -> {
-                    while (busy.getAsBoolean() && looksLeft.getAndDecrement() > 0) {
-                        LockSupport.parkNanos(LOOK_NANOS);
+                () -> WarmUpScenario.run(rounds, () -> {
+                    while (busy.getAsBoolean() && pollsLeft.getAndDecrement() > 0) {
+                        LockSupport.parkNanos(POLL_NANOS);
                     }
                 }));
     }
 
-    private static Future<Integer> play(int rounds) {
-        return Blocking.call("jit-warm-up", () -> Rehearsal.play(rounds));
+    private static Future<Integer> runRounds(int rounds) {
+        return Blocking.call("jit-warm-up", () -> WarmUpScenario.run(rounds));
     }
 }

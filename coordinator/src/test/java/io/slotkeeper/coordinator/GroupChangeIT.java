@@ -85,7 +85,7 @@ class GroupChangeIT {
         for (String gone : List.of("c1", "c3")) {
             assertThat(change("c2", "DELETE", "/" + gone, "")).contains(gone + " has no vote any more, and ends");
             Coordinator dismissed = running.get(gone);
-            Awaitility.await().atMost(SOON).until(() -> dismissed.dismissed().succeeded());
+            Awaitility.await().atMost(SOON).until(() -> dismissed.removed().succeeded());
             stop(gone);
         }
         assertThat(change("c2", "GET", "", "")).contains("\"leads\":true").doesNotContain("c1", "c3");

@@ -21,7 +21,7 @@ class WarmUpTest {
     @Test
     void oneThatIsDeferredAsksAgainUntilNoOrderIsUnderWay() {
         assumeTrue(Runtime.getRuntime().availableProcessors() > 1, "needs two processors");
-        WarmUp warmUp = WarmUp.begin(ROUNDS, true);
+        WarmUp warmUp = WarmUp.start(ROUNDS, true);
         warmUp.beforeServing().await();
         AtomicInteger asked = new AtomicInteger();
 

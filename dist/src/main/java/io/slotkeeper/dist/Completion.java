@@ -8,7 +8,7 @@ import java.util.stream.Collectors;
 final class Completion {
     private Completion() {}
 
-    static String bash(List<Reference> all) {
+    static String bash(List<CommandHelp> all) {
         return """
                 # Completion of slotkeeper for bash; generated from its commands.
                 _slotkeeper() {
@@ -29,15 +29,15 @@ final class Completion {
                 }
                 complete -o bashdefault -F _slotkeeper slotkeeper
                 """.formatted(
-                        files(all, "|"),
+                        fileFlags(all, "|"),
                         firstWords(all),
-                        longestFirst(all)
-                                .map(command -> "      \"" + command.name() + "\"" + rest(command) + ") words=\""
-                                        + command.next(all).collect(Collectors.joining(" ")) + "\" ;;\n")
+                        twoWordCommandsFirst(all)
+                                .map(command -> "      \"" + command.name() + "\"" + wildcardSuffix(command) + ") words=\""
+                                        + command.completions(all).collect(Collectors.joining(" ")) + "\" ;;\n")
                                 .collect(Collectors.joining()));
     }
 
-    static String zsh(List<Reference> all) {
+    static String zsh(List<CommandHelp> all) {
         return """
                 #compdef slotkeeper
                 # Generated from the commands.
@@ -53,37 +53,37 @@ final class Completion {
                 fi
                 compadd -- $words_here
                 """.formatted(
-                        files(all, "|"),
+                        fileFlags(all, "|"),
                         firstWords(all),
-                        longestFirst(all)
-                                .map(command -> "    \"" + command.name() + "\"" + rest(command) + ") words_here=("
-                                        + command.next(all).collect(Collectors.joining(" ")) + ") ;;\n")
+                        twoWordCommandsFirst(all)
+                                .map(command -> "    \"" + command.name() + "\"" + wildcardSuffix(command) + ") words_here=("
+                                        + command.completions(all).collect(Collectors.joining(" ")) + ") ;;\n")
                                 .collect(Collectors.joining()));
     }
 
-    static String fish(List<Reference> all) {
+    static String fish(List<CommandHelp> all) {
         StringBuilder script = new StringBuilder("# Generated from the commands.\ncomplete -c slotkeeper -f\n");
-        for (Reference command : all) {
+        for (CommandHelp command : all) {
             String[] words = command.name().split(" ", 2);
-            String where = words.length == 1 ? "__fish_use_subcommand" : "__fish_seen_subcommand_from " + words[0];
+            String commandCondition = words.length == 1 ? "__fish_use_subcommand" : "__fish_seen_subcommand_from " + words[0];
             script.append("complete -c slotkeeper -n '")
-                    .append(where)
+                    .append(commandCondition)
                     .append("' -a ")
                     .append(words[words.length - 1])
                     .append(" -d ")
                     .append(quoted(command.summary()))
                     .append('\n');
-            String here = words.length == 1
+            String flagCondition = words.length == 1
                     ? "__fish_seen_subcommand_from " + words[0]
                     : "__fish_seen_subcommand_from " + words[0] + "; and __fish_seen_subcommand_from " + words[1];
-            for (Reference.Flag flag : command.flags()) {
+            for (CommandHelp.Flag flag : command.flags()) {
                 script.append("complete -c slotkeeper -n '")
-                        .append(here)
+                        .append(flagCondition)
                         .append("' -l ")
                         .append(flag.longest().substring(2))
                         .append(flag.isFile() ? " -r -F" : flag.value().isEmpty() ? "" : " -x")
                         .append(" -d ")
-                        .append(quoted(Reference.firstSentence(flag.text())))
+                        .append(quoted(CommandHelp.firstSentence(flag.text())))
                         .append('\n');
             }
         }
@@ -94,7 +94,7 @@ final class Completion {
         return "'" + text.replace("\\", "\\\\").replace("'", "\\'") + "'";
     }
 
-    private static String firstWords(List<Reference> all) {
+    private static String firstWords(List<CommandHelp> all) {
         return all.stream()
                 .map(command -> command.name().split(" ", 2)[0])
                 .distinct()
@@ -102,20 +102,20 @@ final class Completion {
     }
 
     /** Returns the pattern suffix that lets a one-word command match any second word. */
-    private static String rest(Reference command) {
+    private static String wildcardSuffix(CommandHelp command) {
         return command.name().contains(" ") ? "" : "\" \"*";
     }
 
-    private static java.util.stream.Stream<Reference> longestFirst(List<Reference> all) {
-        return all.stream().sorted(Comparator.comparing((Reference command) -> !command.name()
+    private static java.util.stream.Stream<CommandHelp> twoWordCommandsFirst(List<CommandHelp> all) {
+        return all.stream().sorted(Comparator.comparing((CommandHelp command) -> !command.name()
                 .contains(" ")));
     }
 
-    private static String files(List<Reference> all, String separator) {
+    private static String fileFlags(List<CommandHelp> all, String separator) {
         return all.stream()
                 .flatMap(command -> command.flags().stream())
-                .filter(Reference.Flag::isFile)
-                .map(Reference.Flag::longest)
+                .filter(CommandHelp.Flag::isFile)
+                .map(CommandHelp.Flag::longest)
                 .distinct()
                 .sorted()
                 .collect(Collectors.joining(separator));

@@ -20,8 +20,8 @@ import org.apache.commons.compress.archivers.tar.TarConstants;
  * thread-safe.
  */
 final class FileTree {
-    static final int PROGRAM = 0755;
-    static final int TEXT = 0644;
+    static final int EXECUTABLE_MODE = 0755;
+    static final int REGULAR_MODE = 0644;
     /** The modification time of all files, fixed so that the build is reproducible. */
     static final long MODIFIED_MILLIS = Instant.parse("2026-11-22T00:00:00Z").toEpochMilli();
 
@@ -45,7 +45,7 @@ final class FileTree {
     }
 
     FileTree add(String path, String text) {
-        return add(path, TEXT, text.getBytes(StandardCharsets.UTF_8));
+        return add(path, REGULAR_MODE, text.getBytes(StandardCharsets.UTF_8));
     }
 
     FileTree copy(Path from, String path, int mode) throws IOException {
@@ -59,8 +59,8 @@ final class FileTree {
     }
 
     /** Adds all files of another tree under a path prefix. */
-    FileTree addAll(FileTree other, String below) {
-        other.entries.forEach((path, entry) -> entries.put(below + path, entry));
+    FileTree addAll(FileTree other, String prefix) {
+        other.entries.forEach((path, entry) -> entries.put(prefix + path, entry));
         return this;
     }
 
@@ -81,16 +81,16 @@ final class FileTree {
     }
 
     /** Writes a tar archive and closes the stream. All files are owned by root. */
-    void writeTo(OutputStream out, String below) throws IOException {
+    void writeTo(OutputStream out, String prefix) throws IOException {
         try (TarArchiveOutputStream tar = new TarArchiveOutputStream(out, "UTF-8")) {
             tar.setLongFileMode(TarArchiveOutputStream.LONGFILE_GNU);
             SortedMap<String, Entry> all = new TreeMap<>();
             entries.forEach((path, entry) -> {
-                String whole = below + path;
-                for (int slash = whole.indexOf('/'); slash >= 0; slash = whole.indexOf('/', slash + 1)) {
-                    all.putIfAbsent(whole.substring(0, slash + 1), new Entry(0755, new byte[0], ""));
+                String fullPath = prefix + path;
+                for (int slash = fullPath.indexOf('/'); slash >= 0; slash = fullPath.indexOf('/', slash + 1)) {
+                    all.putIfAbsent(fullPath.substring(0, slash + 1), new Entry(0755, new byte[0], ""));
                 }
-                all.put(whole, entry);
+                all.put(fullPath, entry);
             });
             for (var each : all.entrySet()) {
                 write(tar, each.getKey(), each.getValue());

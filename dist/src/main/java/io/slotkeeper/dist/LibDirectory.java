@@ -52,16 +52,16 @@ public record LibDirectory(Path module, String version, List<Library> libraries,
                 .collect(Collectors.joining(" "));
         FileTree files = new FileTree()
                 .add("version", version + "\n")
-                .add("slotkeeper.jar", FileTree.TEXT, manifestJar(classPath));
+                .add("slotkeeper.jar", FileTree.REGULAR_MODE, manifestJar(classPath));
         for (ServerClassPath server : ServerClassPath.values()) {
-            files.add(server.jar(), FileTree.TEXT, manifestJar(server.within(classPath)));
+            files.add(server.jar(), FileTree.REGULAR_MODE, manifestJar(server.filter(classPath)));
         }
         for (Library library : libraries) {
-            files.add(library.file(), FileTree.TEXT, library.content());
+            files.add(library.file(), FileTree.REGULAR_MODE, library.content());
         }
         try (Stream<Path> options = Files.list(module.resolve("src/main/jvm"))) {
             for (Path file : options.toList()) {
-                files.copy(file, "jvm/" + file.getFileName(), FileTree.TEXT);
+                files.copy(file, "jvm/" + file.getFileName(), FileTree.REGULAR_MODE);
             }
         }
         return files;
@@ -70,7 +70,7 @@ public record LibDirectory(Path module, String version, List<Library> libraries,
     FileTree operatorFiles() throws IOException {
         FileTree files = new FileTree();
         for (Library library : operatorLibraries) {
-            files.add(OPERATOR + library.file(), FileTree.TEXT, library.content());
+            files.add(OPERATOR + library.file(), FileTree.REGULAR_MODE, library.content());
         }
         return files;
     }

@@ -39,12 +39,12 @@ record Library(String group, String artifact, String version, Path jar) {
         }
     }
 
-    private static Library at(Path place, Path jar) {
-        int names = place.getNameCount();
+    private static Library at(Path relativePath, Path jar) {
+        int names = relativePath.getNameCount();
         return new Library(
-                place.subpath(0, names - 3).toString().replace('/', '.'),
-                place.getName(names - 3).toString(),
-                place.getName(names - 2).toString(),
+                relativePath.subpath(0, names - 3).toString().replace('/', '.'),
+                relativePath.getName(names - 3).toString(),
+                relativePath.getName(names - 2).toString(),
                 jar);
     }
 

@@ -8,7 +8,7 @@ final class ManualPages {
     private ManualPages() {}
 
     /** Returns the page for {@code slotkeeper} itself, with one line per command. */
-    static String overview(List<Reference> all, String version) {
+    static String overview(List<CommandHelp> all, String version) {
         StringBuilder page = head("slotkeeper", "Control plane for sharded Redis", version);
         page.append(".SH SYNOPSIS\n.B slotkeeper\n.I COMMAND\n[flags]\n.SH COMMANDS\n");
         all.forEach(command -> page.append(".TP\n.B ")
@@ -19,7 +19,7 @@ final class ManualPages {
         return end(page, "slotkeeper-coordinator(1), slotkeeper-agent(1), redis-server(1)");
     }
 
-    static String of(Reference command, String version) {
+    static String of(CommandHelp command, String version) {
         StringBuilder page = head(file(command), command.summary(), version);
         page.append(".SH SYNOPSIS\n.B slotkeeper ")
                 .append(escape(command.name()))
@@ -28,7 +28,7 @@ final class ManualPages {
                 .forEach(parameter ->
                         page.append(".I ").append(escape(parameter)).append('\n'));
         page.append(".SH DESCRIPTION\n").append(escape(command.text())).append("\n.SH OPTIONS\n");
-        for (Reference.Flag flag : command.flags()) {
+        for (CommandHelp.Flag flag : command.flags()) {
             page.append(".TP\n.B ")
                     .append(escape(String.join(", ", flag.names())))
                     .append(flag.value().isEmpty() ? "" : " " + escape(flag.value()))
@@ -40,7 +40,7 @@ final class ManualPages {
     }
 
     /** Returns the name of a command's page, without the section. */
-    static String file(Reference command) {
+    static String file(CommandHelp command) {
         return "slotkeeper-" + command.name().replace(' ', '-');
     }
 
@@ -56,7 +56,7 @@ final class ManualPages {
                 .append('\n');
     }
 
-    private static String end(StringBuilder page, String others) {
+    private static String end(StringBuilder page, String seeAlso) {
         page.append(".SH EXIT STATUS\n");
         for (ExitCode code : ExitCode.values()) {
             page.append(".TP\n.B ")
@@ -65,7 +65,7 @@ final class ManualPages {
                     .append(escape(code.text()))
                     .append('\n');
         }
-        return page.append(".SH SEE ALSO\n").append(escape(others)).append('\n').toString();
+        return page.append(".SH SEE ALSO\n").append(escape(seeAlso)).append('\n').toString();
     }
 
     /** Escapes text for roff, which treats a line that starts with a dot or a quote as a request. */

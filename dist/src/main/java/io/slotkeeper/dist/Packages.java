@@ -35,27 +35,27 @@ public final class Packages {
             List.of("slotkeeper-coordinator.service", "slotkeeper-agent@.service", "slotkeeper-agents.target");
 
     private final LibDirectory lib;
-    private final List<Reference> commands;
+    private final List<CommandHelp> commands;
 
     private Packages(Path module, String version) throws IOException {
         this.module = module;
         this.version = version;
         this.lib = LibDirectory.of(module, version);
-        this.commands = Reference.all(new Cli(Map.of(), new DefaultLauncher()).commandLine()).stream()
+        this.commands = CommandHelp.all(new Cli(Map.of(), new DefaultLauncher()).commandLine()).stream()
                 .filter(command -> !ONLY_IN_IMAGES.contains(command.name()))
                 .toList();
     }
 
     /** Builds the packages. The arguments are the directory of this module and the version. */
     public static void main(String[] args) throws IOException {
-        new Packages(Path.of(args[0]), args[1]).make();
+        new Packages(Path.of(args[0]), args[1]).build();
     }
 
-    private void make() throws IOException {
+    private void build() throws IOException {
         Path target = module.resolve("target");
-        FileTree archive = program().addAll(settings(), "etc/").addAll(texts(), "share/");
+        FileTree archive = program().addAll(configFiles(), "etc/").addAll(sharedFiles(), "share/");
         for (String unit : UNITS) {
-            archive.copy(source("systemd/" + unit), "share/slotkeeper/systemd/" + unit, FileTree.TEXT);
+            archive.copy(source("systemd/" + unit), "share/slotkeeper/systemd/" + unit, FileTree.REGULAR_MODE);
         }
         String name = "slotkeeper-" + version;
         try (OutputStream out =
@@ -69,19 +69,19 @@ public final class Packages {
         FileTree installed = new FileTree()
                 .addAll(program(), HOME)
                 .link("usr/bin/slotkeeper", "../share/slotkeeper/bin/slotkeeper")
-                .addAll(settings(), "etc/slotkeeper/")
-                .addAll(texts(), "usr/share/")
-                .copy(repository("LICENSE"), "usr/share/doc/slotkeeper/copyright", FileTree.TEXT);
+                .addAll(configFiles(), "etc/slotkeeper/")
+                .addAll(sharedFiles(), "usr/share/")
+                .copy(repository("LICENSE"), "usr/share/doc/slotkeeper/copyright", FileTree.REGULAR_MODE);
         for (String unit : UNITS) {
-            installed.copy(source("systemd/" + unit), "lib/systemd/system/" + unit, FileTree.TEXT);
+            installed.copy(source("systemd/" + unit), "lib/systemd/system/" + unit, FileTree.REGULAR_MODE);
         }
-        installed.copy(source("systemd/slotkeeper.sysusers"), "usr/lib/sysusers.d/slotkeeper.conf", FileTree.TEXT);
+        installed.copy(source("systemd/slotkeeper.sysusers"), "usr/lib/sysusers.d/slotkeeper.conf", FileTree.REGULAR_MODE);
         installed.writeTo(Files.newOutputStream(target.resolve("debian-data.tar")), "");
     }
 
     private FileTree program() throws IOException {
         return new FileTree()
-                .copy(repository("slotkeeper"), "bin/slotkeeper", FileTree.PROGRAM)
+                .copy(repository("slotkeeper"), "bin/slotkeeper", FileTree.EXECUTABLE_MODE)
                 .addAll(lib.files(), "lib/");
     }
 
@@ -91,13 +91,13 @@ public final class Packages {
     }
 
     /** Returns a module's SBOM, or no files after an offline build, in which the CycloneDX plugin does not run. */
-    private FileTree sbom(String ofModule, String path) throws IOException {
-        Path file = repository(ofModule + "/target/bom.json");
+    private FileTree sbom(String moduleName, String path) throws IOException {
+        Path file = repository(moduleName + "/target/bom.json");
         if (Files.notExists(file)) {
             System.err.println("The packages lack " + path + ", which needs an online build.");
             return new FileTree();
         }
-        return new FileTree().copy(file, path, FileTree.TEXT);
+        return new FileTree().copy(file, path, FileTree.REGULAR_MODE);
     }
 
     private String licences() throws IOException {
@@ -115,13 +115,13 @@ public final class Packages {
         return text.toString();
     }
 
-    private FileTree settings() throws IOException {
+    private FileTree configFiles() throws IOException {
         return new FileTree()
-                .copy(source("etc/coordinator.yaml"), "coordinator.yaml", FileTree.TEXT)
-                .copy(source("etc/agent.yaml"), "agent.yaml", FileTree.TEXT);
+                .copy(source("etc/coordinator.yaml"), "coordinator.yaml", FileTree.REGULAR_MODE)
+                .copy(source("etc/agent.yaml"), "agent.yaml", FileTree.REGULAR_MODE);
     }
 
-    private FileTree texts() throws IOException {
+    private FileTree sharedFiles() throws IOException {
         FileTree files = new FileTree()
                 .add("man/man1/slotkeeper.1", ManualPages.overview(commands, version))
                 .add("bash-completion/completions/slotkeeper", Completion.bash(commands))
@@ -129,20 +129,20 @@ public final class Packages {
                 .add("fish/vendor_completions.d/slotkeeper.fish", Completion.fish(commands))
                 .addAll(sbom("dist", "doc/slotkeeper/slotkeeper.cdx.json"), "")
                 .add("doc/slotkeeper/licences.txt", licences())
-                .copy(repository("LICENSE"), "doc/slotkeeper/LICENSE", FileTree.TEXT)
-                .copy(repository("NOTICE"), "doc/slotkeeper/NOTICE", FileTree.TEXT);
+                .copy(repository("LICENSE"), "doc/slotkeeper/LICENSE", FileTree.REGULAR_MODE)
+                .copy(repository("NOTICE"), "doc/slotkeeper/NOTICE", FileTree.REGULAR_MODE);
         ServerDropIns.render(Files.readString(source("systemd/server-drop-in.conf")))
                 .forEach((name, text) -> files.add("slotkeeper/systemd/" + name, text));
-        files.copy(source("systemd/drain-before-stop"), "slotkeeper/systemd/drain-before-stop", FileTree.PROGRAM);
+        files.copy(source("systemd/drain-before-stop"), "slotkeeper/systemd/drain-before-stop", FileTree.EXECUTABLE_MODE);
         for (String name : MONITORING) {
-            files.copy(repository("dist/monitoring/" + name), "slotkeeper/monitoring/" + name, FileTree.TEXT);
+            files.copy(repository("dist/monitoring/" + name), "slotkeeper/monitoring/" + name, FileTree.REGULAR_MODE);
         }
         commands.forEach(
                 command -> files.add("man/man1/" + ManualPages.file(command) + ".1", ManualPages.of(command, version)));
         for (Library library : lib.libraries()) {
             library.notices()
                     .forEach((name, text) -> files.add(
-                            "doc/slotkeeper/notices/" + library.artifact() + "/" + name, FileTree.TEXT, text));
+                            "doc/slotkeeper/notices/" + library.artifact() + "/" + name, FileTree.REGULAR_MODE, text));
         }
         return files;
     }

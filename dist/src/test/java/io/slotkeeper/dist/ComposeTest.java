@@ -6,7 +6,7 @@ import io.slotkeeper.cli.Cli;
 import io.slotkeeper.cli.process.AgentSettings;
 import io.slotkeeper.cli.process.CoordinatorSettings;
 import io.slotkeeper.cli.process.ProcessLauncher;
-import io.slotkeeper.cli.process.Starting;
+import io.slotkeeper.cli.process.StartingServer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -74,24 +74,24 @@ class ComposeTest {
     /** Starts nothing. */
     private final class Listening implements ProcessLauncher {
         @Override
-        public Starting startCoordinator(CoordinatorSettings settings) {
+        public StartingServer startCoordinator(CoordinatorSettings settings) {
             coordinators.add(settings);
             return nothing();
         }
 
         @Override
-        public Starting startAgent(AgentSettings settings) {
+        public StartingServer startAgent(AgentSettings settings) {
             agents.add(settings);
             return nothing();
         }
 
         @Override
-        public Starting startAgents(List<AgentSettings> settings) {
+        public StartingServer startAgents(List<AgentSettings> settings) {
             return nothing();
         }
 
-        private static Starting nothing() {
-            return Starting.of(CompletableFuture.failedFuture(new IllegalStateException("only read")));
+        private static StartingServer nothing() {
+            return StartingServer.of(CompletableFuture.failedFuture(new IllegalStateException("only read")));
         }
     }
 }

@@ -26,19 +26,19 @@ final class OperatorHealth implements AutoCloseable {
             throw new IllegalStateException(
                     "cannot listen on HTTP port " + port + " (" + e.getMessage() + "); choose another port with --http-port", e);
         }
-        server.createContext("/health/live", exchange -> answer(exchange, true));
-        server.createContext("/health/ready", exchange -> answer(exchange, ready.getAsBoolean()));
+        server.createContext("/health/live", exchange -> respond(exchange, true));
+        server.createContext("/health/ready", exchange -> respond(exchange, ready.getAsBoolean()));
     }
 
     void start() {
         server.start();
     }
 
-    private static void answer(HttpExchange exchange, boolean well) throws IOException {
-        byte[] body = (well ? "ok\n" : "a watch of the API server has not started or has failed\n")
+    private static void respond(HttpExchange exchange, boolean healthy) throws IOException {
+        byte[] body = (healthy ? "ok\n" : "a watch of the API server has not started or has failed\n")
                 .getBytes(StandardCharsets.UTF_8);
         try (exchange) {
-            exchange.sendResponseHeaders(well ? 200 : 503, body.length);
+            exchange.sendResponseHeaders(healthy ? 200 : 503, body.length);
             exchange.getResponseBody().write(body);
         }
     }

@@ -10,7 +10,7 @@ import io.javaoperatorsdk.operator.api.config.LeaderElectionConfigurationBuilder
 import io.slotkeeper.k8s.api.RedisCluster;
 import io.slotkeeper.k8s.coordinators.PodAddresses;
 import io.slotkeeper.k8s.reconcile.ClusterReconciler;
-import io.slotkeeper.k8s.redis.RedisLogins;
+import io.slotkeeper.k8s.redis.RespPasswordProbe;
 import io.slotkeeper.k8s.render.Ports;
 import io.slotkeeper.k8s.render.ResourceNames;
 import java.net.InetAddress;
@@ -32,28 +32,28 @@ public final class OperatorProcess implements AutoCloseable {
 
     private final Operator operator;
     private final Optional<OperatorHealth> health;
-    private final CompletableFuture<Void> lost = new CompletableFuture<>();
+    private final CompletableFuture<Void> leadershipLost = new CompletableFuture<>();
 
     /** Creates the operator without starting it. The operator takes ownership of the client and closes it. */
     public OperatorProcess(KubernetesClient client, OperatorOptions options) {
-        this(client, options, ClusterReconciler.Pace.USUAL);
+        this(client, options, ClusterReconciler.ResyncIntervals.DEFAULT);
     }
 
-    OperatorProcess(KubernetesClient client, OperatorOptions options, ClusterReconciler.Pace pace) {
+    OperatorProcess(KubernetesClient client, OperatorOptions options, ClusterReconciler.ResyncIntervals intervals) {
         this.operator = new Operator(overrider -> configure(overrider, client, options));
         ClusterReconciler reconciler = new ClusterReconciler(
                 options.images(),
                 (pods, token) -> PodAddresses.coordinators(pods, Ports.HTTP, token),
-                new RedisLogins(),
+                new RespPasswordProbe(),
                 Clock.systemUTC(),
-                pace);
-        operator.register(reconciler, settings -> watch(settings, options));
+                intervals);
+        operator.register(reconciler, settings -> configureNamespaces(settings, options));
         this.health = options.httpPort() == 0
                 ? Optional.empty()
-                : Optional.of(new OperatorHealth(options.httpPort(), this::watches));
+                : Optional.of(new OperatorHealth(options.httpPort(), this::areWatchesHealthy));
     }
 
-    private boolean watches() {
+    private boolean areWatchesHealthy() {
         RuntimeInfo info = operator.getRuntimeInfo();
         return info.isStarted() && info.allEventSourcesAreHealthy();
     }
@@ -68,18 +68,18 @@ public final class OperatorProcess implements AutoCloseable {
                 .ifPresent(namespace -> overrider.withLeaderElectionConfiguration(
                         LeaderElectionConfigurationBuilder.aLeaderElectionConfiguration(ResourceNames.MANAGER)
                                 .withLeaseNamespace(namespace)
-                                .withIdentity(host() + "_" + UUID.randomUUID())
+                                .withIdentity(hostName() + "_" + UUID.randomUUID())
                                 .withExitOnStopLeading(false)
                                 .withLeaderCallbacks(
-                                        new LeaderCallbacks(() -> {}, () -> lost.complete(null), leader -> {}))
+                                        new LeaderCallbacks(() -> {}, () -> leadershipLost.complete(null), leader -> {}))
                                 .build()));
     }
 
     /** Returns the host name. In a pod, this is the name of the pod. */
-    static String host() {
-        String named = System.getenv("HOSTNAME");
-        if (named != null && !named.isBlank()) {
-            return named;
+    static String hostName() {
+        String fromEnvironment = System.getenv("HOSTNAME");
+        if (fromEnvironment != null && !fromEnvironment.isBlank()) {
+            return fromEnvironment;
         }
         try {
             return InetAddress.getLocalHost().getHostName();
@@ -88,7 +88,7 @@ public final class OperatorProcess implements AutoCloseable {
         }
     }
 
-    private static void watch(ControllerConfigurationOverrider<RedisCluster> settings, OperatorOptions options) {
+    private static void configureNamespaces(ControllerConfigurationOverrider<RedisCluster> settings, OperatorOptions options) {
         settings.withFieldManager(ResourceNames.MANAGER);
         if (options.namespaces().isEmpty()) {
             settings.watchingAllNamespaces();
@@ -113,8 +113,8 @@ public final class OperatorProcess implements AutoCloseable {
      * Returns a future that completes when this instance loses the leadership. The process must then exit, because
      * another instance may already be the leader.
      */
-    public CompletableFuture<Void> lost() {
-        return lost;
+    public CompletableFuture<Void> leadershipLost() {
+        return leadershipLost;
     }
 
     /** Stops reconciling, releases the Lease and closes the client. */
@@ -125,7 +125,7 @@ public final class OperatorProcess implements AutoCloseable {
     }
 
     /** Returns the message of the root cause of a failure. */
-    public static String rootText(Throwable failure) {
+    public static String rootCauseMessage(Throwable failure) {
         Throwable root = failure;
         while (root.getCause() != null && root.getCause() != root) {
             root = root.getCause();

@@ -116,7 +116,7 @@ public final class FakeCoordinators implements CoordinatorApi {
 
     /** The last operation is done, if it is under way. */
     public void finishAll(Optional<Instant> endedAt) {
-        if (!operations.isEmpty() && operations.get(operations.size() - 1).isUnderWay()) {
+        if (!operations.isEmpty() && operations.get(operations.size() - 1).isInProgress()) {
             last("done", "DONE", "", endedAt);
         }
     }
@@ -191,7 +191,7 @@ public final class FakeCoordinators implements CoordinatorApi {
     }
 
     @Override
-    public void begin(String kind, String shard, List<String> nodes, MigrationSpec migration) {
+    public void startOperation(String kind, String shard, List<String> nodes, MigrationSpec migration) {
         refuseIfTold("NOT_ENOUGH_MEMORY");
         long id = operations.size() + 1L;
         operations.add(new Operation(

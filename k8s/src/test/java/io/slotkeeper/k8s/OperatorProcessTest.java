@@ -12,7 +12,7 @@ import io.slotkeeper.k8s.install.OperatorRights;
 import io.slotkeeper.k8s.mock.ApiServer;
 import io.slotkeeper.k8s.mock.Call;
 import io.slotkeeper.k8s.mock.PodController;
-import io.slotkeeper.k8s.reconcile.ClusterReconciler.Pace;
+import io.slotkeeper.k8s.reconcile.ClusterReconciler.ResyncIntervals;
 import io.slotkeeper.k8s.render.Images;
 import io.slotkeeper.k8s.render.ResourceNames;
 import io.slotkeeper.local.FreePorts;
@@ -34,7 +34,7 @@ import org.junit.jupiter.api.Test;
 /** The whole operator, with its watches and its election, against the mock API server. */
 @Tag("full")
 class OperatorProcessTest {
-    private static final Pace FAST = new Pace(Duration.ofMillis(200), Duration.ofMillis(200));
+    private static final ResyncIntervals FAST = new ResyncIntervals(Duration.ofMillis(200), Duration.ofMillis(200));
     /** A lease that nobody gave back lasts for 15 s, and the machine may be busy. */
     private static final Duration TIMEOUT = Duration.ofSeconds(90);
 
@@ -89,7 +89,7 @@ class OperatorProcessTest {
             }
             Set<Call> calls = api.calls("operator");
             List<PolicyRule> rules = Stream.concat(
-                            OperatorRights.everywhere().stream(), OperatorRights.atHome().stream())
+                            OperatorRights.clusterRules().stream(), OperatorRights.leaderElectionRules().stream())
                     .toList();
             calls.removeIf(call -> call.resource().equals("selfsubjectrulesreviews"));
             assertThat(calls).allSatisfy(call -> assertThat(rules)
@@ -165,7 +165,7 @@ class OperatorProcessTest {
                             .getSpec()
                             .getHolderIdentity())
                     .as("the pod that leads")
-                    .startsWith(OperatorProcess.host() + "_");
+                    .startsWith(OperatorProcess.hostName() + "_");
             second.start();
             HttpRequest ready = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + "/health/ready"))
                     .build();

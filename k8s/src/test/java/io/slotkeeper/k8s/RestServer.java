@@ -23,7 +23,7 @@ public final class RestServer implements AutoCloseable {
     private final List<String> bodies = new CopyOnWriteArrayList<>();
     private final Set<String> authorizations = new CopyOnWriteArraySet<>();
 
-    private record Answer(int status, String body, Runnable then) {}
+    private record Answer(int status, String body, Runnable callback) {}
 
     /** Listens at a free port of 127.0.0.1. */
     public RestServer() throws IOException {
@@ -43,8 +43,8 @@ public final class RestServer implements AutoCloseable {
     }
 
     /** The same; before it is sent, something else happens. */
-    public void answer(String request, int status, String body, Runnable then) {
-        answers.put(request, new Answer(status, body, then));
+    public void answer(String request, int status, String body, Runnable callback) {
+        answers.put(request, new Answer(status, body, callback));
     }
 
     /** A problem document. */
@@ -76,7 +76,7 @@ public final class RestServer implements AutoCloseable {
         Answer answer = answers.getOrDefault(
                 request, new Answer(404, problem("UNKNOWN_PATH", "there is no " + request), () -> {}));
         byte[] body = answer.body().getBytes(StandardCharsets.UTF_8);
-        answer.then().run();
+        answer.callback().run();
         try (exchange) {
             exchange.sendResponseHeaders(answer.status(), body.length);
             exchange.getResponseBody().write(body);

@@ -32,7 +32,7 @@ import org.slf4j.LoggerFactory;
 public final class BootGuardWatch {
     private static final Logger LOG = LoggerFactory.getLogger(BootGuardWatch.class);
     /** The marker is reloaded at this interval, because an application may flush the script cache. */
-    private static final long MARK_EVERY_NANOS = 30_000_000_000L;
+    private static final long MARKER_INTERVAL_NANOS = 30_000_000_000L;
 
     private final NodeCommands side;
     private final NodeProcess osProcess;
@@ -41,7 +41,7 @@ public final class BootGuardWatch {
     private String runId = "";
     private BootGuard guard = BootGuard.UNKNOWN;
     private long markedNanos;
-    private boolean asking;
+    private boolean markerPending;
     private boolean repairing;
     private boolean failureLogged;
     /**
@@ -69,37 +69,37 @@ public final class BootGuardWatch {
         if (!server.runId().equals(runId)) {
             runId = server.runId();
             guard = server.bootGuard();
-            markedNanos = System.nanoTime() - MARK_EVERY_NANOS;
+            markedNanos = System.nanoTime() - MARKER_INTERVAL_NANOS;
         }
-        boolean marks = ServerRelease.parse(server.release())
+        boolean supportsMarker = ServerRelease.parse(server.release())
                 .filter(Capability.LOCAL_SCRIPT_CACHE::isIn)
                 .isPresent();
-        if (marks && !asking && guard != BootGuard.MISSING && System.nanoTime() - markedNanos >= MARK_EVERY_NANOS) {
-            exchangeMark();
+        if (supportsMarker && !markerPending && guard != BootGuard.MISSING && System.nanoTime() - markedNanos >= MARKER_INTERVAL_NANOS) {
+            writeOrCheckMarker();
         }
-        if (settings.isInCharge()
+        if (settings.isManaged()
                 && !server.configFile().isEmpty()
                 && !repairing
-                && !(asking && guard == BootGuard.UNKNOWN)) {
+                && !(markerPending && guard == BootGuard.UNKNOWN)) {
             checkFile(server);
         }
     }
 
-    private void exchangeMark() {
-        String run = runId;
-        String mark = "-- Slotkeeper: process " + run + " started with the boot guard\nreturn 0";
+    private void writeOrCheckMarker() {
+        String checkedRunId = runId;
+        String marker = "-- Slotkeeper: process " + checkedRunId + " started with the boot guard\nreturn 0";
         boolean known = guard == BootGuard.PRESENT;
-        asking = true;
-        side.run(known ? NodeRequests.of("SCRIPT", "LOAD", mark) : NodeRequests.of("SCRIPT", "EXISTS", sha1(mark)))
+        markerPending = true;
+        side.run(known ? NodeRequests.of("SCRIPT", "LOAD", marker) : NodeRequests.of("SCRIPT", "EXISTS", sha1(marker)))
                 .onSuccess(reply -> {
-                    if (run.equals(runId)) {
+                    if (checkedRunId.equals(runId)) {
                         markedNanos = System.nanoTime();
                         if (!known && reply.size() == 1) {
                             guard = reply.element(0).number() == 1 ? BootGuard.PRESENT : BootGuard.MISSING;
                         }
                     }
                 })
-                .onComplete(done -> asking = false);
+                .onComplete(done -> markerPending = false);
     }
 
     private static String sha1(String script) {

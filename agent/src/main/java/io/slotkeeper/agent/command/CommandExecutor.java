@@ -3,7 +3,7 @@ package io.slotkeeper.agent.command;
 import io.slotkeeper.agent.AgentOptions;
 import io.slotkeeper.agent.Dismissal;
 import io.slotkeeper.agent.Reporter;
-import io.slotkeeper.agent.declare.DeclaredKeeper;
+import io.slotkeeper.agent.declare.DeclaredReconciler;
 import io.slotkeeper.agent.driver.NodeDriver;
 import io.slotkeeper.agent.health.AgentMetrics;
 import io.slotkeeper.agent.node.NodeLostException;
@@ -12,21 +12,21 @@ import io.slotkeeper.agent.node.NodeState;
 import io.slotkeeper.agent.node.NodeWatch;
 import io.slotkeeper.agent.order.Outcome;
 import io.slotkeeper.agent.order.Permit;
-import io.slotkeeper.bus.line.Lines;
+import io.slotkeeper.bus.line.MessageTransport;
 import io.slotkeeper.bus.line.TimeLimit;
 import io.slotkeeper.core.codec.MalformedEncodingException;
 import io.slotkeeper.core.protocol.CommandGuard;
 import io.slotkeeper.core.protocol.CommandGuard.Refusal;
 import io.slotkeeper.core.protocol.CommandReply;
 import io.slotkeeper.core.protocol.CommandReply.Result;
-import io.slotkeeper.core.protocol.GuardedOrder;
+import io.slotkeeper.core.protocol.GuardedCommand;
 import io.slotkeeper.core.protocol.MoveLimits;
 import io.slotkeeper.core.protocol.NodeRole;
-import io.slotkeeper.core.protocol.Order;
-import io.slotkeeper.core.protocol.OrderType;
+import io.slotkeeper.core.protocol.AgentCommand;
+import io.slotkeeper.core.protocol.CommandType;
 import io.slotkeeper.core.protocol.ProcessState;
-import io.slotkeeper.core.protocol.Rank;
-import io.slotkeeper.core.protocol.SlotOrder;
+import io.slotkeeper.core.protocol.FencingToken;
+import io.slotkeeper.core.protocol.SlotCommand;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.util.EnumSet;
@@ -45,7 +45,7 @@ public final class CommandExecutor {
     private static final Logger LOG = LoggerFactory.getLogger(CommandExecutor.class);
 
     /** The delay for non-urgent work after a role change. Clients have found the new primary by then. */
-    private static final long AFTERWARDS_MILLIS = 50;
+    private static final long DEFERRED_WORK_MILLIS = 50;
 
     private final Vertx vertx;
     private final AgentOptions options;
@@ -53,61 +53,61 @@ public final class CommandExecutor {
     private final NodeWatch node;
     private final Reporter reporter;
     private final AgentMetrics metrics;
-    private final Handlers handlers;
-    private final Guardian guardian;
-    private final Consumer<GuardedOrder> data;
+    private final CommandDispatcher handlers;
+    private final WriteGuard writeGuard;
+    private final Consumer<GuardedCommand> commandListener;
     private final CommandGuard guard = new CommandGuard();
-    private Future<?> turn = Future.succeededFuture();
-    private Optional<Lines.Registration> registration = Optional.empty();
-    private final Set<NodeRole> rehearsed = EnumSet.noneOf(NodeRole.class);
+    private Future<?> lastSerialized = Future.succeededFuture();
+    private Optional<MessageTransport.Registration> registration = Optional.empty();
+    private final Set<NodeRole> warmedUpRoles = EnumSet.noneOf(NodeRole.class);
 
     /**
      * The executor's dependencies other than the node.
      *
-     * @param data receives every command just before it is executed
+     * @param commandListener receives every command just before it is executed
      */
-    public record Surroundings(
+    public record Dependencies(
             Reporter reporter,
             AgentMetrics metrics,
-            Guardian guardian,
-            DeclaredKeeper declared,
-            Consumer<GuardedOrder> data,
+            WriteGuard writeGuard,
+            DeclaredReconciler declared,
+            Consumer<GuardedCommand> commandListener,
             Consumer<Dismissal> dismissed) {}
 
     public CommandExecutor(
-            Vertx vertx, AgentOptions options, NodeDriver driver, NodeSettings settings, Surroundings surroundings) {
+            Vertx vertx, AgentOptions options, NodeDriver driver, NodeSettings settings, Dependencies dependencies) {
         this.vertx = vertx;
         this.options = options;
         this.driver = driver;
         this.node = driver.node();
-        this.reporter = surroundings.reporter();
-        this.metrics = surroundings.metrics();
-        this.guardian = surroundings.guardian();
-        this.data = surroundings.data();
-        this.handlers = new Handlers(vertx, options, driver, settings, surroundings);
+        this.reporter = dependencies.reporter();
+        this.metrics = dependencies.metrics();
+        this.writeGuard = dependencies.writeGuard();
+        this.commandListener = dependencies.commandListener();
+        this.handlers = new CommandDispatcher(vertx, options, driver, settings, dependencies);
     }
 
     /** Starts accepting commands at the given address. */
-    public void start(Lines lines, String address) {
-        registration = Optional.of(lines.answer(address, this::receive));
+    public void start(MessageTransport lines, String address) {
+        registration = Optional.of(lines.handleRequests(address, this::receive));
     }
 
     /**
      * Called when the node's state may have changed. Runs the JIT warm-up for promotions once for each role in which
      * the node is seen.
      */
-    public void stateRead() {
+    public void onStateRead() {
         NodeState state = node.state();
         if (state.process() == ProcessState.UP
                 && state.view().isPresent()
-                && rehearsed.add(state.view().get().role())) {
-            vertx.setTimer(AFTERWARDS_MILLIS, calm -> new PromotionRehearsal(vertx, node, driver).play());
+                && warmedUpRoles.add(state.view().get().role())) {
+            vertx.setTimer(DEFERRED_WORK_MILLIS, timerId -> new PromotionWarmUp(vertx, node, driver).run());
         }
     }
 
     /** Stops accepting commands. */
     public void stop() {
-        registration.ifPresent(Lines.Registration::end);
+        registration.ifPresent(MessageTransport.Registration::cancel);
     }
 
     /** Restores the node's original settings. Fails with the node's error if it rejects a setting. */
@@ -119,14 +119,14 @@ public final class CommandExecutor {
     }
 
     private Future<byte[]> receive(byte[] message) {
-        GuardedOrder command;
+        GuardedCommand command;
         try {
-            command = GuardedOrder.decode(message);
+            command = GuardedCommand.decode(message);
         } catch (MalformedEncodingException e) {
             LOG.warn("Failed to decode a command: {}", e.getMessage());
             return Future.failedFuture(e);
         }
-        if (!guard.isNew(command)) {
+        if (!guard.tryRemember(command)) {
             return Future.failedFuture("command " + command.id() + " is a duplicate");
         }
         return execute(command)
@@ -134,41 +134,41 @@ public final class CommandExecutor {
                 .onFailure(e -> LOG.error(
                         "Command {} {} failed unexpectedly",
                         command.id(),
-                        command.order().type(),
+                        command.command().type(),
                         e));
     }
 
-    private Future<CommandReply> execute(GuardedOrder command) {
+    private Future<CommandReply> execute(GuardedCommand command) {
         long start = System.nanoTime();
         Optional<Refusal> refusal = guard.check(command, start);
-        guardian.obeyed(guard.obeyed());
+        writeGuard.onTermAccepted(guard.highestTerm());
         Future<Outcome> outcome;
         if (refusal.isPresent()) {
             outcome = refused(refusal.get());
-        } else if (Handlers.inTurn(command.order())) {
-            outcome = turn.transform(before -> judgeAgain(command));
-            turn = outcome;
+        } else if (CommandDispatcher.isSerialized(command.command())) {
+            outcome = lastSerialized.transform(before -> recheckAndAttempt(command));
+            lastSerialized = outcome;
         } else {
             outcome = attempt(command);
         }
         return outcome.map(reached -> reply(command, reached, start));
     }
 
-    private Future<Outcome> judgeAgain(GuardedOrder command) {
+    private Future<Outcome> recheckAndAttempt(GuardedCommand command) {
         Optional<Refusal> refusal = guard.check(command, System.nanoTime());
         return refusal.isPresent() ? refused(refusal.get()) : attempt(command);
     }
 
     private static Future<Outcome> refused(Refusal refusal) {
-        return Future.succeededFuture(Outcome.refused(refusal).read());
+        return Future.succeededFuture(Outcome.refused(refusal).markFresh());
     }
 
-    private Future<Outcome> attempt(GuardedOrder command) {
-        data.accept(command);
-        Future<Outcome> carriedOut = handlers.handle(command.order(), new Permit(guard, command))
+    private Future<Outcome> attempt(GuardedCommand command) {
+        commandListener.accept(command);
+        Future<Outcome> executed = handlers.handle(command.command(), new Permit(guard, command))
                 .compose(outcome -> outcome.fresh() ? Future.succeededFuture(outcome) : refreshed(outcome));
-        return TimeLimit.within(vertx, timeoutMillis(command.order()), carriedOut)
-                .recover(this::lost);
+        return TimeLimit.within(vertx, timeoutMillis(command.command()), executed)
+                .recover(this::outcomeOfFailure);
     }
 
     /**
@@ -179,14 +179,14 @@ public final class CommandExecutor {
         return node.refresh().transform(read -> Future.succeededFuture(outcome));
     }
 
-    private long timeoutMillis(Order order) {
-        long usual = options.timing().answerTimeout().toMillis() * 2;
-        return order instanceof SlotOrder.MoveKeys move && move.limits().bigKeyBytes() > 0
-                ? MoveLimits.BIG_KEY_MILLIS
-                : usual;
+    private long timeoutMillis(AgentCommand command) {
+        long defaultTimeout = options.timing().answerTimeout().toMillis() * 2;
+        return command instanceof SlotCommand.MoveKeys move && move.limits().bigKeyBytes() > 0
+                ? MoveLimits.BIG_KEY_TIMEOUT_MILLIS
+                : defaultTimeout;
     }
 
-    private Future<Outcome> lost(Throwable failure) {
+    private Future<Outcome> outcomeOfFailure(Throwable failure) {
         if (failure instanceof NodeLostException lost) {
             return Future.succeededFuture(
                     lost.sent() ? Outcome.unknown(lost.getMessage()) : Outcome.failed(lost.getMessage()));
@@ -199,13 +199,13 @@ public final class CommandExecutor {
         return Future.succeededFuture(Outcome.unknown("the agent failed: " + failure.getMessage()));
     }
 
-    private CommandReply reply(GuardedOrder command, Outcome outcome, long start) {
+    private CommandReply reply(GuardedCommand command, Outcome outcome, long start) {
         long micros = (System.nanoTime() - start) / 1000;
         // Log after replying, so that the leader, and any client waiting for its shard, is not delayed.
-        if (command.order() instanceof Order.Promote) {
-            vertx.setTimer(AFTERWARDS_MILLIS, calm -> note(command, outcome, micros));
+        if (command.command() instanceof AgentCommand.Promote) {
+            vertx.setTimer(DEFERRED_WORK_MILLIS, timerId -> recordOutcome(command, outcome, micros));
         } else {
-            vertx.runOnContext(replied -> note(command, outcome, micros));
+            vertx.runOnContext(replied -> recordOutcome(command, outcome, micros));
         }
         return new CommandReply(
                 command.id(),
@@ -213,22 +213,22 @@ public final class CommandExecutor {
                 outcome.text(),
                 outcome.offset(),
                 micros,
-                outcome.figures(),
+                outcome.stats(),
                 reporter.report());
     }
 
-    private void note(GuardedOrder command, Outcome outcome, long micros) {
-        metrics.command(command.order().type(), outcome.result(), micros);
+    private void recordOutcome(GuardedCommand command, Outcome outcome, long micros) {
+        metrics.recordCommand(command.command().type(), outcome.result(), micros);
         if (outcome.result() != Result.DONE) {
-            LOG.info("Command {} did not succeed ({}): {}", command.order().type(), outcome.result(), outcome.text());
-        } else if (command.order().type() != OrderType.REPORT) {
+            LOG.info("Command {} did not succeed ({}): {}", command.command().type(), outcome.result(), outcome.text());
+        } else if (command.command().type() != CommandType.REPORT) {
             LOG.info(
                     "Command {} completed in {} us, term {}, shard {}, epoch {}",
-                    command.order().type(),
+                    command.command().type(),
                     micros,
-                    Rank.text(command.guard().term()),
+                    FencingToken.format(command.guard().term()),
                     command.guard().shard(),
-                    Rank.text(command.guard().epoch()));
+                    FencingToken.format(command.guard().epoch()));
         }
     }
 }

@@ -7,11 +7,11 @@ import io.slotkeeper.agent.node.NodeSettings;
 import io.slotkeeper.agent.node.NodeWatch;
 import io.slotkeeper.agent.node.Request;
 import io.slotkeeper.agent.node.ServingNode;
-import io.slotkeeper.agent.order.OrderHandler;
+import io.slotkeeper.agent.order.CommandHandler;
 import io.slotkeeper.agent.order.Outcome;
 import io.slotkeeper.agent.order.Permit;
-import io.slotkeeper.core.protocol.NodeView;
-import io.slotkeeper.core.protocol.Order;
+import io.slotkeeper.core.protocol.ReportedNodeState;
+import io.slotkeeper.core.protocol.AgentCommand;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,7 +24,7 @@ import java.util.TreeMap;
  * its own {@code CONFIG SET}, because Redis 6.2 accepts only one parameter. Also sets the credentials that a replica
  * needs for its primary. Never prints values, because some are passwords.
  */
-final class ConfigureHandler implements OrderHandler<Order.Configure> {
+final class ConfigureHandler implements CommandHandler<AgentCommand.Configure> {
     private final NodeWatch node;
     private final NodeSettings settings;
     private final Optional<Credentials> credentials;
@@ -36,33 +36,33 @@ final class ConfigureHandler implements OrderHandler<Order.Configure> {
     }
 
     @Override
-    public Future<Outcome> handle(Order.Configure order, Permit permit) {
-        Map<String, String> wanted = new TreeMap<>(order.settings());
+    public Future<Outcome> handle(AgentCommand.Configure command, Permit permit) {
+        Map<String, String> wanted = new TreeMap<>(command.settings());
         credentials.ifPresent(login -> {
             wanted.put("masterauth", login.password().reveal());
             // Set this for the default user too, because the password is not valid for any other user.
             wanted.put("masteruser", login.user().orElse(""));
         });
-        Optional<String> runId = node.state().view().map(NodeView::runId);
+        Optional<String> runId = node.state().view().map(ReportedNodeState::runId);
         return apply(wanted).onSuccess(outcome -> {
             if (outcome.text().isEmpty()) {
-                runId.ifPresent(settings::configured);
+                runId.ifPresent(settings::markConfigured);
             }
         });
     }
 
     /** Restores the original value of every changed setting. */
     Future<Outcome> restore() {
-        return set(settings.former()).onSuccess(outcome -> {
+        return set(settings.originalValues()).onSuccess(outcome -> {
             if (outcome.text().isEmpty()) {
-                settings.forget();
+                settings.clear();
             }
         });
     }
 
     /** Sets the values that differ and that the server supports, without saving the originals. */
-    Future<Outcome> put(Map<String, String> wanted) {
-        return different(wanted).compose(different -> {
+    Future<Outcome> applyWithoutSaving(Map<String, String> wanted) {
+        return readDiffering(wanted).compose(different -> {
             Map<String, String> values = new TreeMap<>(wanted);
             values.keySet().retainAll(different.keySet());
             return set(values);
@@ -70,7 +70,7 @@ final class ConfigureHandler implements OrderHandler<Order.Configure> {
     }
 
     private Future<Outcome> apply(Map<String, String> wanted) {
-        return different(wanted).compose(different -> {
+        return readDiffering(wanted).compose(different -> {
             different.forEach(settings::remember);
             Map<String, String> values = new TreeMap<>(wanted);
             values.keySet().retainAll(different.keySet());
@@ -79,18 +79,18 @@ final class ConfigureHandler implements OrderHandler<Order.Configure> {
     }
 
     /** Returns the current values of the settings that the server supports and that differ from the wanted values. */
-    private Future<Map<String, String>> different(Map<String, String> wanted) {
+    private Future<Map<String, String>> readDiffering(Map<String, String> wanted) {
         List<String> names = List.copyOf(wanted.keySet());
         return new ServingNode(node)
                 .run(names.stream().map(NodeRequests::configGet).toList())
                 .map(replies -> {
                     Map<String, String> different = new TreeMap<>();
                     for (int i = 0; i < names.size(); i++) {
-                        NodeReply present = replies.get(i);
+                        NodeReply current = replies.get(i);
                         String name = names.get(i);
                         // An empty reply means that this version does not support the setting.
-                        if (present.size() == 2 && !present.element(1).text().equals(wanted.get(name))) {
-                            different.put(name, present.element(1).text());
+                        if (current.size() == 2 && !current.element(1).text().equals(wanted.get(name))) {
+                            different.put(name, current.element(1).text());
                         }
                     }
                     return different;

@@ -1,17 +1,17 @@
 package io.slotkeeper.agent.command;
 
-import io.slotkeeper.agent.driver.OpenTakeovers;
+import io.slotkeeper.agent.driver.PendingTakeovers;
 import io.slotkeeper.agent.driver.Promotion;
 import io.slotkeeper.agent.node.InfoReply;
 import io.slotkeeper.agent.node.WatchedNode;
-import io.slotkeeper.agent.order.OrderHandler;
+import io.slotkeeper.agent.order.CommandHandler;
 import io.slotkeeper.agent.order.Outcome;
 import io.slotkeeper.agent.order.Permit;
 import io.slotkeeper.core.decide.CatchUp;
 import io.slotkeeper.core.protocol.CommandGuard.Refusal;
 import io.slotkeeper.core.protocol.CommandReply.Result;
-import io.slotkeeper.core.protocol.NodeView;
-import io.slotkeeper.core.protocol.Order;
+import io.slotkeeper.core.protocol.ReportedNodeState;
+import io.slotkeeper.core.protocol.AgentCommand;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.util.Optional;
@@ -20,99 +20,99 @@ import java.util.Optional;
  * Makes the node the primary of its shard. Waits until the node has read the replication stream, checks the deadline
  * and the peer leases that the agent has granted, and delegates the role change to the driver's {@link Promotion}.
  */
-final class PromoteHandler implements OrderHandler<Order.Promote> {
-    private static final long LONGEST_WAIT_NANOS = 5_000_000_000L;
+final class PromoteHandler implements CommandHandler<AgentCommand.Promote> {
+    private static final long MAX_WAIT_NANOS = 5_000_000_000L;
 
     private final WatchedNode node;
     private final Promotion promotion;
-    private final Polling polling;
-    private final PromotionGuardian guardian;
-    private final OpenTakeovers takeovers = new OpenTakeovers();
+    private final ReplicationPoller poller;
+    private final PromotionGuard promotionGuard;
+    private final PendingTakeovers takeovers = new PendingTakeovers();
 
-    PromoteHandler(Vertx vertx, WatchedNode node, Promotion promotion, PromotionGuardian guardian) {
+    PromoteHandler(Vertx vertx, WatchedNode node, Promotion promotion, PromotionGuard promotionGuard) {
         this.node = node;
         this.promotion = promotion;
-        this.polling = new Polling(vertx, node);
-        this.guardian = guardian;
+        this.poller = new ReplicationPoller(vertx, node);
+        this.promotionGuard = promotionGuard;
     }
 
     @Override
-    public Future<Outcome> handle(Order.Promote order, Permit permit) {
+    public Future<Outcome> handle(AgentCommand.Promote command, Permit permit) {
         return promotion
-                .prepare(order)
+                .prepare(command)
                 .compose(obstacle -> obstacle.isEmpty()
-                        ? promote(order, permit)
+                        ? promote(command, permit)
                         : Future.succeededFuture(Outcome.failed(obstacle.get())));
     }
 
-    OpenTakeovers takeovers() {
+    PendingTakeovers takeovers() {
         return takeovers;
     }
 
-    private Future<Outcome> promote(Order.Promote order, Permit permit) {
-        Optional<String> objection = guardian.objection(order);
-        if (objection.isPresent()) {
-            return promised(objection.get());
+    private Future<Outcome> promote(AgentCommand.Promote command, Permit permit) {
+        Optional<String> leaseConflict = promotionGuard.checkPromotion(command);
+        if (leaseConflict.isPresent()) {
+            return refusedForPeerLease(leaseConflict.get());
         }
-        return order.minOffset() > 0 ? afterOffset(order, permit) : afterCatchUp(order, permit);
+        return command.minOffset() > 0 ? promoteAtOffset(command, permit) : promoteAfterCatchUp(command, permit);
     }
 
     /** Promotes the node in a failover, where the end of the replication stream is unknown. */
-    private Future<Outcome> afterCatchUp(Order.Promote order, Permit permit) {
-        CatchUp catchUp = new CatchUp(permit.remainingNanos(LONGEST_WAIT_NANOS), System.nanoTime());
-        return polling.until(info -> info.tellsRole()
-                        ? catchUp.isOverAfter(info.linkUp(), info.readOffset(), System.nanoTime())
-                        : catchUp.isInVainAfterRefusal(System.nanoTime()))
-                .compose(last -> last.tellsRole()
-                        ? takeOverInTime(order, permit)
-                        : node.refresh().map(read -> afterRefusal()));
+    private Future<Outcome> promoteAfterCatchUp(AgentCommand.Promote command, Permit permit) {
+        CatchUp catchUp = new CatchUp(permit.remainingNanos(MAX_WAIT_NANOS), System.nanoTime());
+        return poller.until(info -> info.hasRole()
+                        ? catchUp.checkCaughtUp(info.linkUp(), info.readOffset(), System.nanoTime())
+                        : catchUp.checkTimedOutAfterRefusal(System.nanoTime()))
+                .compose(last -> last.hasRole()
+                        ? takeOverIfStillValid(command, permit)
+                        : node.refresh().map(read -> outcomeAfterRejectedInfo()));
     }
 
     /**
      * Returns the outcome after the node rejected {@code INFO}. If the script has ended since, a failure would make the
      * leader skip a node that can now be promoted.
      */
-    private Outcome afterRefusal() {
+    private Outcome outcomeAfterRejectedInfo() {
         Outcome outcome = node.isViewFresh()
                 ? Outcome.unknown("the node was busy until just now")
                 : Outcome.failed("the node rejects INFO replication, so its replication offset is unknown");
-        return outcome.read();
+        return outcome.markFresh();
     }
 
     /**
      * Promotes the node if the command is still valid. A node that has rejected a probe meanwhile must first confirm
      * its run ID.
      */
-    private Future<Outcome> takeOverInTime(Order.Promote order, Permit permit) {
+    private Future<Outcome> takeOverIfStillValid(AgentCommand.Promote command, Permit permit) {
         return (node.isViewFresh() ? Future.<Void>succeededFuture() : node.refresh()).compose(read -> permit.refusal()
-                .map(PromoteHandler::outdated)
+                .map(PromoteHandler::outcomeOfRefusal)
                 .map(Future::succeededFuture)
-                .orElseGet(() -> takeOver(order, permit)));
+                .orElseGet(() -> takeOver(command, permit)));
     }
 
     /**
      * Reports a missed deadline as an unknown outcome, which the leader retries. A refusal would make the leader skip a
      * node that was only busy.
      */
-    private static Outcome outdated(Refusal refusal) {
+    private static Outcome outcomeOfRefusal(Refusal refusal) {
         return refusal.result() == Result.REFUSED_LATE
                 ? Outcome.unknown("the node did not answer in time")
                 : Outcome.refused(refusal);
     }
 
     /** Promotes the node in a switchover, once it has reached the required offset. */
-    private Future<Outcome> afterOffset(Order.Promote order, Permit permit) {
-        return polling.until(
-                        info -> info.isPrimary() || hasReceived(info, order), permit.remainingNanos(LONGEST_WAIT_NANOS))
+    private Future<Outcome> promoteAtOffset(AgentCommand.Promote command, Permit permit) {
+        return poller.until(
+                        info -> info.isPrimary() || hasReceived(info, command), permit.remainingNanos(MAX_WAIT_NANOS))
                 .compose(info -> {
-                    if (!info.isPrimary() && !hasReceived(info, order)) {
+                    if (!info.isPrimary() && !hasReceived(info, command)) {
                         return Future.succeededFuture(
-                                Outcome.failed("the node reached replication offset " + info.offset() + " with the link to its primary " + (info.linkUp() ? "up" : "down") + ", but needed offset " + order.minOffset() + " of replication ID " + order.history() + " before the deadline"));
+                                Outcome.failed("the node reached replication offset " + info.offset() + " with the link to its primary " + (info.linkUp() ? "up" : "down") + ", but needed offset " + command.minOffset() + " of replication ID " + command.expectedData() + " before the deadline"));
                     }
                     Optional<Refusal> refusal = permit.refusal();
                     return refusal.isPresent()
                             ? Future.succeededFuture(Outcome.refused(refusal.get()))
-                            : takeOver(order, permit);
+                            : takeOver(command, permit);
                 });
     }
 
@@ -120,32 +120,32 @@ final class PromoteHandler implements OrderHandler<Order.Promote> {
      * Returns whether the node has reached the required offset. The link must be up, because an offset from an earlier
      * link may belong to another replication history.
      */
-    private static boolean hasReceived(InfoReply info, Order.Promote order) {
-        boolean same = order.history().isEmpty() || info.text("master_replid").equals(order.history());
-        return same && info.linkUp() && info.offset() >= order.minOffset();
+    private static boolean hasReceived(InfoReply info, AgentCommand.Promote command) {
+        boolean same = command.expectedData().isEmpty() || info.text("master_replid").equals(command.expectedData());
+        return same && info.linkUp() && info.offset() >= command.minOffset();
     }
 
     /** Checks the granted peer leases and sends the takeover in the same event loop iteration. */
-    private Future<Outcome> takeOver(Order.Promote order, Permit permit) {
-        Optional<String> objection = guardian.objection(order);
-        if (objection.isPresent()) {
-            return promised(objection.get());
+    private Future<Outcome> takeOver(AgentCommand.Promote command, Permit permit) {
+        Optional<String> leaseConflict = promotionGuard.checkPromotion(command);
+        if (leaseConflict.isPresent()) {
+            return refusedForPeerLease(leaseConflict.get());
         }
-        if (!order.isFor(runId())) {
+        if (!command.isFor(runId())) {
             return Future.succeededFuture(Outcome.failed("the node may have restarted since it was chosen for promotion"));
         }
-        Optional<String> obstacle = promotion.obstacle(order);
+        Optional<String> obstacle = promotion.obstacle(command);
         if (obstacle.isPresent()) {
             return Future.succeededFuture(Outcome.failed(obstacle.get()));
         }
-        guardian.promoting(order, permit.guard());
-        return promotion.execute(order, takeovers, () -> maySendAgain(order, permit));
+        promotionGuard.onPromoting(command, permit.guard());
+        return promotion.execute(command, takeovers, () -> maySendAgain(command, permit));
     }
 
-    private boolean maySendAgain(Order.Promote order, Permit permit) {
-        return order.isFor(runId())
+    private boolean maySendAgain(AgentCommand.Promote command, Permit permit) {
+        return command.isFor(runId())
                 && permit.refusal().isEmpty()
-                && guardian.objection(order).isEmpty();
+                && promotionGuard.checkPromotion(command).isEmpty();
     }
 
     /** Returns the run ID of the connected process; empty until the process has reported it. */
@@ -153,11 +153,11 @@ final class PromoteHandler implements OrderHandler<Order.Promote> {
         return node.state()
                 .view()
                 .filter(view -> node.isViewFresh())
-                .map(NodeView::runId)
+                .map(ReportedNodeState::runId)
                 .orElse("");
     }
 
-    private static Future<Outcome> promised(String objection) {
-        return Future.succeededFuture(new Outcome(Result.REFUSED_PROMISED, objection, -1, true));
+    private static Future<Outcome> refusedForPeerLease(String leaseConflict) {
+        return Future.succeededFuture(new Outcome(Result.REFUSED_PROMISED, leaseConflict, -1, true));
     }
 }

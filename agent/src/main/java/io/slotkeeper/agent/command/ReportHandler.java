@@ -1,11 +1,11 @@
 package io.slotkeeper.agent.command;
 
-import io.slotkeeper.agent.driver.OpenTakeovers;
+import io.slotkeeper.agent.driver.PendingTakeovers;
 import io.slotkeeper.agent.node.WatchedNode;
-import io.slotkeeper.agent.order.OrderHandler;
+import io.slotkeeper.agent.order.CommandHandler;
 import io.slotkeeper.agent.order.Outcome;
 import io.slotkeeper.agent.order.Permit;
-import io.slotkeeper.core.protocol.Order;
+import io.slotkeeper.core.protocol.AgentCommand;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
@@ -16,22 +16,22 @@ import java.util.Map;
  * treats such a reply as proof that the node has not been promoted, so it is never sent while a takeover may be pending
  * at the node.
  */
-final class ReportHandler implements OrderHandler<Order.Report> {
+final class ReportHandler implements CommandHandler<AgentCommand.Report> {
     private static final long WAIT_MILLIS = 1000;
-    private static final Outcome OUTDATED = Outcome.DONE.read().with(Map.of(Order.Report.OUTDATED, 1L));
+    private static final Outcome OUTDATED = Outcome.DONE.markFresh().withStats(Map.of(AgentCommand.Report.OUTDATED, 1L));
 
     private final Vertx vertx;
     private final WatchedNode node;
-    private final OpenTakeovers takeovers;
+    private final PendingTakeovers takeovers;
 
-    ReportHandler(Vertx vertx, WatchedNode node, OpenTakeovers takeovers) {
+    ReportHandler(Vertx vertx, WatchedNode node, PendingTakeovers takeovers) {
         this.vertx = vertx;
         this.node = node;
         this.takeovers = takeovers;
     }
 
     @Override
-    public Future<Outcome> handle(Order.Report order, Permit permit) {
+    public Future<Outcome> handle(AgentCommand.Report command, Permit permit) {
         Promise<Outcome> outcome = Promise.promise();
         long timer = vertx.setTimer(WAIT_MILLIS, blocked -> {
             // Without a view, the agent cannot rule out a takeover sent by an earlier agent process.
@@ -49,11 +49,11 @@ final class ReportHandler implements OrderHandler<Order.Report> {
     private Outcome afterAnswer() {
         if (node.isViewFresh()) {
             takeovers.onFreshView();
-            return Outcome.DONE.read();
+            return Outcome.DONE.markFresh();
         }
         return takeovers.isAnyUnresolved()
                 ? Outcome.unknown("the node is busy and may already have been promoted")
-                        .read()
+                        .markFresh()
                 : OUTDATED;
     }
 }

@@ -4,16 +4,16 @@ import io.slotkeeper.agent.node.NodeReply;
 import io.slotkeeper.agent.node.NodeRequests;
 import io.slotkeeper.agent.node.Request;
 import io.slotkeeper.agent.node.WatchedNode;
-import io.slotkeeper.agent.order.OrderHandler;
+import io.slotkeeper.agent.order.CommandHandler;
 import io.slotkeeper.agent.order.Outcome;
 import io.slotkeeper.agent.order.Permit;
 import io.slotkeeper.core.protocol.NodeRole;
-import io.slotkeeper.core.protocol.Order;
+import io.slotkeeper.core.protocol.AgentCommand;
 import io.vertx.core.Future;
 import java.util.List;
 
 /** Stops the script or function that blocks a replica. */
-final class StopScriptHandler implements OrderHandler<Order.StopScript> {
+final class StopScriptHandler implements CommandHandler<AgentCommand.StopScript> {
     private static final List<Request> KILLS =
             List.of(NodeRequests.of("SCRIPT", "KILL"), NodeRequests.of("FUNCTION", "KILL"));
 
@@ -24,18 +24,18 @@ final class StopScriptHandler implements OrderHandler<Order.StopScript> {
     }
 
     @Override
-    public Future<Outcome> handle(Order.StopScript order, Permit permit) {
+    public Future<Outcome> handle(AgentCommand.StopScript command, Permit permit) {
         // Proceed without a view too: the node was then blocked before this agent started. The server refuses to kill a
         // script that has written.
         if (node.state().view().filter(view -> view.role() == NodeRole.PRIMARY).isPresent()) {
             return Future.succeededFuture(
-                    Outcome.failed("the node is not a replica").read());
+                    Outcome.failed("the node is not a replica").markFresh());
         }
         return node.run(KILLS)
                 .map(replies -> replies.stream().allMatch(NodeReply::isError)
                         ? Outcome.failed("no script was stopped: "
                                         + replies.get(0).error())
-                                .read()
-                        : Outcome.DONE.read());
+                                .markFresh()
+                        : Outcome.DONE.markFresh());
     }
 }

@@ -9,8 +9,8 @@ import io.slotkeeper.agent.node.Request;
 import io.slotkeeper.agent.order.Outcome;
 import io.slotkeeper.agent.order.Permit;
 import io.slotkeeper.core.protocol.CommandReply.Result;
-import io.slotkeeper.core.protocol.NodeView;
-import io.slotkeeper.core.protocol.Order;
+import io.slotkeeper.core.protocol.ReportedNodeState;
+import io.slotkeeper.core.protocol.AgentCommand;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,38 +23,38 @@ final class WriteFence {
     private final NodeDriver driver;
     private final NodeWatch node;
     private final NodeSettings settings;
-    private final Guardian guardian;
+    private final WriteGuard writeGuard;
 
-    WriteFence(NodeDriver driver, NodeSettings settings, Guardian guardian) {
+    WriteFence(NodeDriver driver, NodeSettings settings, WriteGuard writeGuard) {
         this.driver = driver;
         this.node = driver.node();
         this.settings = settings;
-        this.guardian = guardian;
+        this.writeGuard = writeGuard;
     }
 
     /** Fences the node by requiring more replicas for every write than exist. */
-    Future<Outcome> fence(Order.Fence order, Permit permit) {
-        guardian.fencedByOrder(permit.epoch());
-        String present = settings.fenced();
+    Future<Outcome> fence(AgentCommand.Fence command, Permit permit) {
+        writeGuard.onFenceCommand(permit.epoch());
+        String fenceValue = settings.fencedValue();
         List<Request> requests = new ArrayList<>(List.of(NodeRequests.configGet(NodeSettings.MIN_REPLICAS)));
         requests.addAll(driver.fence());
-        return node.runAndRead(requests)
+        return node.runAndRefresh(requests)
                 .compose(replies -> {
                     NodeReply before = replies.get(0);
-                    settings.noteMinReplicas(
+                    settings.recordMinReplicas(
                             before.size() == 2 ? before.element(1).text() : "");
                     // If the setting has changed since it was last read, set the fence again so that it encodes the new
                     // value.
-                    return settings.fenced().equals(present)
+                    return settings.fencedValue().equals(fenceValue)
                             ? Future.succeededFuture(replies)
-                            : node.runAndRead(List.of(set(settings.fenced())));
+                            : node.runAndRefresh(List.of(set(settings.fencedValue())));
                 })
-                .map(replies -> Outcome.ofReplies(replies).read())
+                .map(replies -> Outcome.ofReplies(replies).markFresh())
                 .onComplete(outcome -> {
                     boolean done = outcome.succeeded() && outcome.result().result() == Result.DONE;
                     // An earlier fence stays in effect even if this command failed.
-                    if (!done && node.state().view().filter(NodeView::fenced).isEmpty()) {
-                        guardian.unfencedByOrder();
+                    if (!done && node.state().view().filter(ReportedNodeState::fenced).isEmpty()) {
+                        writeGuard.onUnfenceCommand();
                     }
                 });
     }
@@ -63,34 +63,34 @@ final class WriteFence {
      * Restores the value from before the fence. Fails while the node may not accept writes, because it needs a lease
      * first.
      */
-    Future<Outcome> unfence(Order.Unfence order, Permit permit) {
-        if (!guardian.mayUnfence(permit.epoch())) {
+    Future<Outcome> unfence(AgentCommand.Unfence command, Permit permit) {
+        if (!writeGuard.mayUnfence(permit.epoch())) {
             return Future.succeededFuture(Outcome.failed(
                     "the node has no lease, or a newer command has fenced it; a new lease lifts a fence caused by lease expiry, otherwise" + " repeat the command once the node has a lease"));
         }
-        guardian.unfencedByOrder();
-        return node.runAndRead(List.of(set(settings.unfenced())))
-                .map(replies -> Outcome.ofReplies(replies).read());
+        writeGuard.onUnfenceCommand();
+        return node.runAndRefresh(List.of(set(settings.unfencedValue())))
+                .map(replies -> Outcome.ofReplies(replies).markFresh());
     }
 
     /**
      * Sets the number of replicas that a write needs. On a fenced node, the number is encoded in the fence, which stays
      * in effect.
      */
-    Future<Outcome> require(Order.RequireReplicas order, Permit permit) {
-        settings.requireReplicas(order.replicas());
-        settings.noteMaxLag(NodeSettings.STRICT_LAG);
-        return node.runAndRead(List.of(
+    Future<Outcome> requireReplicas(AgentCommand.RequireReplicas command, Permit permit) {
+        settings.requireReplicas(command.replicas());
+        settings.recordMaxLag(NodeSettings.STRICT_LAG);
+        return node.runAndRefresh(List.of(
                         NodeRequests.configGet(NodeSettings.MAX_LAG),
                         NodeRequests.configSet(NodeSettings.MAX_LAG, NodeSettings.STRICT_LAG),
-                        set(guardian.isFenced() ? settings.fenced() : settings.unfenced())))
+                        set(writeGuard.isFenced() ? settings.fencedValue() : settings.unfencedValue())))
                 .map(replies -> {
                     NodeReply before = replies.get(0);
                     if (before.size() == 2) {
                         settings.remember(
                                 NodeSettings.MAX_LAG, before.element(1).text());
                     }
-                    return Outcome.ofReplies(replies).read();
+                    return Outcome.ofReplies(replies).markFresh();
                 });
     }
 
@@ -101,8 +101,8 @@ final class WriteFence {
     Future<List<NodeReply>> bypass(List<Request> writes) {
         List<Request> requests = new ArrayList<>(List.of(set("0")));
         requests.addAll(writes);
-        requests.add(set(guardian.isFenced() ? settings.fenced() : settings.unfenced()));
-        return node.runAndRead(requests).map(replies -> replies.subList(1, 1 + writes.size()));
+        requests.add(set(writeGuard.isFenced() ? settings.fencedValue() : settings.unfencedValue()));
+        return node.runAndRefresh(requests).map(replies -> replies.subList(1, 1 + writes.size()));
     }
 
     private static Request set(String value) {

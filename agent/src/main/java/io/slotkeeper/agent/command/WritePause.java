@@ -6,31 +6,31 @@ import io.slotkeeper.agent.node.NodeRequests;
 import io.slotkeeper.agent.node.NodeWatch;
 import io.slotkeeper.agent.order.Outcome;
 import io.slotkeeper.agent.order.Permit;
-import io.slotkeeper.core.protocol.Order;
+import io.slotkeeper.core.protocol.AgentCommand;
 import io.vertx.core.Future;
 import java.util.List;
 
 /** Pauses and resumes client writes. One class handles both, because resuming needs to know when the pause expires. */
 final class WritePause implements ClientPause {
     /** The maximum wait when resuming a pause that this agent process did not start. */
-    private static final long LONGEST_WAIT_NANOS = 1_000_000_000;
+    private static final long MAX_WAIT_NANOS = 1_000_000_000;
 
     /** A reply that takes longer than the pause divided by this number leaves too little of the pause. */
-    private static final long LATE_SHARE = 4;
+    private static final long LATE_REPLY_DIVISOR = 4;
 
     private final NodeWatch node;
-    private final Polling polling;
-    private final Guardian guardian;
+    private final ReplicationPoller poller;
+    private final WriteGuard writeGuard;
     private long endsAt = System.nanoTime();
     /** Incremented by every pause and resume command, so that results of earlier commands can be ignored. */
-    private long rounds;
+    private long generation;
     /** Whether a pause has been confirmed to the leader and not yet ended by a command. */
-    private boolean reliedOn;
+    private boolean confirmed;
 
-    WritePause(NodeWatch node, Polling polling, Guardian guardian) {
+    WritePause(NodeWatch node, ReplicationPoller poller, WriteGuard writeGuard) {
         this.node = node;
-        this.polling = polling;
-        this.guardian = guardian;
+        this.poller = poller;
+        this.writeGuard = writeGuard;
     }
 
     /**
@@ -39,19 +39,19 @@ final class WritePause implements ClientPause {
      * the pause is sent again.
      */
     @Override
-    public Future<Outcome> pause(Order.PauseWrites order, Permit permit) {
-        rounds++;
-        long lastNanos = System.nanoTime() + permit.remainingNanos(order.millis() * 1_000_000);
-        return pause(order, rounds, lastNanos);
+    public Future<Outcome> pause(AgentCommand.PauseWrites command, Permit permit) {
+        generation++;
+        long deadlineNanos = System.nanoTime() + permit.remainingNanos(command.millis() * 1_000_000);
+        return pause(command, generation, deadlineNanos);
     }
 
-    private Future<Outcome> pause(Order.PauseWrites order, long round, long lastNanos) {
-        long askedNanos = System.nanoTime();
-        long nanos = order.millis() * 1_000_000;
-        long grace = guardian.pauseGraceNanos();
-        String longer = Long.toString(order.millis() + grace / 1_000_000 + Order.PauseWrites.OUTLASTS_MILLIS);
-        return node.runAndRead(
-                        List.of(NodeRequests.of("CLIENT", "PAUSE", longer, "WRITE"), NodeRequests.INFO_REPLICATION))
+    private Future<Outcome> pause(AgentCommand.PauseWrites command, long pauseGeneration, long deadlineNanos) {
+        long sentNanos = System.nanoTime();
+        long nanos = command.millis() * 1_000_000;
+        long grace = writeGuard.pauseGraceNanos();
+        String serverPauseMillis = Long.toString(command.millis() + grace / 1_000_000 + AgentCommand.PauseWrites.SERVER_MARGIN_MILLIS);
+        return node.runAndRefresh(
+                        List.of(NodeRequests.of("CLIENT", "PAUSE", serverPauseMillis, "WRITE"), NodeRequests.INFO_REPLICATION))
                 .compose(replies -> {
                     InfoReply info = InfoReply.parse(replies.get(1).text());
                     if (replies.get(0).isError()) {
@@ -61,17 +61,17 @@ final class WritePause implements ClientPause {
                     if (!info.isPrimary()) {
                         return failed("the node is a replica; only a primary's writes can be paused");
                     }
-                    if (round != rounds) {
+                    if (pauseGeneration != generation) {
                         return failed("writes were resumed before the node had confirmed the pause");
                     }
-                    if (System.nanoTime() - askedNanos <= nanos / LATE_SHARE) {
-                        endsAt = askedNanos + nanos;
-                        reliedOn = true;
-                        guardian.writesPaused(endsAt, grace, () -> endGrace(round));
+                    if (System.nanoTime() - sentNanos <= nanos / LATE_REPLY_DIVISOR) {
+                        endsAt = sentNanos + nanos;
+                        confirmed = true;
+                        writeGuard.onWritesPaused(endsAt, grace, () -> endGrace(pauseGeneration));
                         return Future.succeededFuture(
-                                Outcome.doneAt(info.offset()).read());
+                                Outcome.doneAt(info.offset()).markFresh());
                     }
-                    return System.nanoTime() - lastNanos < 0 ? pause(order, round, lastNanos) : giveUp();
+                    return System.nanoTime() - deadlineNanos < 0 ? pause(command, pauseGeneration, deadlineNanos) : failTooLate();
                 });
     }
 
@@ -79,20 +79,20 @@ final class WritePause implements ClientPause {
      * Fails the command. An earlier confirmed pause stays in effect, because it may protect slots that the Raft log has
      * assigned to another shard.
      */
-    private Future<Outcome> giveUp() {
+    private Future<Outcome> failTooLate() {
         Future<Outcome> tooLate = failed("the node was too busy to pause writes in time");
-        return reliedOn ? tooLate : unpause().compose(resumed -> tooLate);
+        return confirmed ? tooLate : unpause().compose(resumed -> tooLate);
     }
 
     /** Ends the grace period early. If that fails, the pause expires by itself. */
-    private void endGrace(long round) {
-        if (round == rounds) {
+    private void endGrace(long pauseGeneration) {
+        if (pauseGeneration == generation) {
             node.run(NodeRequests.of("CLIENT", "UNPAUSE"));
         }
     }
 
-    private static Future<Outcome> failed(String why) {
-        return Future.succeededFuture(Outcome.failed(why));
+    private static Future<Outcome> failed(String reason) {
+        return Future.succeededFuture(Outcome.failed(reason));
     }
 
     @Override
@@ -102,13 +102,13 @@ final class WritePause implements ClientPause {
 
     /** Sends {@code CLIENT UNPAUSE}. If the command requires it, first waits until the node has become a replica. */
     @Override
-    public Future<Outcome> resume(Order.ResumeWrites order, Permit permit) {
-        if (!order.onceReplica()) {
+    public Future<Outcome> resume(AgentCommand.ResumeWrites command, Permit permit) {
+        if (!command.afterDemotion()) {
             return unpause();
         }
         long pauseLeft = endsAt - System.nanoTime();
-        long wait = permit.remainingNanos(pauseLeft > 0 ? pauseLeft : LONGEST_WAIT_NANOS);
-        return polling.until(InfoReply::isReplica, wait)
+        long wait = permit.remainingNanos(pauseLeft > 0 ? pauseLeft : MAX_WAIT_NANOS);
+        return poller.until(InfoReply::isReplica, wait)
                 .compose(info -> !info.isReplica()
                         ? Future.succeededFuture(
                                 Outcome.failed(
@@ -117,10 +117,10 @@ final class WritePause implements ClientPause {
     }
 
     private Future<Outcome> unpause() {
-        rounds++;
-        reliedOn = false;
-        guardian.writesResumed();
-        return node.runAndRead(List.of(NodeRequests.of("CLIENT", "UNPAUSE")))
-                .map(replies -> Outcome.ofReplies(replies).read());
+        generation++;
+        confirmed = false;
+        writeGuard.onWritesResumed();
+        return node.runAndRefresh(List.of(NodeRequests.of("CLIENT", "UNPAUSE")))
+                .map(replies -> Outcome.ofReplies(replies).markFresh());
     }
 }

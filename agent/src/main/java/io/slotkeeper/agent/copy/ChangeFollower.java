@@ -31,31 +31,31 @@ import org.slf4j.LoggerFactory;
  */
 final class ChangeFollower {
     private static final Logger LOG = LoggerFactory.getLogger(ChangeFollower.class);
-    private static final String GOES_ON = "+CONTINUE";
+    private static final String CONTINUE_REPLY = "+CONTINUE";
     /**
      * The temporary sync delay in seconds. It equals the Redis default, in case the agent dies before it restores the
      * previous value.
      */
-    private static final String LATER = "5";
+    private static final String SYNC_DELAY_SECONDS = "5";
 
     private static final int POLL_MILLIS = 2;
-    private static final int POLLS = 500;
+    private static final int MAX_POLLS = 500;
 
     private final Vertx vertx;
     private final NodeCommands node;
     private final Supplier<Future<NetSocket>> connect;
     private final Optional<Credentials> credentials;
     private final ChangeScanner scanner;
-    private final Consumer<String> failed;
-    private Runnable progressed = () -> {};
+    private final Consumer<String> failureListener;
+    private Runnable progressListener = () -> {};
     private Optional<NetSocket> socket = Optional.empty();
-    private String history = "";
-    private long start;
+    private String replicationId = "";
+    private long startOffset;
     private boolean closed;
 
     /**
      * @param connect opens a connection to the node
-     * @param failed receives the reason if the stream fails after {@link #open} has succeeded
+     * @param failureListener receives the reason if the stream fails after {@link #open} has succeeded
      */
     ChangeFollower(
             Vertx vertx,
@@ -63,30 +63,30 @@ final class ChangeFollower {
             Supplier<Future<NetSocket>> connect,
             Optional<Credentials> credentials,
             ChangeScanner.Changes changes,
-            Consumer<String> failed) {
+            Consumer<String> failureListener) {
         this.vertx = vertx;
         this.node = node;
         this.connect = connect;
         this.credentials = credentials;
         this.scanner = new ChangeScanner(changes);
-        this.failed = failed;
+        this.failureListener = failureListener;
     }
 
     /** Sets the callback that runs whenever more of the stream has been read. */
-    void onProgress(Runnable then) {
-        progressed = then;
+    void onProgress(Runnable listener) {
+        progressListener = listener;
     }
 
     /** Returns the replication offset up to which all changes have been read. */
     long offset() {
-        return start + scanner.taken();
+        return startOffset + scanner.scannedBytes();
     }
 
     /** Starts following the stream. Once the future completes, no later change is missed. */
     Future<Void> open() {
-        return backlog(0).compose(info -> {
-            history = info.text("master_replid");
-            start = info.offset();
+        return awaitBacklog(0).compose(info -> {
+            replicationId = info.text("master_replid");
+            startOffset = info.offset();
             return follow();
         });
     }
@@ -100,16 +100,16 @@ final class ChangeFollower {
      * Waits until the node has a replication backlog. A node without replicas creates the backlog only on the first
      * {@code PSYNC}.
      */
-    private Future<InfoReply> backlog(int polls) {
+    private Future<InfoReply> awaitBacklog(int polls) {
         return node.run(NodeRequests.INFO_REPLICATION).compose(reply -> {
             InfoReply info = InfoReply.parse(reply.text());
             if (info.number("repl_backlog_active", 0) == 1) {
                 return Future.succeededFuture(info);
             }
-            if (polls >= POLLS || closed) {
+            if (polls >= MAX_POLLS || closed) {
                 return Future.failedFuture("the source has no replication backlog");
             }
-            return polls == 0 ? askOnce() : vertx.timer(POLL_MILLIS).compose(tick -> backlog(polls + 1));
+            return polls == 0 ? createBacklog() : vertx.timer(POLL_MILLIS).compose(tick -> awaitBacklog(polls + 1));
         });
     }
 
@@ -117,14 +117,14 @@ final class ChangeFollower {
      * Makes the node create its backlog by requesting a full sync and disconnecting before the sync starts. The sync
      * delay is raised meanwhile, because the node would otherwise fork immediately.
      */
-    private Future<InfoReply> askOnce() {
+    private Future<InfoReply> createBacklog() {
         return node.run(List.of(
                         NodeRequests.configGet(NodeSettings.SYNC_DELAY),
-                        NodeRequests.configSet(NodeSettings.SYNC_DELAY, LATER)))
+                        NodeRequests.configSet(NodeSettings.SYNC_DELAY, SYNC_DELAY_SECONDS)))
                 .compose(replies -> connect.get()
-                        .compose(asking -> greet(asking)
-                                .compose(ready -> asking.write(request("?", -1)))
-                                .compose(sent -> backlog(1))
+                        .compose(asking -> handshake(asking)
+                                .compose(ready -> asking.write(psyncRequest("?", -1)))
+                                .compose(sent -> awaitBacklog(1))
                                 .eventually(asking::close))
                         .eventually(() -> node.run(NodeRequests.configSet(
                                 NodeSettings.SYNC_DELAY,
@@ -135,45 +135,45 @@ final class ChangeFollower {
      * Logs in and waits for the replies, because the node accepts {@code PSYNC} only on a connection without pending
      * replies.
      */
-    private Future<Void> greet(NetSocket socket) {
-        return Dialogue.atSource(socket, credentials, "REPLCONF", "capa", "eof", "capa", "psync2");
+    private Future<Void> handshake(NetSocket socket) {
+        return RawCommands.logInToSource(socket, credentials, "REPLCONF", "capa", "eof", "capa", "psync2");
     }
 
-    private static Buffer request(String wanted, long offset) {
-        return Dialogue.bufferOf(new RespWriter().command("PSYNC", wanted, Long.toString(offset)));
+    private static Buffer psyncRequest(String requestedId, long offset) {
+        return RawCommands.bufferOf(new RespWriter().command("PSYNC", requestedId, Long.toString(offset)));
     }
 
     private Future<Void> follow() {
-        return connect.get().compose(fresh -> {
-            socket = Optional.of(fresh);
-            return greet(fresh).compose(ready -> following(fresh));
+        return connect.get().compose(connection -> {
+            socket = Optional.of(connection);
+            return handshake(connection).compose(ready -> following(connection));
         });
     }
 
-    private Future<Void> following(NetSocket fresh) {
+    private Future<Void> following(NetSocket connection) {
         Promise<Void> following = Promise.promise();
-        Buffer answers = Buffer.buffer();
-        fresh.handler(chunk -> {
+        Buffer replies = Buffer.buffer();
+        connection.handler(chunk -> {
             if (following.future().isComplete()) {
                 read(chunk);
             } else {
-                answered(answers.appendBuffer(chunk), following);
+                onPsyncReply(replies.appendBuffer(chunk), following);
             }
         });
-        fresh.exceptionHandler(e -> LOG.debug("The replication stream connection failed", e));
-        fresh.closeHandler(end -> ended(following));
-        return fresh.write(request(history, offset() + 1)).compose(asked -> following.future());
+        connection.exceptionHandler(e -> LOG.debug("The replication stream connection failed", e));
+        connection.closeHandler(end -> onDisconnect(following));
+        return connection.write(psyncRequest(replicationId, offset() + 1)).compose(asked -> following.future());
     }
 
-    private void answered(Buffer answers, Promise<Void> following) {
-        String text = answers.toString(StandardCharsets.ISO_8859_1);
+    private void onPsyncReply(Buffer replies, Promise<Void> following) {
+        String text = replies.toString(StandardCharsets.ISO_8859_1);
         int end = text.indexOf('\n');
-        if (end >= 0 && text.startsWith(GOES_ON)) {
+        if (end >= 0 && text.startsWith(CONTINUE_REPLY)) {
             following.complete();
-            read(answers.getBuffer(end + 1, answers.length()));
+            read(replies.getBuffer(end + 1, replies.length()));
         } else if (end >= 0) {
             String error = text.substring(0, end).strip().replaceFirst("^-", "");
-            following.tryFail(SourceProblem.of(
+            following.tryFail(SourceErrors.describe(
                     "continue its replication stream (PSYNC)", CommandRefusal.isIn(error) ? error : error.split(" ", 2)[0]));
             close();
         }
@@ -181,19 +181,19 @@ final class ChangeFollower {
 
     private void read(Buffer chunk) {
         try {
-            scanner.take(chunk);
-            progressed.run();
+            scanner.scan(chunk);
+            progressListener.run();
         } catch (IllegalArgumentException e) {
             close();
-            failed.accept("the source's replication stream cannot be parsed: " + e.getMessage());
+            failureListener.accept("the source's replication stream cannot be parsed: " + e.getMessage());
         }
     }
 
-    private void ended(Promise<Void> following) {
+    private void onDisconnect(Promise<Void> following) {
         if (!following.tryFail("the source closed the replication connection") && !closed) {
             follow().onFailure(e -> {
                 if (!closed) {
-                    failed.accept("the source's replication stream was lost and could not be resumed: " + e.getMessage());
+                    failureListener.accept("the source's replication stream was lost and could not be resumed: " + e.getMessage());
                 }
             });
         }

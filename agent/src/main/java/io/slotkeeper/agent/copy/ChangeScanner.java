@@ -17,17 +17,17 @@ import java.util.Set;
  * <p>The scanner accepts chunks of any size, and buffers only the current argument.
  */
 final class ChangeScanner implements CommandScanner.Listener {
-    private static final int LONGEST_NAME = 64;
+    private static final int MAX_COMMAND_NAME_BYTES = 64;
 
-    private static final Set<String> WHOLE_DATA_SET = Set.of("FLUSHALL", "FLUSHDB", "SWAPDB");
+    private static final Set<String> FLUSH_COMMANDS = Set.of("FLUSHALL", "FLUSHDB", "SWAPDB");
 
     /**
      * Commands that never delete all keys. Any other command may be a renamed {@code FLUSHALL} if it has no argument,
-     * or only one of {@link #HOW}.
+     * or only one of {@link #FLUSH_MODES}.
      */
-    private static final Set<String> HARMLESS = Set.of("PING", "MULTI", "EXEC", "DEL", "UNLINK");
+    private static final Set<String> NEVER_FLUSH_COMMANDS = Set.of("PING", "MULTI", "EXEC", "DEL", "UNLINK");
 
-    private static final Set<String> HOW = Set.of("ASYNC", "SYNC");
+    private static final Set<String> FLUSH_MODES = Set.of("ASYNC", "SYNC");
 
     private static final byte[] DATABASE_0 = {'0'};
 
@@ -46,27 +46,27 @@ final class ChangeScanner implements CommandScanner.Listener {
          * Called when the node requests acknowledgements from its replicas, either for a client or because it is
          * shutting down.
          */
-        void confirmationWanted();
+        void ackRequested();
     }
 
     private final CommandScanner scanner = new CommandScanner(this);
     private final Changes changes;
-    private long taken;
+    private long scannedBytes;
     private int index;
     private String name = "";
-    private boolean selects;
+    private boolean isSelect;
     private boolean mayDeleteAll;
     private byte[] word = {};
     private int wordLength;
-    private boolean kept;
+    private boolean buffered;
 
     ChangeScanner(Changes changes) {
         this.changes = changes;
     }
 
     /** Returns the number of stream bytes that have been scanned. */
-    long taken() {
-        return taken;
+    long scannedBytes() {
+        return scannedBytes;
     }
 
     /**
@@ -74,7 +74,7 @@ final class ChangeScanner implements CommandScanner.Listener {
      *
      * @throws IllegalArgumentException if the bytes are not a valid replication stream
      */
-    void take(Buffer chunk) {
+    void scan(Buffer chunk) {
         byte[] bytes = chunk.getBytes();
         int at = 0;
         try {
@@ -84,52 +84,52 @@ final class ChangeScanner implements CommandScanner.Listener {
         } catch (IllegalArgumentException e) {
             throw new IllegalArgumentException("invalid replication stream: " + e.getMessage(), e);
         }
-        taken += bytes.length;
+        scannedBytes += bytes.length;
     }
 
     @Override
-    public void wordBegins(int place, long length) {
+    public void onArgumentStart(int place, long length) {
         index = place;
-        kept = index == 0 ? length <= LONGEST_NAME : KeyCommands.mayBeKey(name, index, length);
-        word = kept ? new byte[(int) length] : word;
+        buffered = index == 0 ? length <= MAX_COMMAND_NAME_BYTES : KeyCommands.mayBeKey(name, index, length);
+        word = buffered ? new byte[(int) length] : word;
         wordLength = 0;
     }
 
     @Override
-    public void part(byte[] bytes, int from, int count) {
-        if (kept) {
+    public void onArgumentBytes(byte[] bytes, int from, int count) {
+        if (buffered) {
             System.arraycopy(bytes, from, word, wordLength, count);
             wordLength += count;
         }
     }
 
     @Override
-    public void commandEnds() {
+    public void onCommandEnd() {
         // Each argument has already been handled in wordEnds.
     }
 
     @Override
-    public void wordEnds() {
-        boolean last = scanner.wordsLeft() == 0;
+    public void onArgumentEnd() {
+        boolean last = scanner.argumentsLeft() == 0;
         if (index > 0) {
-            boolean how = index == 1 && last && mayDeleteAll && HOW.contains(text());
+            boolean isFlushMode = index == 1 && last && mayDeleteAll && FLUSH_MODES.contains(text());
             boolean flushesSlot = index == 1 && name.equals("CLUSTER") && text().equals("FLUSHSLOT");
-            if (how || flushesSlot || (selects && !Arrays.equals(word, DATABASE_0))) {
+            if (isFlushMode || flushesSlot || (isSelect && !Arrays.equals(word, DATABASE_0))) {
                 // This restarts the copy, and the new copy's checks report the exact problem.
                 changes.allChanged();
-            } else if (kept && !selects) {
+            } else if (buffered && !isSelect) {
                 changes.changed(word);
             }
             return;
         }
         name = text();
-        selects = name.equals("SELECT");
-        boolean deletesAll = WHOLE_DATA_SET.contains(name);
-        mayDeleteAll = !KeyCommands.hasOneKey(name) && !deletesAll && !HARMLESS.contains(name);
+        isSelect = name.equals("SELECT");
+        boolean deletesAll = FLUSH_COMMANDS.contains(name);
+        mayDeleteAll = !KeyCommands.hasOneKey(name) && !deletesAll && !NEVER_FLUSH_COMMANDS.contains(name);
         if (deletesAll || (mayDeleteAll && last)) {
             changes.allChanged();
         } else if (name.equals("REPLCONF")) {
-            changes.confirmationWanted();
+            changes.ackRequested();
         } else if (KeyCommands.runsScript(name)) {
             changes.scriptRan();
         }
@@ -137,6 +137,6 @@ final class ChangeScanner implements CommandScanner.Listener {
 
     /** The word in capitals; empty when it is too long to be kept. */
     private String text() {
-        return new String(word, 0, kept ? wordLength : 0, StandardCharsets.ISO_8859_1).toUpperCase(Locale.ROOT);
+        return new String(word, 0, buffered ? wordLength : 0, StandardCharsets.ISO_8859_1).toUpperCase(Locale.ROOT);
     }
 }

@@ -11,20 +11,20 @@ import java.util.Set;
  */
 final class ChangedKeys {
     /** This many keys can be copied in one or two milliseconds, which is short enough for the write pause. */
-    private static final int FEW = 50;
+    private static final int MAX_KEYS_DURING_PAUSE = 50;
 
-    private static final long MANY_BYTES = 2 << 20;
+    private static final long HIGH_WATER_BYTES = 2 << 20;
     /** The memory limit for key names: one third of the agent's heap. */
-    private static final long MOST_BYTES = 16 << 20;
+    private static final long MAX_BYTES = 16 << 20;
     /** The heap overhead of each entry, in addition to the name itself. */
-    private static final int NAME_BYTES = 120;
+    private static final int ENTRY_OVERHEAD_BYTES = 120;
 
     private final Set<ByteBuffer> names = new LinkedHashSet<>();
     private long bytes;
 
     void add(byte[] key) {
         if (names.add(ByteBuffer.wrap(key))) {
-            bytes += key.length + NAME_BYTES;
+            bytes += key.length + ENTRY_OVERHEAD_BYTES;
         }
     }
 
@@ -33,7 +33,7 @@ final class ChangedKeys {
         Iterator<ByteBuffer> oldest = names.iterator();
         ByteBuffer key = oldest.next();
         oldest.remove();
-        bytes -= key.remaining() + NAME_BYTES;
+        bytes -= key.remaining() + ENTRY_OVERHEAD_BYTES;
         byte[] name = new byte[key.remaining()];
         key.get(name);
         return name;
@@ -49,17 +49,17 @@ final class ChangedKeys {
     }
 
     /** Returns whether the keys are few enough to be copied while writes are paused. */
-    boolean areFew() {
-        return names.size() <= FEW;
+    boolean fitsInWritePause() {
+        return names.size() <= MAX_KEYS_DURING_PAUSE;
     }
 
     /** Returns whether the names use so much memory that these keys must be copied before all others. */
-    boolean areMany() {
-        return bytes >= MANY_BYTES;
+    boolean isAboveHighWater() {
+        return bytes >= HIGH_WATER_BYTES;
     }
 
     /** Returns whether the memory limit for key names is reached. */
-    boolean areTooMany() {
-        return bytes >= MOST_BYTES;
+    boolean isFull() {
+        return bytes >= MAX_BYTES;
     }
 }

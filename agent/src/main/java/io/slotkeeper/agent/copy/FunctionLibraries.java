@@ -8,7 +8,7 @@ import io.slotkeeper.agent.node.NodeReply;
 import io.slotkeeper.agent.node.NodeRequests;
 import io.slotkeeper.agent.node.NodeSockets;
 import io.slotkeeper.bus.line.TimeLimit;
-import io.slotkeeper.core.lease.LineageNote;
+import io.slotkeeper.core.lease.HistoryMarker;
 import io.slotkeeper.core.protocol.CommandRefusal;
 import io.slotkeeper.core.protocol.Endpoint;
 import io.slotkeeper.resp.RespWriter;
@@ -26,20 +26,20 @@ import java.util.regex.Pattern;
  * replication history is not copied, because it does not describe the target's data.
  */
 public final class FunctionLibraries {
-    private static final String NAME = "slotkeeper-functions";
-    private static final String CODE = "library_code";
-    private static final Pattern THERE_ALREADY = Pattern.compile("-ERR Library '\\w+' already exists");
+    private static final String CONNECTION_NAME = "slotkeeper-functions";
+    private static final String CODE_FIELD = "library_code";
+    private static final Pattern ALREADY_EXISTS = Pattern.compile("-ERR Library '\\w+' already exists");
 
     private FunctionLibraries() {}
 
     /** Copies the libraries over a new connection to the target. */
-    public static Future<Void> bring(Vertx vertx, AgentOptions options, NodeCommands node, Endpoint target) {
+    public static Future<Void> copyToTarget(Vertx vertx, AgentOptions options, NodeCommands node, Endpoint target) {
         NodeSockets sockets = new NodeSockets(vertx, options.tls());
-        Future<Void> brought = sockets.connect(RedisAddress.tcp(target.host(), target.port()))
+        Future<Void> copied = sockets.connect(RedisAddress.tcp(target.host(), target.port()))
                 .compose(socket ->
-                        Dialogue.named(socket, options.credentials(), NAME).compose(in -> bring(node, socket)));
+                        RawCommands.logInToTarget(socket, options.credentials(), CONNECTION_NAME).compose(in -> copyToTarget(node, socket)));
         // An unreachable target never replies, so a timeout is needed.
-        return TimeLimit.within(vertx, options.timing().answerTimeout().toMillis(), brought)
+        return TimeLimit.within(vertx, options.timing().answerTimeout().toMillis(), copied)
                 .eventually(sockets::close);
     }
 
@@ -47,37 +47,37 @@ public final class FunctionLibraries {
      * Copies the libraries over a connection that is already logged in. Each library is loaded separately, because the
      * target refuses those that it already has. Any other error fails the future.
      */
-    static Future<Void> bring(NodeCommands node, NetSocket target) {
+    static Future<Void> copyToTarget(NodeCommands node, NetSocket target) {
         return node.run(NodeRequests.of("FUNCTION", "LIST", "WITHCODE")).compose(libraries -> {
             if (CommandRefusal.isIn(libraries.error())) {
-                return requireNone(node, libraries);
+                return requireNoLibraries(node, libraries);
             }
             RespWriter out = new RespWriter();
             for (int i = 0; i < libraries.size(); i++) {
                 NodeReply library = libraries.element(i);
-                if (!library.fields().getOrDefault("library_name", "").equals(LineageNote.LIBRARY)) {
-                    load(library, out);
+                if (!library.fields().getOrDefault("library_name", "").equals(HistoryMarker.LIBRARY)) {
+                    appendLoad(library, out);
                 }
             }
             return out.isEmpty()
                     ? Future.succeededFuture()
-                    : Dialogue.read(target, out).compose(FunctionLibraries::requireLoaded);
+                    : RawCommands.sendAndReadAll(target, out).compose(FunctionLibraries::requireLoaded);
         });
     }
 
-    private static Future<Void> requireNone(NodeCommands node, NodeReply refusal) {
+    private static Future<Void> requireNoLibraries(NodeCommands node, NodeReply refusal) {
         return node.run(NodeRequests.of("INFO", "memory"))
                 .compose(info -> InfoReply.parse(info.text()).number("number_of_libraries", 0) == 0
                         ? Future.succeededFuture()
-                        : Future.failedFuture(SourceProblem.of("list its functions", refusal.error())));
+                        : Future.failedFuture(SourceErrors.describe("list its functions", refusal.error())));
     }
 
-    private static Future<Void> requireLoaded(String answers) {
-        return answers.lines()
+    private static Future<Void> requireLoaded(String replies) {
+        return replies.lines()
                 .filter(line ->
-                        line.startsWith("-") && !THERE_ALREADY.matcher(line).matches())
+                        line.startsWith("-") && !ALREADY_EXISTS.matcher(line).matches())
                 .findFirst()
-                .map(refusal -> Future.<Void>failedFuture(TargetProblem.ofLibrary(refusal.substring(1))))
+                .map(refusal -> Future.<Void>failedFuture(TargetErrors.describeLibraryError(refusal.substring(1))))
                 .orElse(Future.succeededFuture());
     }
 
@@ -85,9 +85,9 @@ public final class FunctionLibraries {
      * Appends {@code FUNCTION LOAD} for one entry of {@code FUNCTION LIST}, which is a flat list of field names and
      * values.
      */
-    private static void load(NodeReply library, RespWriter out) {
+    private static void appendLoad(NodeReply library, RespWriter out) {
         for (int i = 0; i + 1 < library.size(); i += 2) {
-            if (library.element(i).text().equals(CODE)) {
+            if (library.element(i).text().equals(CODE_FIELD)) {
                 byte[] code = library.element(i + 1).bytes();
                 out.command(RespWriter.bytes("FUNCTION"), RespWriter.bytes("LOAD"), code);
             }

@@ -1,7 +1,7 @@
 package io.slotkeeper.agent.copy;
 
 import io.slotkeeper.agent.node.InfoReply;
-import io.slotkeeper.core.migrate.CopyPace;
+import io.slotkeeper.core.migrate.CopyFlowControl;
 import io.slotkeeper.resp.RespParser;
 import io.slotkeeper.resp.RespWriter;
 import io.vertx.core.Future;
@@ -22,37 +22,37 @@ import java.util.function.Supplier;
  * <p>The pump owns both connections. Runs on the agent's event loop.
  */
 final class KeyPump {
-    private static final byte[] PTTL = RespWriter.beginning(2, "PTTL");
-    private static final byte[] DUMP = RespWriter.beginning(2, "DUMP");
-    private static final byte[] RESTORE = RespWriter.beginning(5, "RESTORE-ASKING");
+    private static final byte[] PTTL = RespWriter.commandPrefix(2, "PTTL");
+    private static final byte[] DUMP = RespWriter.commandPrefix(2, "DUMP");
+    private static final byte[] RESTORE = RespWriter.commandPrefix(5, "RESTORE-ASKING");
     private static final byte[] REPLACE = RespWriter.bytes("REPLACE");
-    private static final byte[] ASKING = RespWriter.beginning(1, "ASKING");
-    private static final byte[] UNLINK = RespWriter.beginning(2, "UNLINK");
-    private static final byte[] FOR_EVER = {'0'};
+    private static final byte[] ASKING = RespWriter.commandPrefix(1, "ASKING");
+    private static final byte[] UNLINK = RespWriter.commandPrefix(2, "UNLINK");
+    private static final byte[] NO_EXPIRY = {'0'};
     private static final byte[] LINE_BREAK = {'\r', '\n'};
 
     /** Caps the TTL. The target adds its current time to the TTL, and silently creates no key if the sum overflows. */
-    private static final long LONGEST_LIFETIME_MILLIS = Long.MAX_VALUE / 2;
+    private static final long MAX_TTL_MILLIS = Long.MAX_VALUE / 2;
 
     /** Receives the progress of the copy. */
     interface Listener {
         /** Returns why a value of this many bytes must not be sent, or empty if it may be sent. */
-        Optional<String> objection(long length);
+        Optional<String> rejectionReason(long length);
 
         /** Called when the target has acknowledged some keys. */
-        void arrived();
+        void onKeysAcknowledged();
 
         /** Called at most once, when the copy has failed. */
-        void failed(String why);
+        void onFailure(String reason);
     }
 
     private final NetSocket source;
     private final NetSocket target;
-    private final Supplier<Optional<byte[]>> next;
+    private final Supplier<Optional<byte[]>> nextKey;
     private final Listener listener;
-    private final CopyPace pace;
-    private final AnswerTimer sourceTimer;
-    private final AnswerTimer targetTimer;
+    private final CopyFlowControl pace;
+    private final ReplyLatencySampler sourceTimer;
+    private final ReplyLatencySampler targetTimer;
 
     private final Deque<byte[]> dumped = new ArrayDeque<>();
     /**
@@ -65,41 +65,41 @@ final class KeyPump {
     private final RespParser sourceLine = new RespParser();
     private final RespParser targetLine = new RespParser();
     /** Whether the {@code PTTL} reply for the next key has arrived. */
-    private boolean lifetimeKnown;
+    private boolean ttlKnown;
 
-    private long lifetimeMillis;
+    private long ttlMillis;
     /** The number of replies that the target still has to send. */
-    private long open;
+    private long pendingReplies;
 
-    private Optional<Promise<Long>> question = Optional.empty();
-    private double usualBytes = 1024;
+    private Optional<Promise<Long>> pendingWait = Optional.empty();
+    private double averageKeyBytes = 1024;
 
     private long bytes;
-    private boolean over;
+    private boolean stopped;
 
     /**
-     * @param next supplies the next key to copy, or empty if none is ready; the caller must then call {@link #goOn}
+     * @param nextKey supplies the next key to copy, or empty if none is ready; the caller must then call {@link #pump}
      *     again later
      */
-    KeyPump(NetSocket source, NetSocket target, CopyPace pace, Supplier<Optional<byte[]>> next, Listener listener) {
+    KeyPump(NetSocket source, NetSocket target, CopyFlowControl pace, Supplier<Optional<byte[]>> nextKey, Listener listener) {
         this.source = source;
         this.target = target;
-        this.next = next;
+        this.nextKey = nextKey;
         this.listener = listener;
         this.pace = pace;
-        this.sourceTimer = new AnswerTimer(pace, CopyPace.Side.SOURCE);
-        this.targetTimer = new AnswerTimer(pace, CopyPace.Side.TARGET);
+        this.sourceTimer = new ReplyLatencySampler(pace, CopyFlowControl.Side.SOURCE);
+        this.targetTimer = new ReplyLatencySampler(pace, CopyFlowControl.Side.TARGET);
         source.handler(chunk -> parse(chunk, this::onSourceChunk));
-        target.handler(chunk -> parse(chunk, this::restored));
-        source.closeHandler(end -> fail(HangUps.SOURCE));
-        target.closeHandler(end -> fail(HangUps.TARGET));
-        source.exceptionHandler(e -> fail(HangUps.SOURCE + ": " + e.getMessage()));
-        target.exceptionHandler(e -> fail(HangUps.TARGET + ": " + e.getMessage()));
+        target.handler(chunk -> parse(chunk, this::onTargetChunk));
+        source.closeHandler(end -> fail(DisconnectTracker.SOURCE_CLOSED));
+        target.closeHandler(end -> fail(DisconnectTracker.TARGET_CLOSED));
+        source.exceptionHandler(e -> fail(DisconnectTracker.SOURCE_CLOSED + ": " + e.getMessage()));
+        target.exceptionHandler(e -> fail(DisconnectTracker.TARGET_CLOSED + ": " + e.getMessage()));
     }
 
     /** Returns whether the target has acknowledged all keys and no {@code WAIT} is pending. */
     boolean isIdle() {
-        return dumped.isEmpty() && open == 0 && question.isEmpty();
+        return dumped.isEmpty() && pendingReplies == 0 && pendingWait.isEmpty();
     }
 
     /** Returns the total size of the values that were sent. */
@@ -108,30 +108,30 @@ final class KeyPump {
     }
 
     void close() {
-        over = true;
+        stopped = true;
         source.close();
         target.close();
     }
 
     /** Starts copying more keys, up to the limit for keys in flight. */
-    void goOn() {
-        int part = pace.nextPart(dumped.size() + open, usualBytes);
-        if (over || question.isPresent() || part == 0) {
+    void pump() {
+        int part = pace.nextChunk(dumped.size() + pendingReplies, averageKeyBytes);
+        if (stopped || pendingWait.isPresent() || part == 0) {
             return;
         }
         RespWriter out = toSource.clear();
         for (int i = part; i > 0; i--) {
-            Optional<byte[]> key = next.get();
+            Optional<byte[]> key = nextKey.get();
             if (key.isEmpty()) {
                 break;
             }
             dumped.add(key.get());
-            out.raw(PTTL).word(key.get());
-            out.raw(DUMP).word(key.get());
+            out.raw(PTTL).bulkString(key.get());
+            out.raw(DUMP).bulkString(key.get());
         }
         if (!out.isEmpty()) {
-            source.write(Dialogue.bufferOf(out));
-            sourceTimer.asked(dumped.size());
+            source.write(RawCommands.bufferOf(out));
+            sourceTimer.onRequestsSent(dumped.size());
         }
     }
 
@@ -141,18 +141,18 @@ final class KeyPump {
      *
      * @param wanted the call returns as soon as this many replicas have acknowledged
      */
-    Future<Long> confirmed(int wanted, long millis) {
+    Future<Long> waitForReplicas(int wanted, long millis) {
         Promise<Long> promise = Promise.promise();
-        question = Optional.of(promise);
+        pendingWait = Optional.of(promise);
         target.write(
-                Dialogue.bufferOf(new RespWriter().command("WAIT", Integer.toString(wanted), Long.toString(millis))));
+                RawCommands.bufferOf(new RespWriter().command("WAIT", Integer.toString(wanted), Long.toString(millis))));
         return promise.future();
     }
 
     /** Stops the pump and sends {@code INFO} commands to the target. The target must have acknowledged all keys. */
-    Future<InfoReply> endWith(RespWriter questions) {
-        over = true;
-        return Dialogue.read(target, questions).map(InfoReply::parse);
+    Future<InfoReply> finishWithInfo(RespWriter infoCommands) {
+        stopped = true;
+        return RawCommands.sendAndReadAll(target, infoCommands).map(InfoReply::parse);
     }
 
     private void parse(Buffer chunk, Consumer<Buffer> reader) {
@@ -167,36 +167,36 @@ final class KeyPump {
         byte[] data = chunk.getBytes();
         RespWriter out = toTarget.clear();
         int at = 0;
-        while (at < data.length && !over) {
+        while (at < data.length && !stopped) {
             int from = at;
             at = sourceLine.parse(data, from);
             switch (sourceLine.token()) {
-                case LINE -> answered(out);
+                case LINE -> onSourceReply(out);
                 case BULK_PART -> out.raw(data, from, at - from);
-                case BULK_END -> out.raw(LINE_BREAK).word(REPLACE);
+                case BULK_END -> out.raw(LINE_BREAK).bulkString(REPLACE);
                 case NONE, BLANK -> {}
             }
         }
-        if (!out.isEmpty() && !over) {
-            target.write(Dialogue.bufferOf(out));
-            targetTimer.asked(open);
+        if (!out.isEmpty() && !stopped) {
+            target.write(RawCommands.bufferOf(out));
+            targetTimer.onRequestsSent(pendingReplies);
             if (target.writeQueueFull()) {
                 source.pause();
                 target.drainHandler(drained -> source.resume());
             }
         }
-        goOn();
+        pump();
     }
 
-    private void answered(RespWriter out) {
+    private void onSourceReply(RespWriter out) {
         if (sourceLine.isError()) {
-            fail(SourceProblem.of("dump a key", sourceLine.text()));
-        } else if (!lifetimeKnown) {
-            lifetimeKnown = true;
-            lifetimeMillis = sourceLine.number();
+            fail(SourceErrors.describe("dump a key", sourceLine.text()));
+        } else if (!ttlKnown) {
+            ttlKnown = true;
+            ttlMillis = sourceLine.number();
         } else {
-            lifetimeKnown = false;
-            sourceTimer.answered();
+            ttlKnown = false;
+            sourceTimer.onReply();
             send(dumped.remove(), sourceLine.number(), out);
         }
     }
@@ -206,18 +206,18 @@ final class KeyPump {
      */
     private void send(byte[] key, long length, RespWriter out) {
         if (length < 0) {
-            out.raw(ASKING).raw(UNLINK).word(key);
-            open += 2;
+            out.raw(ASKING).raw(UNLINK).bulkString(key);
+            pendingReplies += 2;
             return;
         }
-        Optional<String> objection = listener.objection(length);
-        if (objection.isPresent()) {
-            fail(objection.get());
+        Optional<String> rejection = listener.rejectionReason(length);
+        if (rejection.isPresent()) {
+            fail(rejection.get());
         } else {
-            out.raw(RESTORE).word(key).word(lifetime(lifetimeMillis)).beginWord(length);
-            open++;
+            out.raw(RESTORE).bulkString(key).bulkString(restoreTtl(ttlMillis)).bulkStringHeader(length);
+            pendingReplies++;
             bytes += length;
-            usualBytes += 0.05 * (key.length + length - usualBytes);
+            averageKeyBytes += 0.05 * (key.length + length - averageKeyBytes);
         }
     }
 
@@ -225,45 +225,45 @@ final class KeyPump {
      * Converts a {@code PTTL} reply to the TTL of {@code RESTORE}. A TTL of 0 becomes 1, because 0 means "no expiry" to
      * {@code RESTORE}.
      */
-    private static byte[] lifetime(long millis) {
-        long bounded = Math.max(1, Math.min(LONGEST_LIFETIME_MILLIS, millis));
-        return millis < 0 ? FOR_EVER : RespWriter.bytes(Long.toString(bounded));
+    private static byte[] restoreTtl(long millis) {
+        long bounded = Math.max(1, Math.min(MAX_TTL_MILLIS, millis));
+        return millis < 0 ? NO_EXPIRY : RespWriter.bytes(Long.toString(bounded));
     }
 
-    private void restored(Buffer chunk) {
+    private void onTargetChunk(Buffer chunk) {
         byte[] data = chunk.getBytes();
         int at = 0;
-        while (at < data.length && !over) {
+        while (at < data.length && !stopped) {
             at = targetLine.parse(data, at);
             if (targetLine.token() == RespParser.Token.LINE) {
-                replied();
+                onTargetReply();
             }
         }
-        if (!over) {
-            listener.arrived();
-            goOn();
+        if (!stopped) {
+            listener.onKeysAcknowledged();
+            pump();
         }
     }
 
-    private void replied() {
+    private void onTargetReply() {
         if (targetLine.isError()) {
-            fail(TargetProblem.of(targetLine.text()));
-        } else if (question.isPresent()) {
-            Promise<Long> asked = question.get();
-            question = Optional.empty();
-            asked.complete(targetLine.number());
+            fail(TargetErrors.describe(targetLine.text()));
+        } else if (pendingWait.isPresent()) {
+            Promise<Long> pending = pendingWait.get();
+            pendingWait = Optional.empty();
+            pending.complete(targetLine.number());
         } else {
-            open--;
-            targetTimer.answered();
-            pace.arrived();
+            pendingReplies--;
+            targetTimer.onReply();
+            pace.onKeyArrived();
         }
     }
 
-    private void fail(String why) {
-        if (!over) {
+    private void fail(String reason) {
+        if (!stopped) {
             close();
-            question.ifPresent(asked -> asked.tryFail(why));
-            listener.failed(why);
+            pendingWait.ifPresent(pending -> pending.tryFail(reason));
+            listener.onFailure(reason);
         }
     }
 }

@@ -26,8 +26,8 @@ import java.util.stream.IntStream;
  * event loop.
  */
 public final class MigrationTarget {
-    private static final String NAME = "slotkeeper-migrate";
-    private static final int ANSWER_MILLIS = 2_000;
+    private static final String CONNECTION_NAME = "slotkeeper-migrate";
+    private static final int REPLY_TIMEOUT_MILLIS = 2_000;
     private static final String NO_SUCH_KEY = ":-2";
 
     private final Vertx vertx;
@@ -53,7 +53,7 @@ public final class MigrationTarget {
 
     /** Returns those of the keys that exist on the target. */
     public Future<List<Buffer>> existing(List<Buffer> keys) {
-        return askEach("PTTL", keys).map(replies -> IntStream.range(0, keys.size())
+        return sendForEachKey("PTTL", keys).map(replies -> IntStream.range(0, keys.size())
                 .filter(i -> !replies.get(2 * i + 1).equals(NO_SUCH_KEY))
                 .mapToObj(keys::get)
                 .toList());
@@ -61,14 +61,14 @@ public final class MigrationTarget {
 
     /** Runs {@code WATCH} on the keys, so that the next {@link #deleteIfUnchanged} aborts if one of them changes. */
     public Future<Void> watch(List<Buffer> keys) {
-        return askEach("WATCH", keys).mapEmpty();
+        return sendForEachKey("WATCH", keys).mapEmpty();
     }
 
     /** Deletes keys of one slot, unless a watched key has changed. Ends the watch, and returns whether the keys were deleted. */
     public Future<Boolean> deleteIfUnchanged(List<Buffer> keys) {
         RespWriter commands = new RespWriter().command("ASKING").command("MULTI");
         keys.forEach(key -> commands.command(RespWriter.bytes("DEL"), key.getBytes()));
-        return ask(commands.command("EXEC")).map(replies -> !replies.contains("*-1"));
+        return send(commands.command("EXEC")).map(replies -> !replies.contains("*-1"));
     }
 
     /**
@@ -78,9 +78,9 @@ public final class MigrationTarget {
      */
     public Future<Void> fence(Buffer key) {
         RespWriter restore = new RespWriter().command(RespWriter.bytes("RESTORE-ASKING"), key.getBytes());
-        return inTime(sockets.connect(RedisAddress.tcp(gate.host(), gate.port()))
-                .compose(socket -> Dialogue.atGate(socket, options.credentials())
-                        .compose(loggedIn -> Dialogue.ask(socket, restore, 1)))
+        return withTimeout(sockets.connect(RedisAddress.tcp(gate.host(), gate.port()))
+                .compose(socket -> RawCommands.logInToGate(socket, options.credentials())
+                        .compose(loggedIn -> RawCommands.sendAndReadLines(socket, restore, 1)))
                 .mapEmpty());
     }
 
@@ -89,19 +89,19 @@ public final class MigrationTarget {
         return sockets.close();
     }
 
-    private Future<List<String>> askEach(String command, List<Buffer> keys) {
+    private Future<List<String>> sendForEachKey(String command, List<Buffer> keys) {
         RespWriter commands = new RespWriter();
         keys.forEach(key -> commands.command("ASKING").command(RespWriter.bytes(command), key.getBytes()));
-        return keys.isEmpty() ? Future.succeededFuture(List.of()) : ask(commands);
+        return keys.isEmpty() ? Future.succeededFuture(List.of()) : send(commands);
     }
 
-    private Future<List<String>> ask(RespWriter commands) {
+    private Future<List<String>> send(RespWriter commands) {
         if (connection.isEmpty()) {
             connection = Optional.of(connect());
         }
-        return inTime(connection.get().compose(socket -> Dialogue.read(socket, commands)))
-                .compose(replies -> Dialogue.refusal(replies)
-                        .map(error -> Future.<List<String>>failedFuture(TargetProblem.of(error)))
+        return withTimeout(connection.get().compose(socket -> RawCommands.sendAndReadAll(socket, commands)))
+                .compose(replies -> RawCommands.firstError(replies)
+                        .map(error -> Future.<List<String>>failedFuture(TargetErrors.describe(error)))
                         .orElseGet(() -> Future.succeededFuture(replies.lines().toList())));
     }
 
@@ -112,7 +112,7 @@ public final class MigrationTarget {
                         .map(line -> sockets.connect(RedisAddress.tcp(line.host(), line.port())))
                         .orElseGet(() -> Future.failedFuture("the target is not in the source's CLUSTER NODES")))
                 .compose(socket ->
-                        Dialogue.named(socket, options.credentials(), NAME).map(socket));
+                        RawCommands.logInToTarget(socket, options.credentials(), CONNECTION_NAME).map(socket));
     }
 
     /**
@@ -131,10 +131,10 @@ public final class MigrationTarget {
         return encrypted.run(nodes).eventually(encrypted::close);
     }
 
-    private <T> Future<T> inTime(Future<T> reply) {
-        return TimeLimit.within(vertx, ANSWER_MILLIS, reply)
+    private <T> Future<T> withTimeout(Future<T> reply) {
+        return TimeLimit.within(vertx, REPLY_TIMEOUT_MILLIS, reply)
                 .recover(failure -> failure instanceof TimeoutException
-                        ? Future.failedFuture("the target did not reply within " + ANSWER_MILLIS + " ms")
+                        ? Future.failedFuture("the target did not reply within " + REPLY_TIMEOUT_MILLIS + " ms")
                         : Future.failedFuture(failure));
     }
 }

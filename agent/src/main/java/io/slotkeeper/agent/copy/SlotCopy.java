@@ -5,11 +5,11 @@ import io.slotkeeper.agent.RedisAddress;
 import io.slotkeeper.agent.node.NodeCommands;
 import io.slotkeeper.agent.node.NodeSockets;
 import io.slotkeeper.agent.node.NodeWatch;
-import io.slotkeeper.core.migrate.CopyPace;
-import io.slotkeeper.core.protocol.HistoryPoint;
-import io.slotkeeper.core.protocol.MoveFigures;
+import io.slotkeeper.core.migrate.CopyFlowControl;
+import io.slotkeeper.core.protocol.ReplicationPosition;
+import io.slotkeeper.core.protocol.MoveStats;
 import io.slotkeeper.core.protocol.MoveProblem;
-import io.slotkeeper.core.protocol.SlotOrder;
+import io.slotkeeper.core.protocol.SlotCommand;
 import io.slotkeeper.core.slot.KeySlot;
 import io.slotkeeper.core.slot.SlotSet;
 import io.slotkeeper.resp.RespWriter;
@@ -39,56 +39,56 @@ public final class SlotCopy {
     /** The prefix of the client name of the connection to the target. The slots are appended to it. */
     public static final String CONNECTION_NAME = "slotkeeper-copy:";
 
-    private static final String SOURCE_NAME = "slotkeeper-source";
-    private static final long CONFIRM_MILLIS = 500;
+    private static final String SOURCE_CONNECTION_NAME = "slotkeeper-source";
+    private static final long REPLICA_WAIT_MILLIS = 500;
 
-    private static final Buffer PING = Dialogue.bufferOf(new RespWriter().command("PING"));
+    private static final Buffer PING = RawCommands.bufferOf(new RespWriter().command("PING"));
 
     private final Vertx vertx;
     private final AgentOptions options;
     private final NodeCommands node;
-    private final SlotOrder.CopySlots order;
+    private final SlotCommand.CopySlots command;
     private final NodeSockets sockets;
     private final ChangeFollower follower;
-    private final Changes changes = new Changes();
-    private final CopyPace pace;
-    private boolean resting;
-    private Optional<SideChanges> sideChanges = Optional.empty();
-    private Optional<TargetMemory> memory = Optional.empty();
-    private Optional<TargetReceipt> receipt = Optional.empty();
+    private final ChangeListener changes = new ChangeListener();
+    private final CopyFlowControl pace;
+    private boolean backingOff;
+    private Optional<SideEffectTracker> sideEffects = Optional.empty();
+    private Optional<TargetMemoryMonitor> memory = Optional.empty();
+    private Optional<TargetKeyLossCheck> keyLossCheck = Optional.empty();
     /** Connections that may stay idle for a long time and need a keepalive. */
-    private final List<NetSocket> quiet = new ArrayList<>();
+    private final List<NetSocket> idleConnections = new ArrayList<>();
 
     private Optional<KeyPump> pump = Optional.empty();
-    private long arrivedNanos = System.nanoTime();
+    private long lastProgressNanos = System.nanoTime();
 
-    private Optional<KeyList> names = Optional.empty();
+    private Optional<KeyNameStream> names = Optional.empty();
     private final ChangedKeys changed = new ChangedKeys();
     private long keys;
     /** Whether the required number of the target's replicas have acknowledged all listed keys. */
-    private boolean confirmed;
+    private boolean replicated;
 
-    private boolean confirming;
+    private boolean awaitingReplicas;
     private int replicas;
-    private long allowed;
+    private long keyBudget;
     private long untilOffset = Long.MAX_VALUE;
-    private Optional<Promise<Boolean>> turn = Optional.empty();
+    private Optional<Promise<Boolean>> currentRun = Optional.empty();
     private long timer = -1;
-    private String problem = "";
+    private String failureReason = "";
 
     /**
      * Creates the copy. It connects only in {@link #begin}.
      *
      * @param node a connection to the source for short commands
-     * @param order the first command of this copy
+     * @param command the first command of this copy
      */
-    public SlotCopy(Vertx vertx, AgentOptions options, NodeCommands node, SlotOrder.CopySlots order) {
+    public SlotCopy(Vertx vertx, AgentOptions options, NodeCommands node, SlotCommand.CopySlots command) {
         this.vertx = vertx;
         this.options = options;
         this.node = node;
-        this.order = order;
-        this.pace = new CopyPace(
-                order.target().host().equals(options.announced().host()),
+        this.command = command;
+        this.pace = new CopyFlowControl(
+                command.target().host().equals(options.announced().host()),
                 Runtime.getRuntime().availableProcessors());
         this.sockets = new NodeSockets(vertx, options.tls());
         this.follower = new ChangeFollower(
@@ -96,35 +96,35 @@ public final class SlotCopy {
     }
 
     /** Returns why the copy has ended, or an empty string while it is active. */
-    public String problem() {
-        return problem;
+    public String failureReason() {
+        return failureReason;
     }
 
     /** Returns whether a command refers to this copy, which means the same slots and the same target. */
-    public boolean isOf(SlotOrder.CopySlots other) {
-        return order.slots().equals(other.slots())
-                && order.target().id().equals(other.target().id());
+    public boolean matches(SlotCommand.CopySlots other) {
+        return command.slots().equals(other.slots())
+                && command.target().id().equals(other.target().id());
     }
 
     /** Returns the slots whose keys are copied. */
     public SlotSet slots() {
-        return order.slots();
+        return command.slots();
     }
 
     /** Opens all connections. Once the future completes, no later change is missed. */
     public Future<Void> begin() {
-        follower.onProgress(this::goOn);
-        RedisAddress to = RedisAddress.tcp(order.target().host(), order.target().port());
+        follower.onProgress(this::advance);
+        RedisAddress to = RedisAddress.tcp(command.target().host(), command.target().port());
         return follower.open()
-                .compose(following -> SideChanges.arePossible(node))
-                .compose(possible -> possible ? hearSideChanges() : Future.succeededFuture())
-                .compose(hearing -> sockets.connect(to))
+                .compose(following -> SideEffectTracker.isNeeded(node))
+                .compose(possible -> possible ? trackSideEffects() : Future.succeededFuture())
+                .compose(tracker -> sockets.connect(to))
                 .compose(watch -> {
-                    quiet.add(watch);
-                    return FlushWatch.begin(watch, options.credentials(), this::fail);
+                    idleConnections.add(watch);
+                    return FlushDetector.start(watch, options.credentials(), this::fail);
                 })
                 .compose(watching -> sockets.connect(to))
-                .compose(socket -> TargetMemory.begin(socket, options.credentials(), this::goOn, this::fail))
+                .compose(socket -> TargetMemoryMonitor.start(socket, options.credentials(), this::advance, this::fail))
                 .onSuccess(watching -> memory = Optional.of(watching))
                 .compose(watching -> Future.all(
                         sockets.connect(options.redis()), sockets.connect(options.redis()), sockets.connect(to)))
@@ -135,10 +135,10 @@ public final class SlotCopy {
                 });
     }
 
-    private Future<Void> hearSideChanges() {
+    private Future<Void> trackSideEffects() {
         return sockets.connect(options.redis())
-                .compose(socket -> SideChanges.begin(socket, options.credentials(), changes::changed, this::fail))
-                .onSuccess(hearing -> sideChanges = Optional.of(hearing))
+                .compose(socket -> SideEffectTracker.start(socket, options.credentials(), changes::changed, this::fail))
+                .onSuccess(tracker -> sideEffects = Optional.of(tracker))
                 .mapEmpty();
     }
 
@@ -146,16 +146,16 @@ public final class SlotCopy {
      * Logs in and names the connections. The target's agent uses the name to close the connection of an abandoned copy.
      */
     private Future<Void> logIn(NetSocket lists, NetSocket source, NetSocket target) {
-        return Dialogue.atSource(lists, options.credentials(), "CLIENT", "SETNAME", SOURCE_NAME)
-                .compose(in -> Dialogue.atSource(source, options.credentials(), "CLIENT", "SETNAME", SOURCE_NAME))
-                .compose(in -> Dialogue.named(target, options.credentials(), CONNECTION_NAME + order.slots()))
-                .compose(in -> FunctionLibraries.bring(node, target))
-                .compose(in -> TargetReceipt.open(vertx, target))
+        return RawCommands.logInToSource(lists, options.credentials(), "CLIENT", "SETNAME", SOURCE_CONNECTION_NAME)
+                .compose(in -> RawCommands.logInToSource(source, options.credentials(), "CLIENT", "SETNAME", SOURCE_CONNECTION_NAME))
+                .compose(in -> RawCommands.logInToTarget(target, options.credentials(), CONNECTION_NAME + command.slots()))
+                .compose(in -> FunctionLibraries.copyToTarget(node, target))
+                .compose(in -> TargetKeyLossCheck.start(vertx, target))
                 .onSuccess(opened -> {
-                    receipt = Optional.of(opened);
-                    quiet.add(lists);
-                    names = Optional.of(new KeyList(lists, order.slots(), this::goOn, this::fail));
-                    pump = Optional.of(new KeyPump(source, target, pace, this::next, new Arrivals()));
+                    keyLossCheck = Optional.of(opened);
+                    idleConnections.add(lists);
+                    names = Optional.of(new KeyNameStream(lists, command.slots(), this::advance, this::fail));
+                    pump = Optional.of(new KeyPump(source, target, pace, this::nextKey, new PumpListener()));
                 })
                 .mapEmpty();
     }
@@ -165,11 +165,11 @@ public final class SlotCopy {
      *
      * @return whether only a few keys are left; fails with the reason if the copy has failed
      */
-    public Future<Boolean> run(SlotOrder.CopySlots now) {
-        allowed = now.limits().maxKeys() == 0 ? Long.MAX_VALUE : now.limits().maxKeys();
+    public Future<Boolean> run(SlotCommand.CopySlots current) {
+        keyBudget = current.limits().maxKeys() == 0 ? Long.MAX_VALUE : current.limits().maxKeys();
         untilOffset = Long.MAX_VALUE;
-        pace.tolerate(now.limits().toleratedWaitNanos());
-        return work(now);
+        pace.setTolerance(current.limits().toleratedWaitNanos());
+        return runUntilDone(current);
     }
 
     /**
@@ -178,58 +178,58 @@ public final class SlotCopy {
      * @param offset the replication offset after the last write
      * @return whether the target received all keys in time
      */
-    public Future<Boolean> finish(SlotOrder.CopySlots now, long offset) {
-        allowed = Long.MAX_VALUE;
+    public Future<Boolean> finish(SlotCommand.CopySlots current, long offset) {
+        keyBudget = Long.MAX_VALUE;
         untilOffset = offset;
-        pace.hurry();
-        confirmed = false;
-        return sideChanges
+        pace.runAtFullSpeed();
+        replicated = false;
+        return sideEffects
                 // If the copy has already ended, the tracking connection is closed and would never reply.
-                .filter(hearing -> problem.isEmpty())
-                .map(SideChanges::settled)
+                .filter(tracker -> failureReason.isEmpty())
+                .map(SideEffectTracker::awaitDelivery)
                 .orElse(Future.succeededFuture())
                 // If the copy ends meanwhile, it closes the tracking connection too. Report the copy's reason in that
                 // case.
                 .compose(
-                        heard -> work(now),
-                        broken -> problem.isEmpty() ? Future.failedFuture(broken) : Future.failedFuture(problem));
+                        heard -> runUntilDone(current),
+                        broken -> failureReason.isEmpty() ? Future.failedFuture(broken) : Future.failedFuture(failureReason));
     }
 
-    private Future<Boolean> work(SlotOrder.CopySlots now) {
-        replicas = now.replicas();
-        if (!problem.isEmpty()) {
-            return Future.failedFuture(problem);
+    private Future<Boolean> runUntilDone(SlotCommand.CopySlots current) {
+        replicas = current.replicas();
+        if (!failureReason.isEmpty()) {
+            return Future.failedFuture(failureReason);
         }
         if (pump.filter(KeyPump::isIdle).isPresent()) {
-            arrivedNanos = System.nanoTime();
-        } else if (System.nanoTime() - arrivedNanos > NodeWatch.LONGEST_VALUE_MILLIS * 1_000_000) {
+            lastProgressNanos = System.nanoTime();
+        } else if (System.nanoTime() - lastProgressNanos > NodeWatch.LARGEST_VALUE_MILLIS * 1_000_000) {
             fail("the target has not acknowledged any key for a minute");
-            return Future.failedFuture(problem);
+            return Future.failedFuture(failureReason);
         }
         // The servers close idle connections after their `timeout` setting.
-        quiet.forEach(socket -> socket.write(PING));
-        memory.ifPresent(TargetMemory::look);
-        sideChanges.ifPresent(SideChanges::settled);
-        Promise<Boolean> mine = Promise.promise();
-        turn = Optional.of(mine);
+        idleConnections.forEach(socket -> socket.write(PING));
+        memory.ifPresent(TargetMemoryMonitor::poll);
+        sideEffects.ifPresent(SideEffectTracker::awaitDelivery);
+        Promise<Boolean> result = Promise.promise();
+        currentRun = Optional.of(result);
         vertx.cancelTimer(timer);
-        timer = vertx.setTimer(now.limits().maxMillis(), over -> end(false));
-        goOn();
-        return mine.future();
+        timer = vertx.setTimer(current.limits().maxMillis(), over -> completeRun(false));
+        advance();
+        return result.future();
     }
 
-    private void end(boolean complete) {
+    private void completeRun(boolean complete) {
         vertx.cancelTimer(timer);
-        timer = vertx.setTimer(NodeWatch.LONGEST_VALUE_MILLIS, nobodyAsks -> close());
-        allowed = 0;
-        Optional<Promise<Boolean>> mine = turn;
-        turn = Optional.empty();
-        mine.ifPresent(promise -> promise.tryComplete(complete));
+        timer = vertx.setTimer(NodeWatch.LARGEST_VALUE_MILLIS, idleTimeout -> close());
+        keyBudget = 0;
+        Optional<Promise<Boolean>> result = currentRun;
+        currentRun = Optional.empty();
+        result.ifPresent(promise -> promise.tryComplete(complete));
     }
 
     /** Returns the progress of the copy. */
-    public MoveFigures figures(boolean complete) {
-        return new MoveFigures(keys, pump.map(KeyPump::bytes).orElse(0L), complete ? 0 : 1, 0);
+    public MoveStats stats(boolean complete) {
+        return new MoveStats(keys, pump.map(KeyPump::bytes).orElse(0L), complete ? 0 : 1, 0);
     }
 
     /**
@@ -239,50 +239,50 @@ public final class SlotCopy {
      * @return empty if a target without {@code maxmemory} does not reply in time; fails if the target may have lost
      *     copied keys
      */
-    public Future<Optional<HistoryPoint>> reached() {
-        return receipt.orElseThrow()
-                .collect(pump.orElseThrow(), memory.orElseThrow().isLimited())
+    public Future<Optional<ReplicationPosition>> verifyTarget() {
+        return keyLossCheck.orElseThrow()
+                .verify(pump.orElseThrow(), memory.orElseThrow().isLimited())
                 .onFailure(e -> fail(e.getMessage()));
     }
 
     /** Releases all resources. An unfinished copy is abandoned. */
     public void close() {
         vertx.cancelTimer(timer);
-        problem = problem.isEmpty() ? "the copy was abandoned" : problem;
+        failureReason = failureReason.isEmpty() ? "the copy was abandoned" : failureReason;
         follower.close();
         pump.ifPresent(KeyPump::close);
         sockets.close();
-        turn.ifPresent(promise -> promise.tryFail(problem));
-        turn = Optional.empty();
+        currentRun.ifPresent(promise -> promise.tryFail(failureReason));
+        currentRun = Optional.empty();
         changed.clear();
     }
 
-    private void fail(String why) {
-        if (problem.isEmpty()) {
-            problem = why;
+    private void fail(String reason) {
+        if (failureReason.isEmpty()) {
+            failureReason = reason;
             close();
         }
     }
 
-    private Optional<byte[]> next() {
-        KeyList listed = names.orElseThrow();
-        if (turn.isEmpty() || !memory.orElseThrow().mayTake(pump.orElseThrow().bytes())) {
+    private Optional<byte[]> nextKey() {
+        KeyNameStream listed = names.orElseThrow();
+        if (currentRun.isEmpty() || !memory.orElseThrow().checkMaySend(pump.orElseThrow().bytes())) {
             return Optional.empty();
         }
-        boolean many = changed.areMany();
-        if (many || listed.isOver()) {
-            pace.hurry();
-        } else if (givesWay()) {
+        boolean many = changed.isAboveHighWater();
+        if (many || listed.isExhausted()) {
+            pace.runAtFullSpeed();
+        } else if (checkBackoff()) {
             return Optional.empty();
         }
-        if (!many && !listed.isEmpty() && allowed > 0) {
-            allowed--;
+        if (!many && !listed.isEmpty() && keyBudget > 0) {
+            keyBudget--;
             keys++;
             return Optional.of(listed.next());
         }
         // Changed keys are copied last, because they may change again. They go first only if their names use too much
         // memory.
-        if (changed.isEmpty() || !(many || listed.isOver()) || isDueToConfirm()) {
+        if (changed.isEmpty() || !(many || listed.isExhausted()) || shouldAwaitReplicas()) {
             return Optional.empty();
         }
         return Optional.of(changed.removeOldest());
@@ -292,16 +292,16 @@ public final class SlotCopy {
      * Returns whether the copy is backing off in favour of the nodes' clients. Starts a backoff if one is due; a timer
      * then resumes the copy.
      */
-    private boolean givesWay() {
-        long millis = pace.restNanos(System.nanoTime()) / 1_000_000;
-        if (millis > 0 && !resting) {
-            resting = true;
+    private boolean checkBackoff() {
+        long millis = pace.backoffNanos(System.nanoTime()) / 1_000_000;
+        if (millis > 0 && !backingOff) {
+            backingOff = true;
             vertx.setTimer(millis, over -> {
-                resting = false;
-                goOn();
+                backingOff = false;
+                advance();
             });
         }
-        return resting;
+        return backingOff;
     }
 
     private boolean isFinishing() {
@@ -312,68 +312,68 @@ public final class SlotCopy {
      * Returns whether to wait for the target's replicas now. They may be far behind, and should catch up before writes
      * are paused.
      */
-    private boolean isDueToConfirm() {
-        return !confirmed && !isFinishing() && changed.areFew() && !changed.areMany();
+    private boolean shouldAwaitReplicas() {
+        return !replicated && !isFinishing() && changed.fitsInWritePause() && !changed.isAboveHighWater();
     }
 
-    private void goOn() {
-        if (turn.isEmpty() || pump.isEmpty()) {
+    private void advance() {
+        if (currentRun.isEmpty() || pump.isEmpty()) {
             return;
         }
-        KeyList listed = names.orElseThrow();
-        listed.goOn();
-        pump.get().goOn();
-        boolean few = isFinishing() ? changed.isEmpty() && follower.offset() >= untilOffset : changed.areFew();
-        boolean settled = pump.get().isIdle() || (confirmed && !isFinishing());
-        if (listed.isOver() && few && settled) {
-            if (confirmed) {
-                end(true);
-            } else if (!confirming) {
-                confirm();
+        KeyNameStream listed = names.orElseThrow();
+        listed.refill();
+        pump.get().pump();
+        boolean few = isFinishing() ? changed.isEmpty() && follower.offset() >= untilOffset : changed.fitsInWritePause();
+        boolean settled = pump.get().isIdle() || (replicated && !isFinishing());
+        if (listed.isExhausted() && few && settled) {
+            if (replicated) {
+                completeRun(true);
+            } else if (!awaitingReplicas) {
+                awaitReplicas();
             }
-        } else if (allowed == 0 && !listed.isEmpty() && pump.get().isIdle()) {
-            end(false);
+        } else if (keyBudget == 0 && !listed.isEmpty() && pump.get().isIdle()) {
+            completeRun(false);
         }
     }
 
-    private void confirm() {
+    private void awaitReplicas() {
         int wanted = replicas;
         if (wanted == 0) {
-            confirmed = true;
-            goOn();
+            replicated = true;
+            advance();
             return;
         }
-        confirming = true;
-        long asked = untilOffset;
-        pump.get().confirmed(wanted, CONFIRM_MILLIS).onComplete(answer -> {
-            confirming = false;
+        awaitingReplicas = true;
+        long offsetAtRequest = untilOffset;
+        pump.get().waitForReplicas(wanted, REPLICA_WAIT_MILLIS).onComplete(answer -> {
+            awaitingReplicas = false;
             if (answer.succeeded()) {
                 // A WAIT that was sent before the write pause does not cover the last writes.
-                confirmed = answer.result() >= wanted && asked == untilOffset;
-                goOn();
+                replicated = answer.result() >= wanted && offsetAtRequest == untilOffset;
+                advance();
             }
         });
     }
 
-    private final class Changes implements ChangeScanner.Changes {
-        private static final long LOOK_MILLIS = 50;
+    private final class ChangeListener implements ChangeScanner.Changes {
+        private static final long SHUTDOWN_CHECK_DELAY_MILLIS = 50;
         private static final long STALLED_NANOS = 250_000_000;
 
-        private boolean looking;
+        private boolean shutdownCheckScheduled;
 
         @Override
         public void changed(byte[] key) {
             boolean listed =
-                    names.filter(list -> list.wasAsked(KeySlot.of(key))).isPresent();
-            if (listed && problem.isEmpty()) {
+                    names.filter(list -> list.wasRequested(KeySlot.of(key))).isPresent();
+            if (listed && failureReason.isEmpty()) {
                 changed.add(key);
             }
-            if (changed.areTooMany()) {
-                String why = "too many keys in slots " + slots() + " have changed since they were copied";
+            if (changed.isFull()) {
+                String reason = "too many keys in slots " + slots() + " have changed since they were copied";
                 // Changes also pile up at a low write rate if the leader sends no command or a node hangs. Restarting
                 // the copy is enough in that case.
-                boolean outrun = turn.isPresent() && System.nanoTime() - arrivedNanos < STALLED_NANOS;
-                fail(outrun ? MoveProblem.KEYS_CHANGE_TOO_FAST.say(why) : why);
+                boolean changesTooFast = currentRun.isPresent() && System.nanoTime() - lastProgressNanos < STALLED_NANOS;
+                fail(changesTooFast ? MoveProblem.KEYS_CHANGE_TOO_FAST.message(reason) : reason);
             }
         }
 
@@ -384,7 +384,7 @@ public final class SlotCopy {
 
         @Override
         public void scriptRan() {
-            if (names.isPresent() && sideChanges.isEmpty()) {
+            if (names.isPresent() && sideEffects.isEmpty()) {
                 fail("the source has started to replicate scripts instead of their writes (lua-replicate-commands)");
             }
         }
@@ -394,32 +394,32 @@ public final class SlotCopy {
          * at any rate.
          */
         @Override
-        public void confirmationWanted() {
-            if (!looking && problem.isEmpty()) {
-                looking = true;
-                vertx.setTimer(LOOK_MILLIS, soon -> {
-                    looking = false;
-                    Shutdown.refuse(node).onFailure(ending -> fail(ending.getMessage()));
+        public void ackRequested() {
+            if (!shutdownCheckScheduled && failureReason.isEmpty()) {
+                shutdownCheckScheduled = true;
+                vertx.setTimer(SHUTDOWN_CHECK_DELAY_MILLIS, soon -> {
+                    shutdownCheckScheduled = false;
+                    ShutdownCheck.requireNotShuttingDown(node).onFailure(ending -> fail(ending.getMessage()));
                 });
             }
         }
     }
 
-    private final class Arrivals implements KeyPump.Listener {
+    private final class PumpListener implements KeyPump.Listener {
         @Override
-        public Optional<String> objection(long length) {
-            return memory.orElseThrow().objection(pump.orElseThrow().bytes(), length);
+        public Optional<String> rejectionReason(long length) {
+            return memory.orElseThrow().rejectionReason(pump.orElseThrow().bytes(), length);
         }
 
         @Override
-        public void arrived() {
-            arrivedNanos = System.nanoTime();
-            SlotCopy.this.goOn();
+        public void onKeysAcknowledged() {
+            lastProgressNanos = System.nanoTime();
+            SlotCopy.this.advance();
         }
 
         @Override
-        public void failed(String why) {
-            fail(why);
+        public void onFailure(String reason) {
+            fail(reason);
         }
     }
 }

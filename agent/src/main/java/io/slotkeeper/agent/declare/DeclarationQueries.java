@@ -7,9 +7,9 @@ import io.slotkeeper.agent.node.NodeRequests;
 import io.slotkeeper.agent.node.Request;
 import io.slotkeeper.agent.order.Outcome;
 import io.slotkeeper.core.declare.AclRules;
-import io.slotkeeper.core.protocol.Belongings;
+import io.slotkeeper.core.protocol.NodeLocalConfig;
 import io.slotkeeper.core.protocol.Declared;
-import io.slotkeeper.core.protocol.Order;
+import io.slotkeeper.core.protocol.AgentCommand;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -23,60 +23,60 @@ public final class DeclarationQueries {
     private static final String INVALID_RULE = "slotkeeper-dry-run";
 
     private final NodeCommands node;
-    private final String ownUser;
+    private final String agentUser;
 
-    DeclarationQueries(NodeCommands node, String ownUser) {
+    DeclarationQueries(NodeCommands node, String agentUser) {
         this.node = node;
-        this.ownUser = ownUser;
+        this.agentUser = agentUser;
     }
 
-    /** Handles {@link Order.Disclose}. Omits the {@code default} user and the user that the agent logs in with. */
+    /** Handles {@link AgentCommand.ReadLocalConfig}. Omits the {@code default} user and the user that the agent logs in with. */
     public Future<Outcome> disclose() {
         SortedMap<String, String> defaults = new TreeMap<>();
-        Belongings.USUAL_SETTINGS.forEach((name, usual) -> defaults.put(Declared.SETTING + name, usual));
+        NodeLocalConfig.COMMON_SETTING_DEFAULTS.forEach((name, defaultValue) -> defaults.put(Declared.SETTING + name, defaultValue));
         Declared wanted = new Declared(1, defaults);
-        List<Request> questions = new ArrayList<>(Said.questions(wanted));
-        questions.add(NodeRequests.of("INFO", "memory"));
-        return node.run(questions).map(replies -> {
-            Said said = Said.of(wanted, replies);
+        List<Request> queries = new ArrayList<>(DeclaredSnapshot.queries(wanted));
+        queries.add(NodeRequests.of("INFO", "memory"));
+        return node.run(queries).map(replies -> {
+            DeclaredSnapshot snapshot = DeclaredSnapshot.of(wanted, replies);
             SortedMap<String, String> own = new TreeMap<>();
-            said.names().forEach(name -> own.put(name, said.rules(name)));
+            snapshot.names().forEach(name -> own.put(name, snapshot.rules(name)));
             own.entrySet().removeIf(each -> each.getValue().equals(defaults.get(each.getKey())));
-            own.keySet().removeAll(List.of(Declared.USER + ownUser, Declared.USER + "default"));
-            return Outcome.doneWith(new Belongings(own).toText()).with(figures(said, replies.get(replies.size() - 1)));
+            own.keySet().removeAll(List.of(Declared.USER + agentUser, Declared.USER + "default"));
+            return Outcome.doneWith(new NodeLocalConfig(own).toText()).withStats(stats(snapshot, replies.get(replies.size() - 1)));
         });
     }
 
-    private static Map<String, Long> figures(Said said, NodeReply memory) {
-        Map<String, Long> figures = new HashMap<>();
-        figures.put(Order.Disclose.USERS_LISTED, said.tells(Declared.USER) ? 1L : 0L);
+    private static Map<String, Long> stats(DeclaredSnapshot snapshot, NodeReply memory) {
+        Map<String, Long> stats = new HashMap<>();
+        stats.put(AgentCommand.ReadLocalConfig.USERS_LISTED, snapshot.isReadable(Declared.USER) ? 1L : 0L);
         if (!memory.isError()) {
             InfoReply info = InfoReply.parse(memory.text());
-            figures.put(
-                    Order.Disclose.USED_MEMORY,
+            stats.put(
+                    AgentCommand.ReadLocalConfig.USED_MEMORY,
                     info.number("used_memory", 0) - info.number("mem_not_counted_for_evict", 0));
         }
-        return figures;
+        return stats;
     }
 
     /**
-     * Handles {@link Order.CheckUser}. Servers have no dry run for {@code ACL SETUSER}, but the command is atomic and
+     * Handles {@link AgentCommand.CheckUser}. Servers have no dry run for {@code ACL SETUSER}, but the command is atomic and
      * its error names the first invalid rule. An invalid rule is therefore appended: if the error names that rule, all
      * others are valid.
      */
-    public Future<Outcome> check(Order.CheckUser order) {
-        if (order.user().equals(ownUser)) {
+    public Future<Outcome> check(AgentCommand.CheckUser command) {
+        if (command.user().equals(agentUser)) {
             return Future.succeededFuture(
-                    Outcome.failed(ownUserComplaint(ownUser)).with(Map.of(Order.CheckUser.AGENT_USER, 1L)));
+                    Outcome.failed(agentUserError(agentUser)).withStats(Map.of(AgentCommand.CheckUser.AGENT_USER, 1L)));
         }
-        Request request = DeclaredKeeper.request(Declared.USER + order.user(), order.rules() + " " + INVALID_RULE);
+        Request request = DeclaredReconciler.request(Declared.USER + command.user(), command.rules() + " " + INVALID_RULE);
         return node.run(List.of(request)).map(replies -> {
             String error = replies.get(0).error();
             return error.contains("'" + INVALID_RULE + "'") ? Outcome.DONE : Outcome.failed(AclRules.redact(error));
         });
     }
 
-    static String ownUserComplaint(String user) {
+    static String agentUserError(String user) {
         return "the agents log in with the user '" + user + "': declare separate users for applications";
     }
 }

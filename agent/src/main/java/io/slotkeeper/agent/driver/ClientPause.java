@@ -2,16 +2,16 @@ package io.slotkeeper.agent.driver;
 
 import io.slotkeeper.agent.order.Outcome;
 import io.slotkeeper.agent.order.Permit;
-import io.slotkeeper.core.protocol.Order;
+import io.slotkeeper.core.protocol.AgentCommand;
 import io.vertx.core.Future;
 
 /** Pauses and resumes client writes. The node is fenced if a pause expires before writes are resumed. */
 public interface ClientPause {
     /** Pauses writes. The outcome contains the replication offset after the last acknowledged write. */
-    Future<Outcome> pause(Order.PauseWrites order, Permit permit);
+    Future<Outcome> pause(AgentCommand.PauseWrites command, Permit permit);
 
     /** Resumes writes. */
-    Future<Outcome> resume(Order.ResumeWrites order, Permit permit);
+    Future<Outcome> resume(AgentCommand.ResumeWrites command, Permit permit);
 
     /** Returns the {@link System#nanoTime()} at which the last confirmed pause expires. */
     long endsNanos();

@@ -8,11 +8,11 @@ import io.slotkeeper.agent.node.NodeWatch;
 import io.slotkeeper.agent.node.Request;
 import io.slotkeeper.agent.node.TopologyProbe;
 import io.slotkeeper.agent.node.WatchedNode;
-import io.slotkeeper.agent.order.OrderHandler;
+import io.slotkeeper.agent.order.CommandHandler;
 import io.slotkeeper.agent.order.Outcome;
 import io.slotkeeper.agent.order.Permit;
-import io.slotkeeper.core.protocol.Order;
-import io.slotkeeper.core.protocol.OrderType;
+import io.slotkeeper.core.protocol.AgentCommand;
+import io.slotkeeper.core.protocol.CommandType;
 import io.vertx.core.Future;
 import java.util.List;
 
@@ -27,7 +27,7 @@ import java.util.List;
 public interface NodeDriver {
     /** Registers command handlers. */
     interface Registry {
-        <O extends Order> void on(OrderType type, Class<O> kind, OrderHandler<O> handler);
+        <O extends AgentCommand> void on(CommandType type, Class<O> kind, CommandHandler<O> handler);
     }
 
     /** Returns the node, which is probed and identified by this driver's {@link TopologyProbe}. The caller starts and stops it. */
@@ -43,10 +43,10 @@ public interface NodeDriver {
      * Returns the promotion steps for JIT warm-up. The steps must use only the given node, which discards their
      * commands.
      */
-    Promotion warmUpPromotion(WatchedNode harmless);
+    Promotion warmUpPromotion(WatchedNode dryRunNode);
 
     /** Makes the node a replica of the given primary. Repeating the command is harmless. */
-    Future<Outcome> follow(Order.Follow order, Permit permit);
+    Future<Outcome> follow(AgentCommand.Follow command, Permit permit);
 
     /** Returns the commands that make the node reject writes. They are sent as one pipeline, and must include {@link NodeSettings#fence()}. */
     List<Request> fence();

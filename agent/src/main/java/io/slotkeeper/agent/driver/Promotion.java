@@ -2,7 +2,7 @@ package io.slotkeeper.agent.driver;
 
 import io.slotkeeper.agent.node.NodeRequests;
 import io.slotkeeper.agent.order.Outcome;
-import io.slotkeeper.core.protocol.Order;
+import io.slotkeeper.core.protocol.AgentCommand;
 import io.vertx.core.Future;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
@@ -17,10 +17,10 @@ public interface Promotion {
      * Waits until the node has the information that it needs for a promotion. Completes with a reason if that times
      * out.
      */
-    Future<Optional<String>> prepare(Order.Promote order);
+    Future<Optional<String>> prepare(AgentCommand.Promote command);
 
     /** Returns why the node must not be promoted, based on its last known state; empty if it may be. Sends nothing. */
-    Optional<String> obstacle(Order.Promote order);
+    Optional<String> obstacle(AgentCommand.Promote command);
 
     /**
      * Promotes the node and reads its state in the same round trip. That state decides the outcome, so the command is
@@ -29,5 +29,5 @@ public interface Promotion {
      * @param takeovers must track every command that may promote the node
      * @param stillAllowed must be checked before each further attempt
      */
-    Future<Outcome> execute(Order.Promote order, OpenTakeovers takeovers, BooleanSupplier stillAllowed);
+    Future<Outcome> execute(AgentCommand.Promote command, PendingTakeovers takeovers, BooleanSupplier stillAllowed);
 }

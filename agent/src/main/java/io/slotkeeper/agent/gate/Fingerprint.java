@@ -36,7 +36,7 @@ record Fingerprint(int type, long length, int format, long checksum) {
     }
 
     /** Returns whether both fingerprints describe the same value. Unordered values can be compared only by length. */
-    boolean sameValue(Fingerprint other) {
+    boolean isSameValue(Fingerprint other) {
         boolean unordered = type == SET || type == HASH;
         return type == other.type && length == other.length && (unordered || checksum == other.checksum);
     }
@@ -45,8 +45,8 @@ record Fingerprint(int type, long length, int format, long checksum) {
      * Returns whether the values certainly differ. A server may store a restored value in a different encoding, which
      * cannot be compared.
      */
-    boolean otherValue(Fingerprint other) {
+    boolean isCertainlyDifferent(Fingerprint other) {
         boolean comparable = type == other.type && format == other.format;
-        return comparable && (length != other.length || (type <= LAST_KNOWN_TYPE && !sameValue(other)));
+        return comparable && (length != other.length || (type <= LAST_KNOWN_TYPE && !isSameValue(other)));
     }
 }

@@ -34,15 +34,15 @@ public final class ImportGate {
     public static final String STALE_COPY = "IOERR the target holds a stale copy of the key";
 
     private static final Logger LOG = LoggerFactory.getLogger(ImportGate.class);
-    private static final int CONNECT_MILLIS = 300;
+    private static final int CONNECT_TIMEOUT_MILLIS = 300;
 
     private final Vertx vertx;
-    private final AgentEndpoints serving;
+    private final AgentEndpoints endpoints;
     private final RedisAddress node;
     private final Optional<RedisTls> tls;
     private final NodeCommands commands;
-    private final KnownCopies copies = new KnownCopies();
-    private final SlotSenders senders = new SlotSenders();
+    private final RecentImports recentImports = new RecentImports();
+    private final SlotConnections slotConnections = new SlotConnections();
     private final Set<ImportSession> sessions = new HashSet<>();
     private Optional<NetServer> server = Optional.empty();
 
@@ -53,7 +53,7 @@ public final class ImportGate {
      */
     public ImportGate(Vertx vertx, AgentOptions options, NodeCommands commands) {
         this.vertx = vertx;
-        this.serving = options.serving();
+        this.endpoints = options.endpoints();
         this.node = options.redis();
         this.tls = options.tls();
         this.commands = commands;
@@ -66,14 +66,14 @@ public final class ImportGate {
             return Future.succeededFuture();
         }
         return vertx.createNetServer(options())
-                .connectHandler(this::connected)
-                .exceptionHandler(this::refused)
-                .listen(serving.importPort(), serving.host())
+                .connectHandler(this::onConnection)
+                .exceptionHandler(this::onConnectFailure)
+                .listen(endpoints.importPort(), endpoints.host())
                 .onSuccess(listening -> server = Optional.of(listening))
                 .<Void>mapEmpty()
-                .recover(taken -> Future.failedFuture(new IllegalStateException(
-                        "the agent's port " + serving.importPort() + " for key migration cannot be used on " + serving.host() + " (" + taken.getMessage() + "); give another --import-port",
-                        taken)));
+                .recover(bindFailure -> Future.failedFuture(new IllegalStateException(
+                        "the agent's port " + endpoints.importPort() + " for key migration cannot be used on " + endpoints.host() + " (" + bindFailure.getMessage() + "); give another --migration-port",
+                        bindFailure)));
     }
 
     /** Stops accepting connections. */
@@ -92,7 +92,7 @@ public final class ImportGate {
     }
 
     /** Reloads the certificates after a failed connection, because they may have been replaced. The source retries. */
-    private void refused(Throwable failure) {
+    private void onConnectFailure(Throwable failure) {
         LOG.debug("A source could not connect: {}", failure.getMessage());
         if (tls.isPresent()) {
             server.ifPresent(listening -> listening
@@ -106,14 +106,14 @@ public final class ImportGate {
         return Future.join(sessions.stream().map(ImportSession::drained).toList());
     }
 
-    private void connected(NetSocket source) {
+    private void onConnection(NetSocket source) {
         source.pause();
-        int connection = senders.next();
-        Predicate<Buffer> current = key -> senders.admits(connection, key);
-        NodeSockets sockets = new NodeSockets(vertx, tls, CONNECT_MILLIS);
+        int connection = slotConnections.nextConnectionNumber();
+        Predicate<Buffer> isNewestConnection = key -> slotConnections.tryAdmit(connection, key);
+        NodeSockets sockets = new NodeSockets(vertx, tls, CONNECT_TIMEOUT_MILLIS);
         sockets.connect(node)
                 .onSuccess(target -> {
-                    ImportSession session = new ImportSession(source, target, commands, copies, current, this::drained);
+                    ImportSession session = new ImportSession(source, target, commands, recentImports, isNewestConnection, this::drained);
                     sessions.add(session);
                     session.start().onComplete(ended -> {
                         sessions.remove(session);

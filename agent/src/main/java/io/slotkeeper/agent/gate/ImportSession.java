@@ -38,7 +38,7 @@ import org.slf4j.LoggerFactory;
  * </pre>
  *
  * <p>The gate deletes nothing, because it cannot know whether the source still has the key or abandoned the call long
- * ago. A connection that its source has abandoned is closed; see {@link SlotSenders}. A {@code RESTORE} without a value
+ * ago. A connection that its source has abandoned is closed; see {@link SlotConnections}. A {@code RESTORE} without a value
  * is a fence: it is answered once the node has executed everything that other connections have delivered.
  */
 final class ImportSession {
@@ -54,17 +54,17 @@ final class ImportSession {
     private static final Pattern CONFIRMED = Pattern.compile(":[1-9]\\d*");
 
     /** Placeholders for {@code WAIT} in the queue of sent commands. */
-    private static final RestoreCommand WAITED_FOR =
+    private static final RestoreCommand WAIT_FOR_REPLICA =
             new RestoreCommand("WAIT", Buffer.buffer(), false, Fingerprint.NONE);
 
-    private static final RestoreCommand NOBODY_WAITED_FOR =
+    private static final RestoreCommand WAIT_FOR_NONE =
             new RestoreCommand("WAIT", Buffer.buffer("0"), false, Fingerprint.NONE);
 
     private final NetSocket source;
     private final NetSocket node;
     private final NodeCommands commands;
-    private final KnownCopies copies;
-    private final Predicate<Buffer> current;
+    private final RecentImports recentImports;
+    private final Predicate<Buffer> isNewestConnection;
     private final Supplier<Future<?>> allDrained;
     private final Promise<Void> end = Promise.promise();
     /** Completes when the node has answered all commands, or the connection to the node is closed. */
@@ -72,49 +72,49 @@ final class ImportSession {
     /** Commands that the node has not answered yet. */
     private final Deque<RestoreCommand> sent = new ArrayDeque<>();
     /** Replies that have not been sent to the source yet, in order. */
-    private final Deque<Answer> held = new ArrayDeque<>();
+    private final Deque<PendingReply> pendingReplies = new ArrayDeque<>();
 
-    private final RestoreScanner scanner = new RestoreScanner(this::passedOn);
+    private final RestoreScanner scanner = new RestoreScanner(this::onRelayed);
     private final StringBuilder line = new StringBuilder();
     /** The bytes of keys and values relayed since the last {@code WAIT}; -1 if there are none. */
-    private long unconfirmed = -1;
+    private long unconfirmedBytes = -1;
     /** Whether the connection is closed, invalid or superseded by a newer one. Its keys will not be sent again. */
     private boolean abandoned;
 
-    private static final class Answer {
+    private static final class PendingReply {
         private final RestoreCommand command;
         private String text;
         /** Whether the key may not have reached a replica yet. */
-        private boolean uncertain;
+        private boolean awaitsReplica;
 
-        Answer(RestoreCommand command, String text) {
+        PendingReply(RestoreCommand command, String text) {
             this.command = command;
             this.text = text;
         }
 
         boolean isReady() {
-            return text != null && !uncertain;
+            return text != null && !awaitsReplica;
         }
     }
 
     /**
      * Creates a session.
      *
-     * @param current tests that no newer connection has delivered keys of a key's slot
+     * @param isNewestConnection tests that no newer connection has delivered keys of a key's slot
      * @param allDrained completes when all sessions are {@linkplain #drained drained}
      */
     ImportSession(
             NetSocket source,
             NetSocket node,
             NodeCommands commands,
-            KnownCopies copies,
-            Predicate<Buffer> current,
+            RecentImports recentImports,
+            Predicate<Buffer> isNewestConnection,
             Supplier<Future<?>> allDrained) {
         this.source = source;
         this.node = node;
         this.commands = commands;
-        this.copies = copies;
-        this.current = current;
+        this.recentImports = recentImports;
+        this.isNewestConnection = isNewestConnection;
         this.allDrained = allDrained;
     }
 
@@ -141,8 +141,8 @@ final class ImportSession {
                 source.close();
                 return;
             }
-            if (unconfirmed >= 0 && scanner.isBetweenCommands()) {
-                chunk = chunk.copy().appendBytes(confirmation());
+            if (unconfirmedBytes >= 0 && scanner.isBetweenCommands()) {
+                chunk = chunk.copy().appendBytes(waitCommand());
             }
             node.write(chunk);
             if (node.writeQueueFull()) {
@@ -150,7 +150,7 @@ final class ImportSession {
                 node.drainHandler(drained -> source.resume());
             }
         });
-        node.handler(this::replied);
+        node.handler(this::onNodeData);
         source.closeHandler(closed -> {
             abandoned = true;
             // The node may execute the commands that it has received even after a connection reset, and a fence must
@@ -175,13 +175,13 @@ final class ImportSession {
         waiting.complete();
     }
 
-    private void passedOn(RestoreCommand command) {
+    private void onRelayed(RestoreCommand command) {
         sent.addLast(command);
-        abandoned |= command.namesKey() && !current.test(command.key());
+        abandoned |= command.hasKnownKey() && !isNewestConnection.test(command.key());
         if (command.isRestore() && !command.isFence()) {
-            unconfirmed = Math.max(0, unconfirmed)
+            unconfirmedBytes = Math.max(0, unconfirmedBytes)
                     + command.key().length()
-                    + command.print().length();
+                    + command.fingerprint().length();
         }
     }
 
@@ -190,19 +190,19 @@ final class ImportSession {
      * An extra {@code WAIT} in the middle of a batch, where a chunk happens to end, is harmless. While the node is
      * known to have no replicas, the {@code WAIT} returns immediately.
      */
-    private byte[] confirmation() {
-        boolean alone = copies.isAlone();
-        String replicas = alone ? "0" : "1";
-        String millis = Long.toString(WAIT_MILLIS + unconfirmed / BYTES_PER_MILLI);
-        sent.addLast(alone ? NOBODY_WAITED_FOR : WAITED_FOR);
-        unconfirmed = -1;
+    private byte[] waitCommand() {
+        boolean noReplicas = recentImports.hasNoReplicas();
+        String replicas = noReplicas ? "0" : "1";
+        String millis = Long.toString(WAIT_MILLIS + unconfirmedBytes / BYTES_PER_MILLI);
+        sent.addLast(noReplicas ? WAIT_FOR_NONE : WAIT_FOR_REPLICA);
+        unconfirmedBytes = -1;
         return new RespWriter().command("WAIT", replicas, millis).toArray();
     }
 
-    private void replied(Buffer chunk) {
+    private void onNodeData(Buffer chunk) {
         for (byte c : chunk.getBytes()) {
             if (c == '\n') {
-                takeReply(line.toString().strip());
+                onReply(line.toString().strip());
                 line.setLength(0);
             } else {
                 line.append((char) (c & 0xff));
@@ -214,21 +214,21 @@ final class ImportSession {
         }
     }
 
-    private void takeReply(String text) {
+    private void onReply(String text) {
         RestoreCommand command = sent.pollFirst();
         if (command == null) {
             source.close();
-        } else if (command.equals(WAITED_FOR) && !CONFIRMED.matcher(text).matches()) {
-            unheard();
-        } else if (command.equals(WAITED_FOR) || command.equals(NOBODY_WAITED_FOR)) {
-            held.forEach(answer -> answer.uncertain = false);
+        } else if (command.equals(WAIT_FOR_REPLICA) && !CONFIRMED.matcher(text).matches()) {
+            onWaitUnconfirmed();
+        } else if (command.equals(WAIT_FOR_REPLICA) || command.equals(WAIT_FOR_NONE)) {
+            pendingReplies.forEach(answer -> answer.awaitsReplica = false);
         } else {
-            held.addLast(answer(command, text));
+            pendingReplies.addLast(answer(command, text));
         }
     }
 
-    private Answer answer(RestoreCommand command, String text) {
-        Answer answer = new Answer(command, text);
+    private PendingReply answer(RestoreCommand command, String text) {
+        PendingReply answer = new PendingReply(command, text);
         if (command.isFence()) {
             answer.text = null;
             allDrained.get().onComplete(executed -> {
@@ -236,14 +236,14 @@ final class ImportSession {
                 flush();
             });
         } else if (command.isRestore() && text.equals(OK)) {
-            if (command.namesKey()) {
-                copies.cameIn(command.key(), command.print());
+            if (command.hasKnownKey()) {
+                recentImports.recordImport(command.key(), command.fingerprint());
             }
-            answer.uncertain = true;
+            answer.awaitsReplica = true;
         } else if (command.isRestore() && text.startsWith("-BUSYKEY")) {
             answer.text = null;
-            judge(command, text).onComplete(judged -> {
-                answer.text = judged.succeeded() ? judged.result() : text;
+            resolveBusyKey(command, text).onComplete(resolved -> {
+                answer.text = resolved.succeeded() ? resolved.result() : text;
                 flush();
             });
         }
@@ -254,18 +254,18 @@ final class ImportSession {
      * Handles keys that no replica acknowledged in time. That is acceptable only if the node has no replica at all, not
      * even one in a full sync.
      */
-    private void unheard() {
-        List<Answer> asked = held.stream().filter(answer -> answer.uncertain).toList();
+    private void onWaitUnconfirmed() {
+        List<PendingReply> waiting = pendingReplies.stream().filter(answer -> answer.awaitsReplica).toList();
         commands.run(NodeRequests.INFO_REPLICATION)
                 .map(info -> InfoReply.parse(info.text()))
                 .map(info -> info.isPrimary() && !info.hasReplicas())
-                .onSuccess(copies::alone)
+                .onSuccess(recentImports::setNoReplicas)
                 .otherwise(false)
-                .onSuccess(alone -> {
+                .onSuccess(noReplicas -> {
                     // Skip the keys that a later WAIT has confirmed in the meantime.
-                    asked.stream().filter(answer -> answer.uncertain).forEach(answer -> {
-                        answer.uncertain = false;
-                        answer.text = alone ? answer.text : "-TRYAGAIN no replica has received the key in time";
+                    waiting.stream().filter(answer -> answer.awaitsReplica).forEach(answer -> {
+                        answer.awaitsReplica = false;
+                        answer.text = noReplicas ? answer.text : "-TRYAGAIN no replica has received the key in time";
                     });
                     flush();
                 });
@@ -273,10 +273,10 @@ final class ImportSession {
 
     private void flush() {
         StringBuilder all = new StringBuilder();
-        while (!held.isEmpty() && held.peekFirst().isReady()) {
-            Answer answer = held.pollFirst();
-            if (!abandoned && answer.command.namesKey() && answer.text.equals(OK)) {
-                copies.acknowledged(answer.command.key());
+        while (!pendingReplies.isEmpty() && pendingReplies.peekFirst().isReady()) {
+            PendingReply answer = pendingReplies.pollFirst();
+            if (!abandoned && answer.command.hasKnownKey() && answer.text.equals(OK)) {
+                recentImports.markAcknowledged(answer.command.key());
             }
             all.append(answer.text).append("\r\n");
         }
@@ -286,37 +286,37 @@ final class ImportSession {
     }
 
     /** Decides the reply when the node already has the key. */
-    private Future<String> judge(RestoreCommand command, String busy) {
-        if (command.nameless()) {
-            return Future.succeededFuture(busy);
+    private Future<String> resolveBusyKey(RestoreCommand command, String busyKeyError) {
+        if (command.keyTooLong()) {
+            return Future.succeededFuture(busyKeyError);
         }
-        Optional<KnownCopies.Copy> known = copies.known(command.key());
+        Optional<RecentImports.Copy> known = recentImports.find(command.key());
         // The value of an unacknowledged copy is irrelevant, and may be larger than the agent's memory.
         if (known.filter(copy -> !copy.acknowledged()).isPresent()) {
             return Future.succeededFuture(STALE);
         }
-        return ask("DUMP", command.key()).map(reply -> {
-            if (abandoned || !current.test(command.key())) {
+        return runAsking("DUMP", command.key()).map(reply -> {
+            if (abandoned || !isNewestConnection.test(command.key())) {
                 return "-TRYAGAIN the key was sent again meanwhile";
             }
             if (reply.isAbsent()) {
-                return reply.isError() ? busy : "-TRYAGAIN the other copy has gone meanwhile";
+                return reply.isError() ? busyKeyError : "-TRYAGAIN the other copy has gone meanwhile";
             }
-            return compare(command, Fingerprint.of(reply.bytes()), known.map(KnownCopies.Copy::print), busy);
+            return compare(command, Fingerprint.of(reply.bytes()), known.map(RecentImports.Copy::fingerprint), busyKeyError);
         });
     }
 
-    private static String compare(RestoreCommand command, Fingerprint here, Optional<Fingerprint> cameIn, String busy) {
-        if (here.sameValue(command.print()) || cameIn.filter(here::sameValue).isPresent()) {
+    private static String compare(RestoreCommand command, Fingerprint existing, Optional<Fingerprint> imported, String busyKeyError) {
+        if (existing.isSameValue(command.fingerprint()) || imported.filter(existing::isSameValue).isPresent()) {
             return STALE;
         }
-        boolean leftover = cameIn.filter(
-                        came -> here.otherValue(came) || command.print().sameValue(came))
+        boolean leftover = imported.filter(
+                        importedPrint -> existing.isCertainlyDifferent(importedPrint) || command.fingerprint().isSameValue(importedPrint))
                 .isPresent();
-        return leftover ? OK : busy;
+        return leftover ? OK : busyKeyError;
     }
 
-    private Future<NodeReply> ask(String command, Buffer key) {
+    private Future<NodeReply> runAsking(String command, Buffer key) {
         return commands.run(List.of(Request.of("ASKING"), Request.of(command).arg(key)))
                 .map(replies -> replies.get(1));
     }

@@ -8,18 +8,18 @@ import java.util.Locale;
  *
  * @param name the command name as the source sent it
  * @param key the key of a {@code RESTORE}; empty for other commands
- * @param nameless whether the key was too long to keep, in which case {@code key} is empty
- * @param print the payload's fingerprint; {@link Fingerprint#NONE} if there is no payload
+ * @param keyTooLong whether the key was too long to keep, in which case {@code key} is empty
+ * @param fingerprint the payload's fingerprint; {@link Fingerprint#NONE} if there is no payload
  */
-record RestoreCommand(String name, Buffer key, boolean nameless, Fingerprint print) {
+record RestoreCommand(String name, Buffer key, boolean keyTooLong, Fingerprint fingerprint) {
     /** Returns whether the command restores a key. */
     boolean isRestore() {
         return isRestore(name);
     }
 
     /** Returns whether the command restores a key whose name is known. The name may be the empty string. */
-    boolean namesKey() {
-        return isRestore() && !nameless;
+    boolean hasKnownKey() {
+        return isRestore() && !keyTooLong;
     }
 
     /**
@@ -27,7 +27,7 @@ record RestoreCommand(String name, Buffer key, boolean nameless, Fingerprint pri
      * connections.
      */
     boolean isFence() {
-        return isRestore() && print.equals(Fingerprint.NONE);
+        return isRestore() && fingerprint.equals(Fingerprint.NONE);
     }
 
     static boolean isRestore(String name) {

@@ -15,19 +15,19 @@ import java.util.function.Consumer;
  * that can reach this host. Each instance serves one connection.
  */
 final class RestoreScanner implements CommandScanner.Listener {
-    private static final int LONGEST_NAME = 64;
+    private static final int MAX_NAME_BYTES = 64;
 
     /**
      * Longer keys are not kept. A node that requires a password disconnects an unauthenticated client that announces an
      * argument this long.
      */
-    private static final int LONGEST_KEY = 1 << 20;
+    private static final int MAX_KEY_BYTES = 1 << 20;
 
     private static final int NAME = 0;
     private static final int KEY = 1;
     private static final int PAYLOAD = 3;
 
-    private static final Set<String> OF_MIGRATIONS = Set.of("AUTH", "SELECT", "RESTORE", "RESTORE-ASKING");
+    private static final Set<String> ALLOWED_COMMANDS = Set.of("AUTH", "SELECT", "RESTORE", "RESTORE-ASKING");
 
     private final CommandScanner scanner = new CommandScanner(this);
     private final Consumer<RestoreCommand> commands;
@@ -41,10 +41,10 @@ final class RestoreScanner implements CommandScanner.Listener {
     private Buffer kept = Buffer.buffer(0);
 
     private boolean keeps;
-    private boolean nameless;
+    private boolean keyTooLong;
     private String name = "";
     private Buffer key = Buffer.buffer();
-    private Fingerprint print = Fingerprint.NONE;
+    private Fingerprint fingerprint = Fingerprint.NONE;
 
     /**
      * Creates a scanner.
@@ -75,21 +75,21 @@ final class RestoreScanner implements CommandScanner.Listener {
     }
 
     @Override
-    public void wordBegins(int index, long bytes) {
+    public void onArgumentStart(int index, long bytes) {
         argument = index;
         length = bytes;
         begun = false;
         tail = 0;
         keeps = index == NAME
-                ? bytes <= LONGEST_NAME
-                : index == KEY && bytes <= LONGEST_KEY && RestoreCommand.isRestore(name);
+                ? bytes <= MAX_NAME_BYTES
+                : index == KEY && bytes <= MAX_KEY_BYTES && RestoreCommand.isRestore(name);
         if (index <= KEY) {
             kept = Buffer.buffer(0);
         }
     }
 
     @Override
-    public void part(byte[] bytes, int from, int count) {
+    public void onArgumentBytes(byte[] bytes, int from, int count) {
         if (!begun) {
             type = bytes[from] & 0xff;
             begun = true;
@@ -106,24 +106,24 @@ final class RestoreScanner implements CommandScanner.Listener {
     }
 
     @Override
-    public void wordEnds() {
+    public void onArgumentEnd() {
         if (argument == NAME) {
             name = kept.toString(StandardCharsets.US_ASCII);
-            if (!OF_MIGRATIONS.contains(name.toUpperCase(Locale.ROOT))) {
-                throw new IllegalArgumentException("the command is not one of " + OF_MIGRATIONS);
+            if (!ALLOWED_COMMANDS.contains(name.toUpperCase(Locale.ROOT))) {
+                throw new IllegalArgumentException("the command is not one of " + ALLOWED_COMMANDS);
             }
             key = Buffer.buffer();
-            print = Fingerprint.NONE;
+            fingerprint = Fingerprint.NONE;
         } else if (argument == KEY) {
             key = kept;
-            nameless = length > LONGEST_KEY;
+            keyTooLong = length > MAX_KEY_BYTES;
         } else if (argument == PAYLOAD && length >= Fingerprint.FOOTER) {
-            print = new Fingerprint(type, length, format, tail);
+            fingerprint = new Fingerprint(type, length, format, tail);
         }
     }
 
     @Override
-    public void commandEnds() {
-        commands.accept(new RestoreCommand(name, key, nameless, print));
+    public void onCommandEnd() {
+        commands.accept(new RestoreCommand(name, key, keyTooLong, fingerprint));
     }
 }

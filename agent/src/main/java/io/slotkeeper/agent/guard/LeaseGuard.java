@@ -1,7 +1,7 @@
 package io.slotkeeper.agent.guard;
 
 import io.slotkeeper.agent.AgentEndpoints;
-import io.slotkeeper.agent.command.Guardian;
+import io.slotkeeper.agent.command.WriteGuard;
 import io.slotkeeper.agent.driver.NodeDriver;
 import io.slotkeeper.agent.node.NodeReply;
 import io.slotkeeper.agent.node.NodeRequests;
@@ -9,29 +9,29 @@ import io.slotkeeper.agent.node.NodeSettings;
 import io.slotkeeper.agent.node.NodeState;
 import io.slotkeeper.agent.node.NodeWatch;
 import io.slotkeeper.agent.process.CpuLimitWatch;
-import io.slotkeeper.bus.line.Lines;
+import io.slotkeeper.bus.line.MessageTransport;
 import io.slotkeeper.core.codec.MalformedEncodingException;
-import io.slotkeeper.core.lease.DataMemory;
+import io.slotkeeper.core.lease.DataTracker;
 import io.slotkeeper.core.lease.FenceTimer;
 import io.slotkeeper.core.lease.LeaseEffect;
 import io.slotkeeper.core.lease.LeaseEvent;
 import io.slotkeeper.core.lease.LeaseKeeper;
-import io.slotkeeper.core.lease.Promises;
+import io.slotkeeper.core.lease.PeerLeaseGranter;
 import io.slotkeeper.core.protocol.AgentIdentity;
-import io.slotkeeper.core.protocol.AgentNote;
-import io.slotkeeper.core.protocol.EndorseReply;
-import io.slotkeeper.core.protocol.EndorseRequest;
-import io.slotkeeper.core.protocol.Endorser;
+import io.slotkeeper.core.protocol.AgentLeaseStatus;
+import io.slotkeeper.core.protocol.PeerLeaseReply;
+import io.slotkeeper.core.protocol.PeerLeaseRequest;
+import io.slotkeeper.core.protocol.LeasePeer;
 import io.slotkeeper.core.protocol.Guard;
-import io.slotkeeper.core.protocol.Guarding;
+import io.slotkeeper.core.protocol.GuardStatus;
 import io.slotkeeper.core.protocol.KillReason;
 import io.slotkeeper.core.protocol.LeaseGrant;
 import io.slotkeeper.core.protocol.LeaseTiming;
 import io.slotkeeper.core.protocol.NodeRole;
-import io.slotkeeper.core.protocol.NodeView;
-import io.slotkeeper.core.protocol.Order;
+import io.slotkeeper.core.protocol.ReportedNodeState;
+import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.ProcessState;
-import io.slotkeeper.core.protocol.Rank;
+import io.slotkeeper.core.protocol.FencingToken;
 import io.slotkeeper.core.protocol.ViewDigest;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -41,27 +41,27 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The I/O shell around the core's {@link LeaseKeeper} and {@link Promises}. Passes them leases, peer replies, the
+ * The I/O shell around the core's {@link LeaseKeeper} and {@link PeerLeaseGranter}. Passes them leases, peer replies, the
  * node's state and the time, and executes their decisions. Runs on the agent's event loop.
  */
-public final class LeaseGuard implements Guardian {
+public final class LeaseGuard implements WriteGuard {
     private static final Logger LOG = LoggerFactory.getLogger(LeaseGuard.class);
-    private static final long RETRY_MILLIS = 20;
-    private static final long UNFENCE_AGAIN_MILLIS = 500;
-    private static final long LAST_LOOK_MILLIS = 10;
-    private static final long HELD_UP_MILLIS = 20;
+    private static final long FENCE_RETRY_MILLIS = 20;
+    private static final long UNFENCE_RETRY_MILLIS = 500;
+    private static final long KILL_DELAY_MILLIS = 10;
+    private static final long LATE_HEARTBEAT_MILLIS = 20;
 
     private final Vertx vertx;
     private final NodeDriver driver;
     private final NodeWatch node;
     private final NodeSettings settings;
-    private final DataMemory data;
-    private final Endorsements endorsements;
+    private final DataTracker data;
+    private final PeerLeaseTransport peerLeaseTransport;
     private final CpuLimitWatch cpuLimit;
     private LeaseKeeper keeper = new LeaseKeeper(LeaseTiming.defaults());
-    private final Promises promises = new Promises(System.nanoTime());
+    private final PeerLeaseGranter grantedPeerLeases = new PeerLeaseGranter(System.nanoTime());
     private final FenceTimer fences = new FenceTimer();
-    private Optional<Lines.Registration> leases = Optional.empty();
+    private Optional<MessageTransport.Registration> leases = Optional.empty();
     private Runnable cpuLimitChanged = () -> {};
     private AgentIdentity identity;
     /** The last process that this agent killed on its own initiative. */
@@ -77,42 +77,42 @@ public final class LeaseGuard implements Guardian {
     /**
      * Creates the guard, which is inactive until {@link #start}.
      *
-     * @param serving the address at which other agents reach this agent
+     * @param endpoints the address at which other agents reach this agent
      */
-    public LeaseGuard(Vertx vertx, AgentEndpoints serving, NodeDriver driver, NodeSettings settings, DataMemory data) {
+    public LeaseGuard(Vertx vertx, AgentEndpoints endpoints, NodeDriver driver, NodeSettings settings, DataTracker data) {
         this.vertx = vertx;
         this.driver = driver;
         this.node = driver.node();
         this.settings = settings;
         this.data = data;
-        this.endorsements = new Endorsements(vertx, serving);
+        this.peerLeaseTransport = new PeerLeaseTransport(vertx, endpoints);
         this.cpuLimit = new CpuLimitWatch(vertx, () -> cpuLimitChanged.run());
     }
 
     /** Starts receiving leases for this agent process and serving peer lease requests. */
-    public Future<Void> start(Lines lines, AgentIdentity identity) {
+    public Future<Void> start(MessageTransport lines, AgentIdentity identity) {
         this.identity = identity;
-        leases = Optional.of(lines.hear(identity.leaseAddress(), this::received));
-        return endorsements.start(this::answer);
+        leases = Optional.of(lines.subscribe(identity.leaseAddress(), this::onLeaseMessage));
+        return peerLeaseTransport.start(this::answerPeerLeaseRequest);
     }
 
     /** Stops guarding, without changing the node. */
     public Future<Void> stop() {
         stopped = true;
         vertx.cancelTimer(timer);
-        leases.ifPresent(Lines.Registration::end);
-        return endorsements.stop();
+        leases.ifPresent(MessageTransport.Registration::cancel);
+        return peerLeaseTransport.stop();
     }
 
     /** Returns the agent's fencing capabilities, for its node reports. */
-    public Guarding guarding() {
-        return new Guarding(
+    public GuardStatus guarding() {
+        return new GuardStatus(
                 node.process().canKill(),
-                keeper.guards(),
-                endorsements.host(),
-                endorsements.port(),
+                keeper.enforcesLease(),
+                peerLeaseTransport.host(),
+                peerLeaseTransport.port(),
                 0,
-                ViewDigest.ofNodes(keeper.askedReplicas()));
+                ViewDigest.ofNodes(keeper.peerReplicas()));
     }
 
     /** Returns the lease timing in effect. */
@@ -121,34 +121,34 @@ public final class LeaseGuard implements Guardian {
     }
 
     /** Called after each periodic heartbeat, with the milliseconds by which it was late. */
-    public void beaten(long lateMillis) {
-        cpuLimit.look(lateMillis >= HELD_UP_MILLIS);
+    public void onHeartbeatSent(long lateMillis) {
+        cpuLimit.checkIfDue(lateMillis >= LATE_HEARTBEAT_MILLIS);
     }
 
     /** Called when the node's state may have changed. */
-    public void stateRead() {
+    public void onStateRead() {
         NodeState state = node.state();
         if (state.process() == ProcessState.GONE) {
-            step(new LeaseEvent.NodeGone());
+            step(new LeaseEvent.NodeDown());
         } else if (state.process() == ProcessState.UP && node.isViewFresh()) {
-            state.view().ifPresent(this::seen);
+            state.view().ifPresent(this::onNodeView);
         }
     }
 
-    private void seen(NodeView view) {
+    private void onNodeView(ReportedNodeState view) {
         boolean primary = view.role() == NodeRole.PRIMARY && !view.slots().isEmpty();
         fences.onView(view, System.nanoTime());
-        boolean lacksData = view.keys() == 0 || data.isOlder(view.runId());
-        step(new LeaseEvent.NodeSeen(view.id(), view.runId(), primary, view.fenced(), lacksData));
+        boolean lacksData = view.keys() == 0 || data.mayHaveLostData(view.runId());
+        step(new LeaseEvent.NodeProbed(view.id(), view.runId(), primary, view.fenced(), lacksData));
     }
 
-    private void received(byte[] message) {
+    private void onLeaseMessage(byte[] message) {
         try {
             LeaseGrant grant = LeaseGrant.decode(message);
-            boolean ofFormerGroup = Rank.era(grant.term()) < Rank.era(obeyed);
-            if (!ofFormerGroup && grant.sentNanos() > releasedNanos) {
-                obeyed(grant.term());
-                settings.inCharge(true);
+            boolean ofOlderGeneration = FencingToken.generation(grant.term()) < FencingToken.generation(obeyed);
+            if (!ofOlderGeneration && grant.sentNanos() > releasedNanos) {
+                onTermAccepted(grant.term());
+                settings.managed(true);
                 fences.onLeaseGranted();
                 step(new LeaseEvent.Granted(grant));
             }
@@ -157,28 +157,28 @@ public final class LeaseGuard implements Guardian {
         }
     }
 
-    private EndorseReply answer(EndorseRequest request) {
-        EndorseReply reply = promises.answer(request, node.state().view(), data, System.nanoTime());
-        LOG.debug("Peer lease request for {}: granted={} {}", request.primary(), reply.promised(), reply.text());
+    private PeerLeaseReply answerPeerLeaseRequest(PeerLeaseRequest request) {
+        PeerLeaseReply reply = grantedPeerLeases.answer(request, node.state().view(), data, System.nanoTime());
+        LOG.debug("Peer lease request for {}: granted={} {}", request.primary(), reply.granted(), reply.text());
         return reply;
     }
 
     @Override
-    public Optional<String> objection(Order.Promote order) {
-        return promises.objection(order, System.nanoTime());
+    public Optional<String> checkPromotion(AgentCommand.Promote command) {
+        return grantedPeerLeases.checkPromote(command, System.nanoTime());
     }
 
     @Override
-    public void promoting(Order.Promote order, Guard guard) {
+    public void onPromoting(AgentCommand.Promote command, Guard guard) {
         node.state()
                 .view()
                 .ifPresent(
-                        view -> step(new LeaseEvent.Promoted(view.runId(), System.nanoTime(), order.timing(), guard)));
+                        view -> step(new LeaseEvent.Promoted(view.runId(), System.nanoTime(), command.timing(), guard)));
     }
 
     @Override
-    public void fencedByOrder(long epoch) {
-        step(new LeaseEvent.FenceOrdered(epoch));
+    public void onFenceCommand(long epoch) {
+        step(new LeaseEvent.FenceCommanded(epoch));
     }
 
     @Override
@@ -187,19 +187,19 @@ public final class LeaseGuard implements Guardian {
     }
 
     @Override
-    public void writesPaused(long untilNanos, long graceNanos, Runnable unpause) {
+    public void onWritesPaused(long untilNanos, long graceNanos, Runnable unpause) {
         this.unpause = unpause;
         step(new LeaseEvent.WritesPaused(untilNanos, graceNanos));
     }
 
     @Override
-    public void writesResumed() {
+    public void onWritesResumed() {
         step(new LeaseEvent.WritesResumed());
     }
 
     @Override
-    public void unfencedByOrder() {
-        step(new LeaseEvent.UnfenceOrdered());
+    public void onUnfenceCommand() {
+        step(new LeaseEvent.UnfenceCommanded());
     }
 
     @Override
@@ -213,22 +213,22 @@ public final class LeaseGuard implements Guardian {
     }
 
     @Override
-    public boolean mayFeed(Guard guard) {
-        return node.isViewFresh() && keeper.mayFeed(guard);
+    public boolean mayAllowSync(Guard guard) {
+        return node.isViewFresh() && keeper.mayAllowSync(guard);
     }
 
     @Override
-    public void obeyed(long term) {
+    public void onTermAccepted(long term) {
         obeyed = Math.max(obeyed, term);
     }
 
     @Override
-    public void released() {
+    public void onReleased() {
         releasedNanos = System.nanoTime();
         vertx.cancelTimer(timer);
         keeper = new LeaseKeeper(LeaseTiming.defaults());
         // The new keeper guards nothing, but it must detect a restart that happens before a repeated release.
-        node.state().view().ifPresent(this::seen);
+        node.state().view().ifPresent(this::onNodeView);
     }
 
     private void step(LeaseEvent event) {
@@ -240,8 +240,8 @@ public final class LeaseGuard implements Guardian {
     private void perform(LeaseEffect effect) {
         if (effect instanceof LeaseEffect.WakeAt wake) {
             wakeAt(wake.nanos());
-        } else if (effect instanceof LeaseEffect.Ask ask) {
-            ask.endorsers().forEach(endorser -> ask(ask, endorser));
+        } else if (effect instanceof LeaseEffect.RequestPeerLease ask) {
+            ask.peers().forEach(peer -> requestPeerLease(ask, peer));
         } else if (effect instanceof LeaseEffect.Fence) {
             LOG.warn("Fencing the node: it has neither a lease from the leader nor peer leases from the agents of all its replicas");
             fences.onLeaseExpired();
@@ -253,14 +253,14 @@ public final class LeaseGuard implements Guardian {
             unfence();
         } else if (effect instanceof LeaseEffect.Unpause) {
             unpause.run();
-        } else if (effect instanceof LeaseEffect.Examine examine) {
+        } else if (effect instanceof LeaseEffect.MeasureCpuWait examine) {
             node.process()
                     .waitedNanos(examine.runId())
-                    .onSuccess(waited -> step(new LeaseEvent.Examined(examine.runId(), waited)));
+                    .onSuccess(waited -> step(new LeaseEvent.CpuWaitMeasured(examine.runId(), waited)));
         } else if (effect instanceof LeaseEffect.Kill kill) {
             // Wait briefly: if the agent was scheduled late, the reply to its fence may still be unread because timers
             // run first.
-            vertx.setTimer(LAST_LOOK_MILLIS, fired -> killUnlessFenced(kill));
+            vertx.setTimer(KILL_DELAY_MILLIS, fired -> killUnlessFenced(kill));
         }
     }
 
@@ -279,16 +279,16 @@ public final class LeaseGuard implements Guardian {
     }
 
     /** Returns the agent's own status for the heartbeat that is being sent. */
-    public AgentNote note() {
-        return new AgentNote(
+    public AgentLeaseStatus note() {
+        return new AgentLeaseStatus(
                 identity.name(),
                 identity.instance(),
                 keeper.leaseMillis(),
                 killed.map(LeaseEffect.Kill::runId).orElse(""),
                 killed.map(LeaseEffect.Kill::reason).orElse(KillReason.NONE),
                 obeyed,
-                cpuLimit.millis(),
-                fences.takeForNote());
+                cpuLimit.millicores(),
+                fences.takeForHeartbeat());
     }
 
     private void wakeAt(long nanos) {
@@ -298,13 +298,13 @@ public final class LeaseGuard implements Guardian {
     }
 
     private void fence() {
-        node.runAndRead(driver.fence())
+        node.runAndRefresh(driver.fence())
                 .map(replies -> replies.stream().noneMatch(NodeReply::isError))
                 .otherwise(false)
                 .onSuccess(done -> {
-                    step(new LeaseEvent.FenceEnded(done));
+                    step(new LeaseEvent.FenceCompleted(done));
                     if (!done) {
-                        vertx.setTimer(RETRY_MILLIS, fired -> fenceAgain());
+                        vertx.setTimer(FENCE_RETRY_MILLIS, fired -> retryFence());
                     }
                 });
     }
@@ -312,7 +312,7 @@ public final class LeaseGuard implements Guardian {
     /**
      * Retries the fence until the keeper reports that the node may serve again, is no longer guarded, or was killed.
      */
-    private void fenceAgain() {
+    private void retryFence() {
         if (!stopped && !keeper.mayServe(System.nanoTime())) {
             fence();
         }
@@ -320,18 +320,18 @@ public final class LeaseGuard implements Guardian {
 
     private void refence() {
         LOG.warn("The node's fence was lifted externally. Fencing it again, because another node may be serving its slots");
-        node.runAndRead(driver.fence()).onFailure(e -> LOG.warn("The fence could not be set: {}", e.getMessage()));
+        node.runAndRefresh(driver.fence()).onFailure(e -> LOG.warn("The fence could not be set: {}", e.getMessage()));
     }
 
     private void unfence() {
-        Optional<String> run = run();
-        node.runAndRead(List.of(NodeRequests.configSet(NodeSettings.MIN_REPLICAS, settings.unfenced())))
+        Optional<String> runId = currentRunId();
+        node.runAndRefresh(List.of(NodeRequests.configSet(NodeSettings.MIN_REPLICAS, settings.unfencedValue())))
                 .map(replies -> replies.get(0).error())
                 .otherwise(Throwable::toString)
                 .onSuccess(problem -> {
                     if (!problem.isEmpty()) {
                         LOG.warn("The node's fence could not be lifted: {}", problem);
-                        unfenceLater(run);
+                        unfenceLater(runId);
                     }
                 });
     }
@@ -340,28 +340,28 @@ public final class LeaseGuard implements Guardian {
      * Retries lifting the fence, because nothing else would lift it without a leader. Applies only to the same process,
      * and only while it may serve.
      */
-    private void unfenceLater(Optional<String> run) {
-        vertx.setTimer(UNFENCE_AGAIN_MILLIS, fired -> {
-            if (stopped || keeper.isFenced() || !keeper.guards() || !run.equals(run())) {
+    private void unfenceLater(Optional<String> runId) {
+        vertx.setTimer(UNFENCE_RETRY_MILLIS, fired -> {
+            if (stopped || keeper.isFenced() || !keeper.enforcesLease() || !runId.equals(currentRunId())) {
                 return;
             }
             if (node.state().process() == ProcessState.UP && node.isViewFresh() && keeper.mayServe(System.nanoTime())) {
                 unfence();
             } else {
-                unfenceLater(run);
+                unfenceLater(runId);
             }
         });
     }
 
-    private Optional<String> run() {
-        return node.state().view().map(NodeView::runId);
+    private Optional<String> currentRunId() {
+        return node.state().view().map(ReportedNodeState::runId);
     }
 
-    private void ask(LeaseEffect.Ask ask, Endorser endorser) {
-        EndorseRequest request = ask.request(endorser, keeper.isFenced(), data);
-        endorsements
-                .ask(endorser, request)
-                .onSuccess(reply -> step(new LeaseEvent.Answered(reply.round(), reply.node(), reply.promised())))
-                .onFailure(e -> LOG.debug("No peer lease from the agent of {}: {}", endorser.node(), e.getMessage()));
+    private void requestPeerLease(LeaseEffect.RequestPeerLease ask, LeasePeer peer) {
+        PeerLeaseRequest request = ask.request(peer, keeper.isFenced(), data);
+        peerLeaseTransport
+                .requestLease(peer, request)
+                .onSuccess(reply -> step(new LeaseEvent.PeerReplied(reply.round(), reply.node(), reply.granted())))
+                .onFailure(e -> LOG.debug("No peer lease from the agent of {}: {}", peer.node(), e.getMessage()));
     }
 }

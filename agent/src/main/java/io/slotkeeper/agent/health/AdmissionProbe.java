@@ -58,13 +58,13 @@ final class AdmissionProbe implements NodeConnection.Listener {
     }
 
     @Override
-    public void connected() {
+    public void onConnected() {
         wasAdmitted = true;
         end(Optional.empty());
     }
 
     @Override
-    public void broken() {
+    public void onDisconnected() {
         stop();
     }
 
@@ -73,7 +73,7 @@ final class AdmissionProbe implements NodeConnection.Listener {
      * further evidence.
      */
     @Override
-    public void failed(ConnectFailure failure, Throwable cause) {
+    public void onConnectFailed(ConnectFailure failure, Throwable cause) {
         if (failure == ConnectFailure.REFUSED && (wasAdmitted || loopbackOnly)) {
             end(Optional.of(WriteObstacle.NOT_LISTENING));
         } else if (String.valueOf(cause.getMessage()).startsWith("DENIED")) {

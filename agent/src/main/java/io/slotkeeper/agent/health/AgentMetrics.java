@@ -5,7 +5,7 @@ import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
 import io.slotkeeper.core.protocol.CommandReply;
-import io.slotkeeper.core.protocol.OrderType;
+import io.slotkeeper.core.protocol.CommandType;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
@@ -47,26 +47,26 @@ public final class AgentMetrics {
     }
 
     /** Counts a heartbeat. */
-    public void heartbeat() {
+    public void recordHeartbeat() {
         heartbeats.increment();
     }
 
     /** Counts a new connection to the node. */
-    public void connected() {
+    public void recordConnection() {
         connections.increment();
     }
 
     /** Records the round-trip time of a probe. */
-    public void probe(long nanos) {
+    public void recordProbe(long nanos) {
         probes.record(nanos, TimeUnit.NANOSECONDS);
     }
 
     /** Records the result and duration of a command. */
-    public void command(OrderType order, CommandReply.Result result, long micros) {
+    public void recordCommand(CommandType type, CommandReply.Result result, long micros) {
         Timer.builder("slotkeeper.agent.commands")
                 .description("Commands from the leader, by type and result")
                 .serviceLevelObjectives(BUCKETS)
-                .tag("order", order.name().toLowerCase(Locale.ROOT))
+                .tag("order", type.name().toLowerCase(Locale.ROOT))
                 .tag("result", result.name().toLowerCase(Locale.ROOT))
                 .register(registry)
                 .record(micros, TimeUnit.MICROSECONDS);

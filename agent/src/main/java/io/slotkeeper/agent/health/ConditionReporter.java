@@ -2,14 +2,14 @@ package io.slotkeeper.agent.health;
 
 import io.slotkeeper.agent.AgentOptions;
 import io.slotkeeper.agent.boot.BootGuardWatch;
-import io.slotkeeper.agent.declare.DeclaredKeeper;
+import io.slotkeeper.agent.declare.DeclaredReconciler;
 import io.slotkeeper.agent.node.NodeReply;
 import io.slotkeeper.agent.node.NodeSettings;
 import io.slotkeeper.agent.node.NodeState;
 import io.slotkeeper.agent.node.NodeWatch;
 import io.slotkeeper.agent.node.ServerProcess;
 import io.slotkeeper.agent.node.SideConnection;
-import io.slotkeeper.bus.line.Rhythm;
+import io.slotkeeper.bus.line.PeriodicTimer;
 import io.slotkeeper.core.protocol.AgentIdentity;
 import io.slotkeeper.core.protocol.NodeCondition;
 import io.slotkeeper.core.protocol.NodeProblem;
@@ -28,12 +28,12 @@ import java.util.function.Supplier;
  * heartbeats. Runs on the agent's event loop.
  */
 public final class ConditionReporter {
-    private static final long LOOK_MILLIS = 4 * Rhythm.AT_REST_MILLIS;
+    private static final long CHECK_INTERVAL_MILLIS = 4 * PeriodicTimer.IDLE_INTERVAL_MILLIS;
 
     /** The read interval for a node with many users and function libraries. */
-    private static final long LARGE_NANOS = 60_000_000_000L;
+    private static final long LARGE_CONFIG_INTERVAL_NANOS = 60_000_000_000L;
 
-    private static final int LARGE = 200;
+    private static final int LARGE_CONFIG_ENTRIES = 200;
 
     private final Vertx vertx;
     private final Consumer<NodeCondition> listener;
@@ -44,14 +44,14 @@ public final class ConditionReporter {
     private final ImportProbe imports;
     private final BootGuardWatch boot;
     private final Supplier<AgentIdentity> identity;
-    private final DeclaredKeeper declared;
+    private final DeclaredReconciler declared;
     private Optional<Map<String, String>> users = Optional.empty();
     private Optional<Map<String, String>> userRules = Optional.empty();
     private List<String> aclLines = List.of();
     private Optional<Map<String, String>> libraries = Optional.empty();
     private long readNanos;
-    private boolean asking;
-    private Optional<Rhythm> rhythm = Optional.empty();
+    private boolean checking;
+    private Optional<PeriodicTimer> ticker = Optional.empty();
 
     public ConditionReporter(
             Vertx vertx,
@@ -60,7 +60,7 @@ public final class ConditionReporter {
             NodeWatch node,
             NodeSettings settings,
             Supplier<AgentIdentity> identity,
-            DeclaredKeeper declared) {
+            DeclaredReconciler declared) {
         this.declared = declared;
         this.vertx = vertx;
         this.listener = listener;
@@ -74,18 +74,18 @@ public final class ConditionReporter {
     }
 
     public void start() {
-        rhythm = Optional.of(Rhythm.join(vertx, LOOK_MILLIS, this::look));
+        ticker = Optional.of(PeriodicTimer.startAligned(vertx, CHECK_INTERVAL_MILLIS, this::check));
     }
 
     public Future<Void> stop() {
-        rhythm.ifPresent(Rhythm::stop);
+        ticker.ifPresent(PeriodicTimer::stop);
         admission.stop();
         return side.close();
     }
 
-    private void look() {
+    private void check() {
         NodeState now = node.state();
-        if (asking
+        if (checking
                 || now.process() != ProcessState.UP
                 || now.problem() != NodeProblem.NONE
                 || node.server().isEmpty()) {
@@ -93,41 +93,41 @@ public final class ConditionReporter {
         }
         ServerProcess server = node.server().get();
         boot.check(server);
-        asking = true;
-        declared.look();
+        checking = true;
+        declared.checkDrift();
         boolean large =
-                users.map(Map::size).orElse(0) + libraries.map(Map::size).orElse(0) > LARGE;
-        if (!large || System.nanoTime() - readNanos > LARGE_NANOS) {
+                users.map(Map::size).orElse(0) + libraries.map(Map::size).orElse(0) > LARGE_CONFIG_ENTRIES;
+        if (!large || System.nanoTime() - readNanos > LARGE_CONFIG_INTERVAL_NANOS) {
             readNanos = System.nanoTime();
-            node.run(ConditionQuestions.BELONGINGS).onSuccess(this::belongings);
+            node.run(ConditionQueries.LOCAL_CONFIG).onSuccess(this::onLocalConfig);
         }
         imports.check(now.view())
-                .compose(checked -> node.run(ConditionQuestions.OBSTACLES))
-                .onSuccess(replies -> tell(server, obstacle(server, replies)))
-                .onComplete(done -> asking = false);
+                .compose(checked -> node.run(ConditionQueries.OBSTACLES))
+                .onSuccess(replies -> publish(server, obstacle(server, replies)))
+                .onComplete(done -> checking = false);
     }
 
-    private void belongings(List<NodeReply> replies) {
+    private void onLocalConfig(List<NodeReply> replies) {
         List<String> acl =
                 replies.get(0).elements().stream().map(NodeReply::text).toList();
         if (!acl.equals(aclLines)) {
             aclLines = acl;
-            users = ConditionQuestions.users(replies.get(0));
-            userRules = ConditionQuestions.userRules(replies.get(0));
+            users = ConditionQueries.users(replies.get(0));
+            userRules = ConditionQueries.userRules(replies.get(0));
         }
-        libraries = ConditionQuestions.libraries(replies.get(1));
+        libraries = ConditionQueries.libraries(replies.get(1));
     }
 
     private Optional<WriteObstacle> obstacle(ServerProcess server, List<NodeReply> replies) {
         // Protected mode applies only while the default user has no password.
         String defaultUser = users.map(all -> all.get("default")).orElse("");
         admission.check(
-                ConditionQuestions.bind(replies), server.runId() + defaultUser + ConditionQuestions.admission(replies));
+                ConditionQueries.bind(replies), server.runId() + defaultUser + ConditionQueries.admission(replies));
         Optional<WriteObstacle> paused = pause.check();
-        return ConditionQuestions.obstacle(replies).or(admission::obstacle).or(() -> paused);
+        return ConditionQueries.obstacle(replies).or(admission::obstacle).or(() -> paused);
     }
 
-    private void tell(ServerProcess server, Optional<WriteObstacle> obstacle) {
+    private void publish(ServerProcess server, Optional<WriteObstacle> obstacle) {
         AgentIdentity self = identity.get();
         listener.accept(declared.addTo(NodeCondition.of(self.name(), self.instance(), obstacle, users, libraries)
                 .withUserRules(userRules)

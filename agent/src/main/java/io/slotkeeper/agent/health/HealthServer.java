@@ -43,7 +43,7 @@ public final class HealthServer {
 
     /** Starts listening. If the port is in use, fails with a message that names the port and the fix. */
     public Future<Void> start(int port) {
-        return server.requestHandler(this::answer)
+        return server.requestHandler(this::route)
                 .listen(port, host)
                 .<Void>mapEmpty()
                 .recover(e -> Future.failedFuture(new IllegalStateException(
@@ -58,19 +58,19 @@ public final class HealthServer {
         return server.close();
     }
 
-    private void answer(HttpServerRequest request) {
+    private void route(HttpServerRequest request) {
         switch (request.path()) {
             case "/health/live" -> text(request, 200, "live");
             case "/health/ready" ->
-                notReady.get().ifPresentOrElse(why -> text(request, 503, why), () -> text(request, 200, "ready"));
+                notReady.get().ifPresentOrElse(reason -> text(request, 503, reason), () -> text(request, 200, "ready"));
             case "/metrics" -> metrics(request);
             default -> text(request, 404, "not found; the available paths are /health/live, /health/ready and /metrics");
         }
     }
 
     private void metrics(HttpServerRequest request) {
-        Optional<String> shown = Optional.ofNullable(request.getHeader(HttpHeaders.AUTHORIZATION));
-        if (access.check(shown, Role.READ) == Access.Verdict.ALLOWED) {
+        Optional<String> authorization = Optional.ofNullable(request.getHeader(HttpHeaders.AUTHORIZATION));
+        if (access.check(authorization, Role.READ) == Access.Verdict.ALLOWED) {
             request.response().putHeader("Content-Type", "text/plain; version=0.0.4; charset=utf-8");
             request.response().end(scrape.get());
         } else {

@@ -4,7 +4,7 @@ import io.slotkeeper.agent.node.NodeCommands;
 import io.slotkeeper.agent.node.NodeRequests;
 import io.slotkeeper.agent.node.Request;
 import io.slotkeeper.core.protocol.NodeRole;
-import io.slotkeeper.core.protocol.NodeView;
+import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.slotkeeper.core.protocol.UnfinishedImport;
 import io.slotkeeper.core.slot.KeySlot;
 import io.vertx.core.Future;
@@ -38,7 +38,7 @@ final class ImportProbe {
     }
 
     /** Reads the marker. Never fails: without a reply, the previous result stays in effect. */
-    Future<Void> check(Optional<NodeView> view) {
+    Future<Void> check(Optional<ReportedNodeState> view) {
         if (view.filter(now -> now.role() == NodeRole.PRIMARY && now.slots().contains(SLOT))
                 .isEmpty()) {
             marker = "";

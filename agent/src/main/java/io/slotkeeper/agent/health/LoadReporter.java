@@ -6,7 +6,7 @@ import io.slotkeeper.agent.node.NodeReply;
 import io.slotkeeper.agent.node.NodeRequests;
 import io.slotkeeper.agent.node.NodeWatch;
 import io.slotkeeper.agent.node.Request;
-import io.slotkeeper.bus.line.Rhythm;
+import io.slotkeeper.bus.line.PeriodicTimer;
 import io.slotkeeper.core.protocol.NodeLoad;
 import io.slotkeeper.core.protocol.NodeProblem;
 import io.slotkeeper.core.protocol.ProcessState;
@@ -21,8 +21,8 @@ import java.util.regex.Pattern;
 
 /** Reports the node's load about every two seconds while the node responds. Runs on the agent's event loop. */
 public final class LoadReporter {
-    private static final long TELL_MILLIS = 7 * Rhythm.AT_REST_MILLIS;
-    private static final List<Request> QUESTIONS = List.of(
+    private static final long REPORT_INTERVAL_MILLIS = 7 * PeriodicTimer.IDLE_INTERVAL_MILLIS;
+    private static final List<Request> QUERIES = List.of(
             NodeRequests.of("INFO", "clients"),
             NodeRequests.of("INFO", "memory"),
             NodeRequests.of("INFO", "stats"),
@@ -37,7 +37,7 @@ public final class LoadReporter {
     private static final Pattern CALLS =
             Pattern.compile("(?m)^cmdstat_([a-z0-9_.-]+)(?:\\|[^:]+)?:calls=([0-9]{1,18}),");
     /** The commands that agents, replicas and client libraries send even when there is no application traffic. */
-    private static final Set<String> IDLE_TALK = Set.of(
+    private static final Set<String> BACKGROUND_COMMANDS = Set.of(
             "acl",
             "asking",
             "auth",
@@ -57,91 +57,91 @@ public final class LoadReporter {
     private final Vertx vertx;
     private final NodeWatch node;
     private final NodeCommands connection;
-    private final Consumer<Map<String, Long>> tell;
-    private Optional<Counters> before = Optional.empty();
+    private final Consumer<Map<String, Long>> listener;
+    private Optional<Counters> previousCounters = Optional.empty();
     private long slowestNanos;
-    private boolean asking;
-    private Optional<Rhythm> rhythm = Optional.empty();
+    private boolean collecting;
+    private Optional<PeriodicTimer> ticker = Optional.empty();
 
     /**
      * The server's counters since its start.
      *
-     * @param commands the number of commands, excluding {@link #IDLE_TALK}
+     * @param commands the number of commands, excluding {@link #BACKGROUND_COMMANDS}
      */
     private record Counters(long atNanos, long commands, long evictions) {}
 
     /**
      * Creates the reporter without starting it.
      *
-     * @param tell receives the stats of {@link NodeLoad}
+     * @param listener receives the stats of {@link NodeLoad}
      */
-    public LoadReporter(Vertx vertx, NodeWatch node, NodeCommands connection, Consumer<Map<String, Long>> tell) {
+    public LoadReporter(Vertx vertx, NodeWatch node, NodeCommands connection, Consumer<Map<String, Long>> listener) {
         this.vertx = vertx;
         this.node = node;
         this.connection = connection;
-        this.tell = tell;
+        this.listener = listener;
     }
 
     public void start() {
-        rhythm = Optional.of(Rhythm.join(vertx, TELL_MILLIS, this::look));
+        ticker = Optional.of(PeriodicTimer.startAligned(vertx, REPORT_INTERVAL_MILLIS, this::collect));
     }
 
     public void stop() {
-        rhythm.ifPresent(Rhythm::stop);
+        ticker.ifPresent(PeriodicTimer::stop);
     }
 
     /** Records the round-trip time of a probe. */
-    public void answered(long nanos) {
+    public void onReply(long nanos) {
         slowestNanos = Math.max(slowestNanos, nanos);
     }
 
-    private void look() {
+    private void collect() {
         boolean usable =
                 node.state().process() == ProcessState.UP && node.state().problem() == NodeProblem.NONE;
-        if (asking || !usable) {
+        if (collecting || !usable) {
             return;
         }
-        asking = true;
-        connection.run(QUESTIONS).onSuccess(this::answered).onComplete(done -> asking = false);
+        collecting = true;
+        connection.run(QUERIES).onSuccess(this::onReply).onComplete(done -> collecting = false);
     }
 
-    private void answered(List<NodeReply> replies) {
+    private void onReply(List<NodeReply> replies) {
         if (replies.stream().anyMatch(NodeReply::isError)) {
             return;
         }
         InfoReply clients = InfoReply.parse(replies.get(0).text());
         InfoReply memory = InfoReply.parse(replies.get(1).text());
         InfoReply stats = InfoReply.parse(replies.get(2).text());
-        Map<String, Long> figures = new TreeMap<>();
-        figures.put(NodeLoad.MEMORY_BYTES, memory.number("used_memory", 0));
-        figures.put(NodeLoad.MEMORY_LIMIT_BYTES, memory.number("maxmemory", 0));
+        Map<String, Long> values = new TreeMap<>();
+        values.put(NodeLoad.MEMORY_BYTES, memory.number("used_memory", 0));
+        values.put(NodeLoad.MEMORY_LIMIT_BYTES, memory.number("maxmemory", 0));
         // A replica counts its primary among its clients.
         long others = OWN_CONNECTIONS + (InfoReply.parse(replies.get(4).text()).linkUp() ? 1 : 0);
-        figures.put(NodeLoad.CLIENTS, Math.max(0, clients.number("connected_clients", 0) - others));
-        figures.put(NodeLoad.SLOWEST_ANSWER_MICROS, slowestNanos / 1000);
+        values.put(NodeLoad.CLIENTS, Math.max(0, clients.number("connected_clients", 0) - others));
+        values.put(NodeLoad.SLOWEST_ANSWER_MICROS, slowestNanos / 1000);
         slowestNanos = 0;
         addRates(
-                figures,
+                values,
                 new Counters(System.nanoTime(), operations(replies.get(3).text()), stats.number("evicted_keys", 0)));
-        tell.accept(figures);
+        listener.accept(values);
     }
 
     /** Returns the number of data commands in an {@code INFO commandstats} reply. */
     static long operations(String statistics) {
         return CALLS.matcher(statistics)
                 .results()
-                .filter(line -> !IDLE_TALK.contains(line.group(1)))
+                .filter(line -> !BACKGROUND_COMMANDS.contains(line.group(1)))
                 .mapToLong(line -> Long.parseLong(line.group(2)))
                 .sum();
     }
 
-    private void addRates(Map<String, Long> figures, Counters now) {
-        before.ifPresent(last -> {
+    private void addRates(Map<String, Long> values, Counters now) {
+        previousCounters.ifPresent(last -> {
             long nanos = now.atNanos - last.atNanos;
-            figures.put(NodeLoad.OPERATIONS_PER_SECOND, perSecond(now.commands - last.commands, nanos));
-            figures.put(NodeLoad.EVICTIONS_PER_SECOND, perSecond(now.evictions - last.evictions, nanos));
+            values.put(NodeLoad.OPERATIONS_PER_SECOND, perSecond(now.commands - last.commands, nanos));
+            values.put(NodeLoad.EVICTIONS_PER_SECOND, perSecond(now.evictions - last.evictions, nanos));
         });
-        before = Optional.of(now);
+        previousCounters = Optional.of(now);
     }
 
     /** Returns the rate per second; 0 if the server's counters were reset. */

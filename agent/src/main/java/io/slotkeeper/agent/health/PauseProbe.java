@@ -17,7 +17,7 @@ final class PauseProbe {
      * The number of unanswered checks that indicates a pause. The pauses of a switchover or a slot migration are much
      * shorter.
      */
-    private static final int CHECKS = 2;
+    private static final int MIN_UNANSWERED_CHECKS = 2;
 
     private final NodeCommands side;
     private Future<?> answer = Future.succeededFuture();
@@ -40,6 +40,6 @@ final class PauseProbe {
         } else {
             unansweredChecks++;
         }
-        return unansweredChecks >= CHECKS ? Optional.of(WriteObstacle.WRITES_PAUSED) : Optional.empty();
+        return unansweredChecks >= MIN_UNANSWERED_CHECKS ? Optional.of(WriteObstacle.WRITES_PAUSED) : Optional.empty();
     }
 }

@@ -117,7 +117,7 @@ public final class ClientConnection implements NodeCommands {
             List<Future<NodeReply>> replies = requests.stream()
                     .map(request -> ClientMessages.exchange(connection, request))
                     .toList();
-            return TimeLimit.within(vertx, NodeWatch.LONGEST_VALUE_MILLIS, Future.all(replies))
+            return TimeLimit.within(vertx, NodeWatch.LARGEST_VALUE_MILLIS, Future.all(replies))
                     .map(all -> all.<NodeReply>list())
                     .recover(failure -> {
                         abandon();
@@ -129,7 +129,7 @@ public final class ClientConnection implements NodeCommands {
         private void abandon() {
             if (!closed) {
                 closed = true;
-                vertx.setTimer(NodeConnection.FAILOVER_MILLIS, calm -> close());
+                vertx.setTimer(NodeConnection.FAILOVER_MILLIS, timerId -> close());
             }
         }
 

@@ -21,7 +21,7 @@ final class ClosedPort {
      * Tries to connect and returns the refusal; empty if there is no immediate refusal or the host name would need a
      * DNS lookup.
      */
-    static Optional<IOException> refusal(RedisAddress address) {
+    static Optional<IOException> probeRefusal(RedisAddress address) {
         InetAddress host = NetUtil.createInetAddressFromIpAddressString(address.host());
         if (host == null) {
             return Optional.empty();

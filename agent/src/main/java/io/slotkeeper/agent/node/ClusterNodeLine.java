@@ -44,17 +44,17 @@ public record ClusterNodeLine(
         boolean pingPending,
         SlotSet slots,
         List<OpenSlotGroup> openSlots) {
-    private static final int FIXED_WORDS = 8;
+    private static final int FIXED_FIELDS = 8;
     /**
      * Matches the part after the slot number: {@code [slot->-id]} is MIGRATING, and {@code [slot-<-id]} is IMPORTING.
      */
-    private static final Pattern WAY = Pattern.compile("-([<>])-([0-9a-f]{40})\\]");
+    private static final Pattern OPEN_SLOT_SUFFIX = Pattern.compile("-([<>])-([0-9a-f]{40})\\]");
 
     static ClusterNodeLine parse(String line) {
         String[] words = line.strip().split(" ", -1);
-        if (words.length < FIXED_WORDS) {
+        if (words.length < FIXED_FIELDS) {
             throw new IllegalArgumentException(
-                    "'" + line + "' is not a line of CLUSTER NODES; it has fewer than " + FIXED_WORDS + " fields");
+                    "'" + line + "' is not a line of CLUSTER NODES; it has fewer than " + FIXED_FIELDS + " fields");
         }
         // The format is host:port@busport[,hostname[,name=value…]]. The host may contain colons (IPv6) or be empty.
         String[] addresses = words[1].split(",", -1);
@@ -104,7 +104,7 @@ public record ClusterNodeLine(
 
     private static SlotSet slots(String[] words) {
         List<SlotRange> ranges = new ArrayList<>();
-        for (int i = FIXED_WORDS; i < words.length; i++) {
+        for (int i = FIXED_FIELDS; i < words.length; i++) {
             if (!words[i].isEmpty() && !words[i].startsWith("[")) {
                 ranges.add(SlotRange.parse(words[i]));
             }
@@ -117,22 +117,22 @@ public record ClusterNodeLine(
      * in the slot number.
      */
     private static List<OpenSlotGroup> openSlots(String[] words) {
-        Map<String, BitSet> ways = new LinkedHashMap<>();
-        for (int i = FIXED_WORDS; i < words.length; i++) {
+        Map<String, BitSet> slotsBySuffix = new LinkedHashMap<>();
+        for (int i = FIXED_FIELDS; i < words.length; i++) {
             String word = words[i];
             int dash = word.indexOf('-');
             if (word.startsWith("[") && dash > 0) {
-                ways.computeIfAbsent(word.substring(dash), way -> new BitSet())
+                slotsBySuffix.computeIfAbsent(word.substring(dash), suffix -> new BitSet())
                         .set(Integer.parseInt(word, 1, dash, 10));
             }
         }
         List<OpenSlotGroup> open = new ArrayList<>();
-        ways.forEach((way, slots) -> {
-            Matcher known = WAY.matcher(way);
-            if (known.matches()) {
+        slotsBySuffix.forEach((suffix, slots) -> {
+            Matcher matcher = OPEN_SLOT_SUFFIX.matcher(suffix);
+            if (matcher.matches()) {
                 open.add(new OpenSlotGroup(
-                        known.group(1).equals(">") ? Direction.MIGRATING : Direction.IMPORTING,
-                        new NodeId(known.group(2)),
+                        matcher.group(1).equals(">") ? Direction.MIGRATING : Direction.IMPORTING,
+                        new NodeId(matcher.group(2)),
                         SlotSet.ofSlots(slots.stream())));
             }
         });
@@ -140,7 +140,7 @@ public record ClusterNodeLine(
     }
 
     /** Returns the slots that the node has in IMPORTING state. */
-    public SlotSet imports() {
+    public SlotSet importingSlots() {
         return OpenSlotGroup.all(openSlots.stream()
                 .filter(open -> open.direction() == Direction.IMPORTING)
                 .toList());

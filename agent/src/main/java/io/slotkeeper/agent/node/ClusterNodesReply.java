@@ -1,7 +1,7 @@
 package io.slotkeeper.agent.node;
 
 import io.slotkeeper.core.map.NodeId;
-import io.slotkeeper.core.protocol.LooseEnds;
+import io.slotkeeper.core.protocol.TopologyAnomalies;
 import io.slotkeeper.core.protocol.ViewDigest;
 import io.slotkeeper.core.slot.SlotSet;
 import java.util.List;
@@ -52,13 +52,13 @@ public record ClusterNodesReply(List<ClusterNodeLine> lines) {
      *
      * @param replication {@code INFO replication} from the same moment
      */
-    public Optional<NodeId> followed(InfoReply replication) {
+    public Optional<NodeId> followedPrimary(InfoReply replication) {
         Optional<ClusterNodeLine> primary = myself().primary().flatMap(this::node);
-        boolean astray = !replication.linkUp()
+        boolean staleAddress = !replication.linkUp()
                 && primary.filter(line -> !line.host().isEmpty())
                         .filter(line -> !replication.text("master_host").equals(line.host()))
                         .isPresent();
-        return astray ? Optional.empty() : myself().primary();
+        return staleAddress ? Optional.empty() : myself().primary();
     }
 
     /** Returns the line that describes the given node. */
@@ -81,8 +81,8 @@ public record ClusterNodesReply(List<ClusterNodeLine> lines) {
     }
 
     /** Returns the conditions that should be temporary: IMPORTING or MIGRATING slots, and unreachable nodes. */
-    public LooseEnds looseEnds() {
-        return new LooseEnds(
+    public TopologyAnomalies anomalies() {
+        return new TopologyAnomalies(
                 myself().openSlots(),
                 lines.stream()
                         .filter(line -> !line.myself() && !line.inHandshake() && line.unreachable())
@@ -93,7 +93,7 @@ public record ClusterNodesReply(List<ClusterNodeLine> lines) {
     /** Returns the node's IMPORTING slots, except those that have no owner in its view. */
     public SlotSet importedFromOwners() {
         SlotSet owned = lines.stream().map(ClusterNodeLine::slots).reduce(SlotSet.empty(), SlotSet::union);
-        return myself().imports().intersect(owned);
+        return myself().importingSlots().intersect(owned);
     }
 
     /** Returns the slots of each node. Nodes without slots are omitted. */

@@ -25,15 +25,15 @@ public enum ConnectFailure {
      * A server that rejects {@code PING} with one of these errors accepts further commands, whose replies give more
      * detail.
      */
-    private static final List<String> STAYS_OPEN =
+    private static final List<String> RECOVERABLE_ERRORS =
             List.of("NOAUTH", "NOPERM", "LOADING", "MISCONF", "BUSY", "MASTERDOWN");
 
     /** Classifies the reply to the first {@code PING}. Returns empty if the connection is usable. */
-    static Optional<ConnectFailure> of(NodeReply greeting) {
-        if (!greeting.isError() || STAYS_OPEN.stream().anyMatch(greeting::isError)) {
+    static Optional<ConnectFailure> of(NodeReply pingReply) {
+        if (!pingReply.isError() || RECOVERABLE_ERRORS.stream().anyMatch(pingReply::isError)) {
             return Optional.empty();
         }
-        return Optional.of(greeting.error().startsWith("ERR max number of clients") ? PUT_OFF : GARBAGE);
+        return Optional.of(pingReply.error().startsWith("ERR max number of clients") ? PUT_OFF : GARBAGE);
     }
 
     static ConnectFailure of(Throwable failure, boolean unixSocket) {
@@ -51,8 +51,8 @@ public enum ConnectFailure {
                 return GARBAGE;
             }
             // A dying process closes the connection in the middle of the TLS handshake.
-            boolean ended = text.contains("closed") || text.contains("reset");
-            if (cause instanceof ProtocolException || (cause instanceof SSLException && !ended)) {
+            boolean disconnected = text.contains("closed") || text.contains("reset");
+            if (cause instanceof ProtocolException || (cause instanceof SSLException && !disconnected)) {
                 return GARBAGE;
             }
         }

@@ -9,13 +9,13 @@ import java.util.regex.Pattern;
  * epoch.
  */
 public final class EpochReply {
-    private static final Pattern ANSWER = Pattern.compile("(?:BUMPED|STILL) ([0-9]{1,18})");
+    private static final Pattern REPLY = Pattern.compile("(?:BUMPED|STILL) ([0-9]{1,18})");
 
     private EpochReply() {}
 
     /** Returns the node's current config epoch; empty if the text has another form. */
     public static OptionalLong parse(String text) {
-        Matcher answer = ANSWER.matcher(text);
+        Matcher answer = REPLY.matcher(text);
         return answer.matches() ? OptionalLong.of(Long.parseLong(answer.group(1))) : OptionalLong.empty();
     }
 }

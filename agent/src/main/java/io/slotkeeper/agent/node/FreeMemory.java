@@ -12,10 +12,10 @@ import java.util.Optional;
  */
 public record FreeMemory(long bytes, long limit, String policy) {
     /** The reserve for clients is the limit divided by this number, within the bounds below. */
-    private static final long CLIENTS_SHARE = 20;
+    private static final long RESERVE_DIVISOR = 20;
 
-    private static final long LEAST_FOR_CLIENTS = 1 << 20;
-    private static final long MOST_FOR_CLIENTS = 64 << 20;
+    private static final long MIN_RESERVE_BYTES = 1 << 20;
+    private static final long MAX_RESERVE_BYTES = 64 << 20;
 
     /** Parses {@code INFO memory}. Returns empty if the node has no limit. */
     public static Optional<FreeMemory> parse(String text) {
@@ -25,9 +25,9 @@ public record FreeMemory(long bytes, long limit, String policy) {
             return Optional.empty();
         }
         long used = info.number("used_memory", 0) - info.number("mem_not_counted_for_evict", 0);
-        long forClients = Math.max(LEAST_FOR_CLIENTS, Math.min(MOST_FOR_CLIENTS, limit / CLIENTS_SHARE));
+        long reserve = Math.max(MIN_RESERVE_BYTES, Math.min(MAX_RESERVE_BYTES, limit / RESERVE_DIVISOR));
         return Optional.of(
-                new FreeMemory(Math.max(0, limit - used - forClients), limit, info.text("maxmemory_policy")));
+                new FreeMemory(Math.max(0, limit - used - reserve), limit, info.text("maxmemory_policy")));
     }
 
     /** Describes what the node would do if it received more data than fits. */

@@ -1,7 +1,7 @@
 package io.slotkeeper.agent.node;
 
 import io.slotkeeper.core.protocol.Capability;
-import io.slotkeeper.core.protocol.Resumed;
+import io.slotkeeper.core.protocol.ResumePoint;
 import io.slotkeeper.core.protocol.ServerRelease;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -14,15 +14,15 @@ public final class InfoReply {
     private static final long NEVER_UP_SECONDS = 1_000_000_000;
 
     /** The value to which {@code min-replicas-max-lag} is set. */
-    private static final long LONGEST_LAG_SECONDS = 1;
+    private static final long MAX_LAG_SECONDS = 1;
 
     /** This field is present only while {@code min-replicas-to-write} and {@code min-replicas-max-lag} are set. */
-    private static final String OWN_COUNT = "min_slaves_good_slaves";
+    private static final String GOOD_REPLICAS_FIELD = "min_slaves_good_slaves";
 
-    private static final Pattern CONFIRMED = Pattern.compile("offset=([0-9]{1,18})");
+    private static final Pattern ACKED_OFFSET = Pattern.compile("offset=([0-9]{1,18})");
     private static final Pattern LAG = Pattern.compile("lag=([0-9]{1,18})");
 
-    private static final String NO_HISTORY = "0".repeat(40);
+    private static final String NO_REPLICATION_ID = "0".repeat(40);
 
     /**
      * The raw reply. Fields are searched on demand, because an agent reads only a few dozen of several hundred fields
@@ -65,12 +65,12 @@ public final class InfoReply {
     }
 
     /** Returns the field as a number, or the fallback if the field is missing or not numeric. */
-    public long number(String name, long otherwise) {
+    public long number(String name, long fallback) {
         String value = text(name);
         try {
-            return value.isEmpty() ? otherwise : Long.parseLong(value);
+            return value.isEmpty() ? fallback : Long.parseLong(value);
         } catch (NumberFormatException e) {
-            return otherwise;
+            return fallback;
         }
     }
 
@@ -87,7 +87,7 @@ public final class InfoReply {
      *
      * @throws IllegalArgumentException if the reply has no version
      */
-    public boolean offers(Capability capability) {
+    public boolean supports(Capability capability) {
         return capability.isIn(ServerRelease.parse(release())
                 .orElseThrow(() -> new IllegalArgumentException("'" + release() + "' is not a valid server version")));
     }
@@ -108,7 +108,7 @@ public final class InfoReply {
     }
 
     /** Returns whether the reply contains a role, which means that the node did not reject {@code INFO}. */
-    public boolean tellsRole() {
+    public boolean hasRole() {
         return has("role");
     }
 
@@ -134,14 +134,14 @@ public final class InfoReply {
 
     /** Returns whether an online replica has acknowledged the given offset. */
     public boolean isConfirmed(long offset) {
-        return online().map(CONFIRMED::matcher)
-                .anyMatch(told -> told.find() && Long.parseLong(told.group(1)) >= offset);
+        return online().map(ACKED_OFFSET::matcher)
+                .anyMatch(matcher -> matcher.find() && Long.parseLong(matcher.group(1)) >= offset);
     }
 
     private Stream<String> online() {
         return IntStream.iterate(0, i -> has("slave" + i), i -> i + 1)
                 .mapToObj(i -> text("slave" + i))
-                .filter(replica -> !isFollower(replica) && replica.contains("state=online"));
+                .filter(replica -> !isMigrationReader(replica) && replica.contains("state=online"));
     }
 
     /**
@@ -149,11 +149,11 @@ public final class InfoReply {
      * the server's own count if available, because that count decides whether writes are accepted. The server refreshes
      * it once per second.
      */
-    public int replicasInTime() {
-        if (has(OWN_COUNT)) {
-            return Math.max(0, (int) number(OWN_COUNT, 0) - inTime(true));
+    public int goodReplicas() {
+        if (has(GOOD_REPLICAS_FIELD)) {
+            return Math.max(0, (int) number(GOOD_REPLICAS_FIELD, 0) - countWithinMaxLag(true));
         }
-        return inTime(false);
+        return countWithinMaxLag(false);
     }
 
     /**
@@ -162,7 +162,7 @@ public final class InfoReply {
      */
     public boolean hasReplicas() {
         for (int i = 0; has("slave" + i); i++) {
-            if (!isFollower(text("slave" + i))) {
+            if (!isMigrationReader(text("slave" + i))) {
                 return true;
             }
         }
@@ -174,13 +174,13 @@ public final class InfoReply {
         return lines.contains("state=wait_bgsave");
     }
 
-    private int inTime(boolean followers) {
+    private int countWithinMaxLag(boolean migrationReaders) {
         int count = 0;
         for (int i = 0; has("slave" + i); i++) {
             String replica = text("slave" + i);
             Matcher lag = LAG.matcher(replica);
-            boolean inTime = lag.find() && Long.parseLong(lag.group(1)) <= LONGEST_LAG_SECONDS;
-            count += inTime && replica.contains("state=online") && isFollower(replica) == followers ? 1 : 0;
+            boolean withinMaxLag = lag.find() && Long.parseLong(lag.group(1)) <= MAX_LAG_SECONDS;
+            count += withinMaxLag && replica.contains("state=online") && isMigrationReader(replica) == migrationReaders ? 1 : 0;
         }
         return count;
     }
@@ -189,7 +189,7 @@ public final class InfoReply {
      * Returns whether the entry is an agent that reads the replication stream for a slot migration. A real replica
      * announces a port.
      */
-    private static boolean isFollower(String replica) {
+    private static boolean isMigrationReader(String replica) {
         return replica.contains("port=0,");
     }
 
@@ -211,7 +211,7 @@ public final class InfoReply {
     }
 
     /** Returns whether some or all of the node's data came from its primary. */
-    public boolean hasCopied() {
+    public boolean hasReplicatedData() {
         return !isPrimary() && (synced() || number("master_sync_in_progress", 0) != 0);
     }
 
@@ -222,8 +222,8 @@ public final class InfoReply {
     }
 
     /** Returns the previous replication ID and the offset at which it ended on this node. */
-    public Resumed resumed() {
+    public ResumePoint resumed() {
         String former = text("master_replid2");
-        return NO_HISTORY.startsWith(former) ? Resumed.UNKNOWN : new Resumed(former, number("second_repl_offset", -1));
+        return NO_REPLICATION_ID.startsWith(former) ? ResumePoint.UNKNOWN : new ResumePoint(former, number("second_repl_offset", -1));
     }
 }

@@ -34,13 +34,13 @@ public final class NodeConnection implements NodeCommands {
     /** Receives every state transition. */
     public interface Listener {
         /** Called when the connection is open. Only {@code PING} has been sent on it. */
-        void connected();
+        void onConnected();
 
         /** Called when the open connection breaks. The next attempt is already running or scheduled. */
-        void broken();
+        void onDisconnected();
 
         /** Called when a connection attempt fails. Another attempt follows. */
-        void failed(ConnectFailure failure, Throwable cause);
+        void onConnectFailed(ConnectFailure failure, Throwable cause);
 
         /**
          * Returns whether the server process is known to be dead, in which case a refused connection would add no
@@ -65,7 +65,7 @@ public final class NodeConnection implements NodeCommands {
      * The number of retries without a delay. A 1 ms timer takes several ms on a busy machine, and a dying process exits
      * within a few attempts.
      */
-    private static final int ATTEMPTS_AT_ONCE = 10;
+    private static final int IMMEDIATE_RETRIES = 10;
 
     private final Vertx vertx;
     private final RedisAddress address;
@@ -75,17 +75,17 @@ public final class NodeConnection implements NodeCommands {
     private NetClient client;
     private Pipeline connection;
     /** Incremented on every transition, so that callbacks from an earlier state can be ignored. */
-    private long phase;
+    private long generation;
 
     private long connectingSince;
     /** The {@link System#nanoTime()} at which an open connection last broke; 0 if none has. */
     private long brokenAt;
 
     /** The number of attempts since the last disconnect that neither succeeded nor were refused. */
-    private int unclear;
+    private int inconclusiveAttempts;
 
     /** Whether the connection is neither open nor being opened. */
-    private boolean resting = true;
+    private boolean idle = true;
 
     private boolean closed;
 
@@ -106,7 +106,7 @@ public final class NodeConnection implements NodeCommands {
 
     /** Starts connecting, unless the connection is already open or being opened. */
     public void open() {
-        if (resting) {
+        if (idle) {
             connect();
         }
     }
@@ -114,7 +114,7 @@ public final class NodeConnection implements NodeCommands {
     /** Closes the connection permanently. */
     public Future<Void> close() {
         closed = true;
-        phase++;
+        generation++;
         connection = null;
         return client.close();
     }
@@ -135,22 +135,22 @@ public final class NodeConnection implements NodeCommands {
     public void replace() {
         if (!closed) {
             boolean wasOpen = isOpen();
-            leave();
+            resetState();
             discardClient();
             if (wasOpen) {
-                listener.broken();
+                listener.onDisconnected();
             }
-            later(timing.retry().toMillis());
+            reconnectAfter(timing.retry().toMillis());
         }
     }
 
     /** Treats the connection as broken because the server process has exited, although the socket is still open. */
-    void orphaned() {
+    void onProcessExited() {
         if (isOpen()) {
             // Replace the client: this fails the pending requests, and the next attempt needs an open client.
-            long current = phase;
+            long current = generation;
             discardClient();
-            ended(current);
+            onClosed(current);
         }
     }
 
@@ -160,84 +160,84 @@ public final class NodeConnection implements NodeCommands {
     }
 
     private void connect() {
-        resting = !listener.needsConnection();
-        if (closed || resting) {
+        idle = !listener.needsConnection();
+        if (closed || idle) {
             return;
         }
-        long current = ++phase;
+        long current = ++generation;
         connectingSince = System.nanoTime();
         long timer = vertx.setTimer(timing.answerTimeout().toMillis(), id -> {
-            if (phase == current) {
+            if (generation == current) {
                 discardClient();
                 attemptFailed(ConnectFailure.NO_ANSWER, new NodeLostException(true, "no reply to PING"));
             }
         });
         client.connect(address.toSocketAddress())
                 .map(socket -> new Pipeline(socket, address))
-                .compose(fresh -> fresh.run(PING).map(reply -> new Greeting(fresh, reply)))
+                .compose(fresh -> fresh.run(PING).map(reply -> new PingResult(fresh, reply)))
                 .onComplete(result -> {
                     vertx.cancelTimer(timer);
-                    if (phase != current) {
+                    if (generation != current) {
                         // The client of this attempt has been closed, and its connection with it.
                         return;
                     }
                     if (result.succeeded()) {
-                        greeted(result.result());
+                        onPingReply(result.result());
                     } else {
                         attemptFailed(ConnectFailure.of(result.cause(), address.isUnix()), result.cause());
                     }
                 });
     }
 
-    private record Greeting(Pipeline connection, NodeReply reply) {}
+    private record PingResult(Pipeline connection, NodeReply reply) {}
 
-    private void greeted(Greeting greeting) {
-        Optional<ConnectFailure> failure = ConnectFailure.of(greeting.reply);
+    private void onPingReply(PingResult ping) {
+        Optional<ConnectFailure> failure = ConnectFailure.of(ping.reply);
         if (failure.isPresent()) {
             discardClient();
-            attemptFailed(failure.get(), new NodeLostException(false, greeting.reply.error()));
+            attemptFailed(failure.get(), new NodeLostException(false, ping.reply.error()));
             return;
         }
-        long current = ++phase;
+        long current = ++generation;
         connectingSince = 0;
-        connection = greeting.connection;
-        connection.onEnd(() -> ended(current));
-        listener.connected();
+        connection = ping.connection;
+        connection.onClose(() -> onClosed(current));
+        listener.onConnected();
     }
 
-    private void ended(long ofPhase) {
-        if (phase == ofPhase) {
-            leave();
+    private void onClosed(long ofGeneration) {
+        if (generation == ofGeneration) {
+            resetState();
             brokenAt = System.nanoTime();
-            unclear = 0;
+            inconclusiveAttempts = 0;
             if (listener.isKnownDead()) {
-                later(FAILOVER_MILLIS);
-                listener.broken();
+                reconnectAfter(FAILOVER_MILLIS);
+                listener.onDisconnected();
                 return;
             }
             // Reconnect before notifying the listener, because a refused connection is what shows that the process is
             // down.
-            Optional<IOException> refusal = listener.needsConnection() ? ClosedPort.refusal(address) : Optional.empty();
+            Optional<IOException> refusal = listener.needsConnection() ? ClosedPort.probeRefusal(address) : Optional.empty();
             if (refusal.isEmpty()) {
                 connect();
             }
-            listener.broken();
+            listener.onDisconnected();
             refusal.ifPresent(cause -> attemptFailed(ConnectFailure.REFUSED, cause));
         }
     }
 
     private void attemptFailed(ConnectFailure failure, Throwable cause) {
-        leave();
-        listener.failed(failure, cause);
-        long pause = pauseMillis(failure);
-        if (tls.isPresent() && pause == timing.retry().toMillis()) {
+        resetState();
+        listener.onConnectFailed(failure, cause);
+        long backoff = backoffMillis(failure);
+        if (tls.isPresent() && backoff == timing.retry().toMillis()) {
             // The certificates may have been replaced since this client read them.
             discardClient();
         }
-        later(pause);
+        reconnectAfter(backoff);
     }
 
-    private long pauseMillis(ConnectFailure failure) {
+    private long backoffMillis(ConnectFailure failure) {
         if (failure == ConnectFailure.PUT_OFF) {
             return timing.heartbeat().toMillis();
         }
@@ -249,19 +249,19 @@ public final class NodeConnection implements NodeCommands {
         if (failure != ConnectFailure.OTHER || !justBroke) {
             return timing.retry().toMillis();
         }
-        return ++unclear <= ATTEMPTS_AT_ONCE ? 0 : 1;
+        return ++inconclusiveAttempts <= IMMEDIATE_RETRIES ? 0 : 1;
     }
 
-    private void leave() {
-        phase++;
+    private void resetState() {
+        generation++;
         connection = null;
         connectingSince = 0;
     }
 
-    private void later(long millis) {
-        long current = phase;
+    private void reconnectAfter(long millis) {
+        long current = generation;
         Handler<Long> next = id -> {
-            if (phase == current) {
+            if (generation == current) {
                 connect();
             }
         };

@@ -32,8 +32,8 @@ public final class NodeLostException extends RuntimeException {
      * @param cause null if the connection was closed without an error
      */
     static NodeLostException broken(RedisAddress address, Throwable cause) {
-        String why = cause instanceof ProtocolException ? ": " + cause.getMessage() : "";
-        return new NodeLostException(true, "the connection to the node at " + address + " broke" + why, cause);
+        String detail = cause instanceof ProtocolException ? ": " + cause.getMessage() : "";
+        return new NodeLostException(true, "the connection to the node at " + address + " broke" + detail, cause);
     }
 
     /** Returns whether the commands were sent, in which case it is unknown whether they were executed. */

@@ -7,9 +7,9 @@ import io.slotkeeper.core.protocol.FenceValue;
 import io.slotkeeper.core.protocol.NodeConfig;
 import io.slotkeeper.core.protocol.NodeProblem;
 import io.slotkeeper.core.protocol.NodeRole;
-import io.slotkeeper.core.protocol.NodeView;
-import io.slotkeeper.core.protocol.Redundancy;
-import io.slotkeeper.core.protocol.Resumed;
+import io.slotkeeper.core.protocol.ReportedNodeState;
+import io.slotkeeper.core.protocol.ReplicaRequirement;
+import io.slotkeeper.core.protocol.ResumePoint;
 import io.slotkeeper.core.protocol.SyncGuard;
 import io.slotkeeper.resp.Keyspace;
 import java.util.ArrayList;
@@ -61,25 +61,25 @@ public final class NodeProbe {
     private NodeConfig config = NodeConfig.DEFAULTS;
     private boolean fenced;
     private boolean syncHeld;
-    private boolean asRequired;
+    private boolean hasRequiredSettings;
     /** Whether the node can start a full sync regardless of {@code repl-diskless-sync-delay}. */
-    private boolean feedsAtOnce;
+    private boolean ignoresSyncDelay;
 
     /**
      * Whether the node could have overwritten its replicas when the agent connected, and its full syncs have not been
      * blocked since.
      */
-    private boolean mayNeedHold;
+    private boolean mayNeedSyncBlock;
     /** Whether the command that blocks full syncs is in flight. */
-    private boolean holding;
+    private boolean syncBlockPending;
 
-    private String knownRun = "";
+    private String knownRunId = "";
     /**
      * Whether the process was a primary when first seen shortly after its start, and has not replicated any data since.
      */
-    private boolean holdsWhatItRead;
+    private boolean holdsStartupData;
     /** Whether the process has reported its identity on this connection. */
-    private boolean introduced;
+    private boolean identified;
 
     NodeProbe(NodeSettings settings, TopologyProbe topology) {
         this.settings = settings;
@@ -97,8 +97,8 @@ public final class NodeProbe {
     }
 
     /** Forgets the process identity, because a different process may reply on the new connection. */
-    void newConnection() {
-        introduced = false;
+    void onNewConnection() {
+        identified = false;
     }
 
     /** Returns the requests for a probe. Pass their replies to {@link #read}. */
@@ -118,7 +118,7 @@ public final class NodeProbe {
     /** Processes the replies to {@link #requests}. */
     ProbeOutcome read(List<NodeReply> replies) {
         for (NodeReply reply : replies) {
-            Optional<ProbeOutcome> refused = refusal(reply);
+            Optional<ProbeOutcome> refused = outcomeOfError(reply);
             if (refused.isPresent()) {
                 return refused.get();
             }
@@ -131,7 +131,7 @@ public final class NodeProbe {
     }
 
     /** Returns the node's reported state; empty before the first complete probe. */
-    Optional<NodeView> view() {
+    Optional<ReportedNodeState> view() {
         return topology.position().map(this::view);
     }
 
@@ -146,7 +146,7 @@ public final class NodeProbe {
     }
 
     /** Returns whether the topology may have changed since it was last read. */
-    boolean stale() {
+    boolean isStale() {
         return topology.isStale();
     }
 
@@ -156,23 +156,23 @@ public final class NodeProbe {
      *
      * <p>This applies to a managed primary that has just started, because its redis.conf may lack the boot guard.
      */
-    boolean claimHold() {
-        if (!mayNeedHold || !(config.noFailover() || settings.isInCharge())) {
+    boolean tryBeginSyncBlock() {
+        if (!mayNeedSyncBlock || !(config.noFailover() || settings.isManaged())) {
             return false;
         }
-        mayNeedHold = false;
-        holding = mayOverwriteReplicas() || hasInheritedGuard();
-        return holding;
+        mayNeedSyncBlock = false;
+        syncBlockPending = mayOverwriteReplicas() || hasInheritedGuard();
+        return syncBlockPending;
     }
 
     /**
      * Called when the node has replied to the command that blocks full syncs, or is lost. All earlier probes have been
      * answered by then.
      */
-    void holdEnded() {
-        syncHeld |= holding;
-        config = holding ? config.withSyncGuard(SyncGuard.UNVERIFIED) : config;
-        holding = false;
+    void onSyncBlockEnded() {
+        syncHeld |= syncBlockPending;
+        config = syncBlockPending ? config.withSyncGuard(SyncGuard.UNVERIFIED) : config;
+        syncBlockPending = false;
     }
 
     /**
@@ -180,7 +180,7 @@ public final class NodeProbe {
      * serve a full sync.
      */
     private boolean mayOverwriteReplicas() {
-        return start.isRecent() && replication.isPrimary() && (!syncHeld || feedsAtOnce) && topology.ownsKeys();
+        return start.isRecent() && replication.isPrimary() && (!syncHeld || ignoresSyncDelay) && topology.ownsKeys();
     }
 
     /**
@@ -207,13 +207,13 @@ public final class NodeProbe {
      * and 9.1.
      */
     boolean announcesAfterTransaction() {
-        return start.server().isValkey() && start.server().offers(Capability.ANNOUNCES_AFTER_TRANSACTION);
+        return start.server().isValkey() && start.server().supports(Capability.ANNOUNCES_AFTER_TRANSACTION);
     }
 
     /** Returns the process details that the node reported on this connection. */
-    Optional<NodeProcess.Introduction> introduction() {
-        return introduced && start.server().has("run_id")
-                ? Optional.of(new NodeProcess.Introduction(
+    Optional<NodeProcess.ProcessInfo> processInfo() {
+        return identified && start.server().has("run_id")
+                ? Optional.of(new NodeProcess.ProcessInfo(
                         start.server().text("run_id"),
                         start.server().number("process_id", 0),
                         (int) start.server().number("tcp_port", 0),
@@ -221,7 +221,7 @@ public final class NodeProbe {
                 : Optional.empty();
     }
 
-    private Optional<ProbeOutcome> refusal(NodeReply reply) {
+    private Optional<ProbeOutcome> outcomeOfError(NodeReply reply) {
         if (!reply.isError()) {
             return Optional.empty();
         }
@@ -246,13 +246,13 @@ public final class NodeProbe {
 
     private ProbeOutcome readAll(List<NodeReply> replies) {
         if (replies.size() > fullEnd) {
-            start.onGreeting(
+            start.onInitialProbe(
                     InfoReply.parse(replies.get(fullEnd).text()),
                     InfoReply.parse(replies.get(fullEnd + 1).text()));
-            introduced = true;
+            identified = true;
             unusable = serverProblem().or(() -> configProblem(replies));
         }
-        if (!introduced) {
+        if (!identified) {
             return ProbeOutcome.BUSY;
         }
         if (unusable.isPresent()) {
@@ -260,31 +260,31 @@ public final class NodeProbe {
         }
         replication = InfoReply.parse(replies.get(0).text());
         if (replies.size() > fullEnd) {
-            noteRole();
+            recordStartupRole();
         }
-        holdsWhatItRead &= !replication.hasCopied();
+        holdsStartupData &= !replication.hasReplicatedData();
         keys = Keyspace.parse(replies.get(1).text()).keys();
         topology.readLight(replies.subList(LIGHT.size(), lightEnd), replication);
         if (replies.size() >= fullEnd) {
-            Map<String, String> told = new HashMap<>();
-            settingsAmong(replies).forEach(reply -> told.putAll(reply.fields()));
-            topology.readFull(replies.subList(lightEnd, settingsStart), start.server(), told);
-            readConfig(told);
+            Map<String, String> reportedSettings = new HashMap<>();
+            settingsAmong(replies).forEach(reply -> reportedSettings.putAll(reply.fields()));
+            topology.readFull(replies.subList(lightEnd, settingsStart), start.server(), reportedSettings);
+            readConfig(reportedSettings);
         }
         if (replies.size() > fullEnd) {
-            mayNeedHold = mayOverwriteReplicas() || hasInheritedGuard();
-            noteProcess(replies.get(fullEnd + 2), replies.get(fullEnd + 3));
+            mayNeedSyncBlock = mayOverwriteReplicas() || hasInheritedGuard();
+            recordProcess(replies.get(fullEnd + 2), replies.get(fullEnd + 3));
         }
         Optional<NodeProblem> problem =
                 keys > 0 && replication.isPrimary() ? topology.problemOfData() : Optional.empty();
         return problem.isPresent() ? ProbeOutcome.unusable(problem.get(), true) : ProbeOutcome.UP;
     }
 
-    private void noteProcess(NodeReply logFile, NodeReply directory) {
-        if (process.filter(known -> known.runId().equals(knownRun)).isPresent()) {
+    private void recordProcess(NodeReply logFile, NodeReply directory) {
+        if (process.filter(known -> known.runId().equals(knownRunId)).isPresent()) {
             return;
         }
-        boolean guarded = fenced && syncHeld && !feedsAtOnce;
+        boolean guarded = fenced && syncHeld && !ignoresSyncDelay;
         BootGuard guard = guarded ? BootGuard.PRESENT : BootGuard.MISSING;
         process = Optional.of(ServerProcess.of(
                 start.server(),
@@ -297,37 +297,37 @@ public final class NodeProbe {
      * Records the role in which a new process started. A promoted replica also has a second replication ID, but lacks
      * none of that history.
      */
-    private void noteRole() {
+    private void recordStartupRole() {
 
-        if (!start.server().text("run_id").equals(knownRun)) {
-            knownRun = start.server().text("run_id");
-            holdsWhatItRead = start.isRecent() && replication.isPrimary();
+        if (!start.server().text("run_id").equals(knownRunId)) {
+            knownRunId = start.server().text("run_id");
+            holdsStartupData = start.isRecent() && replication.isPrimary();
         }
     }
 
-    private void readConfig(Map<String, String> told) {
-        String minReplicas = told.getOrDefault(FenceValue.SETTING, "");
-        String maxLag = told.getOrDefault(NodeSettings.MAX_LAG, "");
+    private void readConfig(Map<String, String> reportedSettings) {
+        String minReplicas = reportedSettings.getOrDefault(FenceValue.SETTING, "");
+        String maxLag = reportedSettings.getOrDefault(NodeSettings.MAX_LAG, "");
         fenced = FenceValue.isFence(minReplicas) && !NodeSettings.isOff(maxLag);
-        settings.noteMinReplicas(minReplicas);
-        settings.noteMaxLag(maxLag);
-        told.put(FenceValue.SETTING, Integer.toString(settings.requiredReplicas()));
-        settings.nodeTimeout().ifPresent(counts -> told.put(NodeSettings.NODE_TIMEOUT, counts));
-        config = NodeConfig.of(told);
-        asRequired = NodeConfig.areAsRequired(told);
-        if (asRequired) {
-            settings.inCharge(true);
+        settings.recordMinReplicas(minReplicas);
+        settings.recordMaxLag(maxLag);
+        reportedSettings.put(FenceValue.SETTING, Integer.toString(settings.requiredReplicas()));
+        settings.nodeTimeout().ifPresent(regularTimeout -> reportedSettings.put(NodeSettings.NODE_TIMEOUT, regularTimeout));
+        config = NodeConfig.of(reportedSettings);
+        hasRequiredSettings = NodeConfig.areAsRequired(reportedSettings);
+        if (hasRequiredSettings) {
+            settings.managed(true);
         }
         syncHeld = SyncGuard.of(config.syncDelaySeconds()).awaitsLeader();
-        feedsAtOnce = !config.disklessSync()
-                || !told.getOrDefault(NodeSettings.SYNC_AT_ONCE, "0").equals("0");
+        ignoresSyncDelay = !config.disklessSync()
+                || !reportedSettings.getOrDefault(NodeSettings.SYNC_MAX_REPLICAS, "0").equals("0");
     }
 
     private Optional<NodeProblem> serverProblem() {
         if (!start.server().has("redis_version") || !start.server().has("run_id")) {
             return Optional.of(NodeProblem.NOT_REDIS);
         }
-        return start.server().offers(Capability.FENCES_SCRIPTS)
+        return start.server().supports(Capability.FENCES_SCRIPTS)
                 ? Optional.empty()
                 : Optional.of(NodeProblem.UNSUPPORTED_VERSION);
     }
@@ -347,8 +347,8 @@ public final class NodeProbe {
         return topology.problemOfSettings(replies.get(fullEnd - 1));
     }
 
-    private Resumed resumed() {
-        return holdsWhatItRead ? replication.resumed() : Resumed.UNKNOWN;
+    private ResumePoint resumed() {
+        return holdsStartupData ? replication.resumed() : ResumePoint.UNKNOWN;
     }
 
     /**
@@ -356,16 +356,16 @@ public final class NodeProbe {
      * even if it holds data.
      */
     private long offset() {
-        boolean forgets = keys > 0
+        boolean offsetWasReset = keys > 0
                 && replication.ownOffset() > replication.offset()
                 && start.server().has("redis_version")
-                && !start.server().offers(Capability.KEEPS_REPLICA_OFFSET);
-        return forgets ? replication.ownOffset() : replication.offset();
+                && !start.server().supports(Capability.KEEPS_REPLICA_OFFSET);
+        return offsetWasReset ? replication.ownOffset() : replication.offset();
     }
 
-    private NodeView view(TopologyProbe.Position self) {
+    private ReportedNodeState view(TopologyProbe.Position self) {
         boolean primary = replication.isPrimary();
-        return new NodeView(
+        return new ReportedNodeState(
                 self.id(),
                 start.server().text("run_id"),
                 start.server().text("redis_version"),
@@ -380,13 +380,13 @@ public final class NodeProbe {
                 self.slots(),
                 self.viewDigest(),
                 self.knownNodes(),
-                self.looseEnds(),
+                self.anomalies(),
                 topology.isServing(),
                 fenced,
-                syncHeld || holding,
-                settings.isConfigured(start.server().text("run_id")) && asRequired,
-                holding ? config.withSyncGuard(SyncGuard.UNVERIFIED) : config,
-                new Redundancy(settings.requiredReplicas(), replication.replicasInTime()),
+                syncHeld || syncBlockPending,
+                settings.isConfigured(start.server().text("run_id")) && hasRequiredSettings,
+                syncBlockPending ? config.withSyncGuard(SyncGuard.UNVERIFIED) : config,
+                new ReplicaRequirement(settings.requiredReplicas(), replication.goodReplicas()),
                 resumed());
     }
 }

@@ -27,30 +27,30 @@ public final class NodeSettings {
     /** The seconds for which a primary waits for more replicas before it starts a full sync. */
     public static final String SYNC_DELAY = SyncGuard.SETTING;
     /** The number of waiting replicas that ends the sync delay early; 0 disables this. Available since Redis 7.0. */
-    public static final String SYNC_AT_ONCE = "repl-diskless-sync-max-replicas";
+    public static final String SYNC_MAX_REPLICAS = "repl-diskless-sync-max-replicas";
 
     private static final Pattern NUMBER = Pattern.compile("[0-9]{1,9}");
 
-    private final Map<String, String> former = new LinkedHashMap<>();
-    private String formerMinReplicas = "0";
+    private final Map<String, String> originalValues = new LinkedHashMap<>();
+    private String unfencedMinReplicas = "0";
     /** Holds the Redis default until the node reports its own value. */
     private String maxLag = "10";
 
-    private Optional<String> configuredRun = Optional.empty();
+    private Optional<String> configuredRunId = Optional.empty();
     private Optional<String> nodeTimeout = Optional.empty();
-    private boolean inCharge;
+    private boolean managed;
 
     /**
      * Returns whether the node is managed: one of its processes has had a lease or all required settings, and the node
      * has not been released since.
      */
-    public boolean isInCharge() {
-        return inCharge;
+    public boolean isManaged() {
+        return managed;
     }
 
     /** Marks the node as managed or released. */
-    public void inCharge(boolean yes) {
-        inCharge = yes;
+    public void managed(boolean value) {
+        managed = value;
     }
 
     /** Returns the regular node timeout while the node temporarily uses a shorter one; empty otherwise. */
@@ -62,8 +62,8 @@ public final class NodeSettings {
      * Records the regular node timeout while it is temporarily shortened. An empty value means that it has been
      * restored.
      */
-    public void nodeTimeout(Optional<String> counts) {
-        nodeTimeout = counts;
+    public void nodeTimeout(Optional<String> regularTimeout) {
+        nodeTimeout = regularTimeout;
     }
 
     /** Returns whether this value of {@code min-replicas-max-lag} disables {@code min-replicas-to-write}. */
@@ -75,7 +75,7 @@ public final class NodeSettings {
      * Records the node's {@code min-replicas-max-lag}. A value that would disable fencing is overwritten by the first
      * fence.
      */
-    public void noteMaxLag(String value) {
+    public void recordMaxLag(String value) {
         if (isOff(value)) {
             remember(MAX_LAG, value);
         } else if (NUMBER.matcher(value).matches()) {
@@ -90,66 +90,66 @@ public final class NodeSettings {
 
     /** Returns the requests that make the node reject writes. */
     public List<Request> fence() {
-        return List.of(NodeRequests.configSet(MAX_LAG, maxLag), NodeRequests.configSet(MIN_REPLICAS, fenced()));
+        return List.of(NodeRequests.configSet(MAX_LAG, maxLag), NodeRequests.configSet(MIN_REPLICAS, fencedValue()));
     }
 
     /** Saves a setting's original value before its first change. */
     public void remember(String name, String value) {
-        former.putIfAbsent(name, value);
+        originalValues.putIfAbsent(name, value);
     }
 
     /** Returns the original values of all changed settings. */
-    public Map<String, String> former() {
-        return Map.copyOf(former);
+    public Map<String, String> originalValues() {
+        return Map.copyOf(originalValues);
     }
 
     /** Clears all state after the original values have been restored. */
-    public void forget() {
-        former.clear();
-        inCharge = false;
-        configuredRun = Optional.empty();
+    public void clear() {
+        originalValues.clear();
+        managed = false;
+        configuredRunId = Optional.empty();
     }
 
     /**
      * Returns the {@code min-replicas-to-write} value that fences the node. The value encodes the previous one, so any
      * reader can recover it.
      */
-    public String fenced() {
+    public String fencedValue() {
         return FenceValue.over(requiredReplicas());
     }
 
     /** Returns the {@code min-replicas-to-write} value that lifts the fence. */
-    public String unfenced() {
-        return formerMinReplicas;
+    public String unfencedValue() {
+        return unfencedMinReplicas;
     }
 
     /** Returns the number of replicas that every write needs, ignoring any fence. */
     public int requiredReplicas() {
-        return Integer.parseInt(formerMinReplicas);
+        return Integer.parseInt(unfencedMinReplicas);
     }
 
     /** Changes the number of replicas that every write needs. */
     public void requireReplicas(int replicas) {
-        remember(MIN_REPLICAS, formerMinReplicas);
-        formerMinReplicas = Integer.toString(replicas);
+        remember(MIN_REPLICAS, unfencedMinReplicas);
+        unfencedMinReplicas = Integer.toString(replicas);
     }
 
     /** Records the node's {@code min-replicas-to-write}. For a fence value, records the value that it encodes. */
-    public void noteMinReplicas(String value) {
+    public void recordMinReplicas(String value) {
         if (FenceValue.isFence(value)) {
-            formerMinReplicas = Integer.toString(FenceValue.requiredReplicas(value));
+            unfencedMinReplicas = Integer.toString(FenceValue.requiredReplicas(value));
         } else if (NUMBER.matcher(value).matches()) {
-            formerMinReplicas = value;
+            unfencedMinReplicas = value;
         }
     }
 
     /** Records that the process with this run ID has all required settings. */
-    public void configured(String runId) {
-        configuredRun = Optional.of(runId);
+    public void markConfigured(String runId) {
+        configuredRunId = Optional.of(runId);
     }
 
     /** Returns whether the process with this run ID has all required settings. */
     public boolean isConfigured(String runId) {
-        return configuredRun.filter(runId::equals).isPresent();
+        return configuredRunId.filter(runId::equals).isPresent();
     }
 }

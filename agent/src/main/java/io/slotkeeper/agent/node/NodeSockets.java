@@ -17,17 +17,17 @@ import java.util.concurrent.TimeUnit;
  */
 public final class NodeSockets {
     /** The TLS handshake timeout. A hung node never completes the handshake. */
-    private static final int HANDSHAKE_MILLIS = 1500;
+    private static final int HANDSHAKE_TIMEOUT_MILLIS = 1500;
 
     /** The default connect timeout, which suits a network on which a failover takes a second. */
-    private static final int CONNECT_MILLIS = 500;
+    private static final int CONNECT_TIMEOUT_MILLIS = 500;
 
     private final NetClient client;
     private final boolean encrypted;
 
     /** Creates the instance with a connect timeout of 500 ms. Opens no connection. */
     public NodeSockets(Vertx vertx, Optional<RedisTls> tls) {
-        this(vertx, tls, CONNECT_MILLIS);
+        this(vertx, tls, CONNECT_TIMEOUT_MILLIS);
     }
 
     /** Creates the instance with the given connect timeout. Opens no connection. */
@@ -36,7 +36,7 @@ public final class NodeSockets {
         // Discard unsent data on close. Otherwise the kernel keeps retransmitting, and a recovered network could
         // deliver a minute-old EXEC.
         options.setSoLinger(0);
-        options.setSslHandshakeTimeout(HANDSHAKE_MILLIS).setSslHandshakeTimeoutUnit(TimeUnit.MILLISECONDS);
+        options.setSslHandshakeTimeout(HANDSHAKE_TIMEOUT_MILLIS).setSslHandshakeTimeoutUnit(TimeUnit.MILLISECONDS);
         this.client =
                 vertx.createNetClient(tls.map(files -> files.secure(options)).orElse(options));
         this.encrypted = tls.isPresent();

@@ -1,7 +1,7 @@
 package io.slotkeeper.agent.node;
 
 import io.slotkeeper.core.protocol.NodeProblem;
-import io.slotkeeper.core.protocol.NodeView;
+import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.slotkeeper.core.protocol.ProcessState;
 import java.util.Optional;
 
@@ -16,4 +16,4 @@ import java.util.Optional;
  * @param view the state that the node last reported
  */
 public record NodeState(
-        ProcessState process, long downMicros, long silentMicros, NodeProblem problem, Optional<NodeView> view) {}
+        ProcessState process, long downMicros, long silentMicros, NodeProblem problem, Optional<ReportedNodeState> view) {}

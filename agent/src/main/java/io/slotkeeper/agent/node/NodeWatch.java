@@ -2,10 +2,10 @@ package io.slotkeeper.agent.node;
 
 import io.slotkeeper.agent.AgentOptions;
 import io.slotkeeper.agent.AgentTiming;
-import io.slotkeeper.agent.process.Life;
+import io.slotkeeper.agent.process.ProcessLiveness;
 import io.slotkeeper.agent.process.NodeProcess;
 import io.slotkeeper.core.protocol.NodeProblem;
-import io.slotkeeper.core.protocol.NodeView;
+import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.slotkeeper.core.protocol.ProcessState;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -36,28 +36,28 @@ import org.slf4j.LoggerFactory;
  */
 public final class NodeWatch implements NodeConnection.Listener, WatchedNode {
     private static final Logger LOG = LoggerFactory.getLogger(NodeWatch.class);
-    private static final long FULL_PROBE_NANOS = 1_000_000_000;
+    private static final long FULL_PROBE_INTERVAL_NANOS = 1_000_000_000;
     /**
      * A connection that is silent for this many times {@code hang-after} is replaced, because the network may have
      * dropped it.
      */
     private static final int REPLACE_AFTER_HANGS = 15;
     /** The time to serialize or restore the largest value that Redis accepts, on a busy machine. */
-    public static final long LONGEST_VALUE_MILLIS = 60_000;
+    public static final long LARGEST_VALUE_MILLIS = 60_000;
 
     /** An agent that misses this many heartbeats counts as having been stalled. */
-    private static final int STANDSTILL_HEARTBEATS = 5;
+    private static final int STALL_HEARTBEATS = 5;
 
     /** Receives the watch's events on the agent's event loop. */
     public interface Listener {
         /** Called when the node's state may have changed. */
-        void stateRead();
+        void onStateRead();
 
         /** Called when a connection to the node has been established. */
-        void connected();
+        void onNodeConnected();
 
         /** Called with the round-trip time of each answered probe. */
-        void probeAnswered(long nanos);
+        void onProbeAnswered(long nanos);
     }
 
     private final Vertx vertx;
@@ -68,34 +68,34 @@ public final class NodeWatch implements NodeConnection.Listener, WatchedNode {
     private final SyncGuardKeeper syncGuard;
     private final ShutdownFence shutdown;
     private final NodeProcess osProcess;
-    private final EndWatch end;
+    private final ProcessExitWatch exitWatch;
     private final Listener listener;
-    private final Deque<Long> openProbes = new ArrayDeque<>();
-    private final Silence silence;
+    private final Deque<Long> pendingProbes = new ArrayDeque<>();
+    private final SilenceTracker silence;
     private final ProblemLog problems;
     private ProcessState process = ProcessState.UNKNOWN;
 
-    private Optional<NodeView> view = Optional.empty();
+    private Optional<ReportedNodeState> view = Optional.empty();
     private Optional<Long> brokenAt = Optional.empty();
 
     /** The time at which the most recently completed probe was sent. */
-    private long lastAskedAt;
+    private long lastProbeSentAt;
 
     private long fullProbeAt;
     /**
      * The time at which an empty node's view of the cluster last changed. Such a node is joining, and a light probe
      * would miss the changes that follow.
      */
-    private long unsettledAt = System.nanoTime();
+    private long viewChangedAt = System.nanoTime();
 
-    private long nextLook = -1;
-    private long excusedUntil = System.nanoTime();
+    private long earlyProbeTimer = -1;
+    private long silenceAllowedUntil = System.nanoTime();
     /** Whether the node has answered any probe on this connection. */
     private boolean answered;
     /** Whether the node has answered a complete probe on this connection, so that its process is identified. */
-    private boolean greeted;
+    private boolean identified;
     /** Whether the last probe was answered completely, so that the view is current. */
-    private boolean complete;
+    private boolean viewFresh;
 
     public NodeWatch(
             Vertx vertx,
@@ -108,13 +108,13 @@ public final class NodeWatch implements NodeConnection.Listener, WatchedNode {
         this.options = options;
         this.timing = options.timing();
         this.listener = listener;
-        this.silence = new Silence(STANDSTILL_HEARTBEATS * timing.heartbeat().toNanos(), System.nanoTime());
+        this.silence = new SilenceTracker(STALL_HEARTBEATS * timing.heartbeat().toNanos(), System.nanoTime());
         this.problems = new ProblemLog(vertx, options.redis());
         this.probe = new NodeProbe(settings, topology);
         this.syncGuard = new SyncGuardKeeper(this, options.redis());
-        this.osProcess = new NodeProcess(vertx, options.timing(), this::alarmed);
+        this.osProcess = new NodeProcess(vertx, options.timing(), this::onExitAlarm);
         this.shutdown = new ShutdownFence(this, settings, fence, osProcess, probe::process);
-        this.end = new EndWatch(vertx, shutdown::life, this::died);
+        this.exitWatch = new ProcessExitWatch(vertx, shutdown::checkLiveness, this::onProcessExit);
         this.connection = new NodeConnection(vertx, options.redis(), options.tls(), timing, this);
     }
 
@@ -133,40 +133,40 @@ public final class NodeWatch implements NodeConnection.Listener, WatchedNode {
     public NodeState state() {
         long now = System.nanoTime();
         long silent = silentNanos(now);
-        if (end.isEnding(now)) {
-            long down = Math.max(silent, end.nanosSinceLook(now));
+        if (exitWatch.isExiting(now)) {
+            long down = Math.max(silent, exitWatch.nanosSinceCheck(now));
             return new NodeState(ProcessState.GONE, Math.max(1, down / 1000), silent / 1000, problems.problem(), view);
         }
         boolean hangs = silent >= timing.hangAfter().toNanos();
         return new NodeState(
-                hangs ? judge(silent, now) : process,
+                hangs ? classifySilence(silent, now) : process,
                 brokenAt.map(at -> Math.max(1, (now - at) / 1000)).orElse(0L),
                 silent / 1000,
                 problems.problem(),
                 view);
     }
 
-    private ProcessState judge(long silent, long now) {
-        boolean excused = now - excusedUntil < 0 || (silent < LONGEST_VALUE_MILLIS * 1_000_000 && probe.isImporting());
-        return osProcess.judge(silent, excused);
+    private ProcessState classifySilence(long silent, long now) {
+        boolean silenceAllowed = now - silenceAllowedUntil < 0 || (silent < LARGEST_VALUE_MILLIS * 1_000_000 && probe.isImporting());
+        return osProcess.classifySilence(silent, silenceAllowed);
     }
 
     /**
      * Allows the node to be silent for the given time because it runs a long command. Until then it counts as busy
      * rather than hung, unless its process is stuck.
      */
-    public void excuse(long millis) {
-        excusedUntil = System.nanoTime() + millis * 1_000_000;
+    public void allowSilence(long millis) {
+        silenceAllowedUntil = System.nanoTime() + millis * 1_000_000;
     }
 
-    /** Ends the period started by {@link #excuse}. */
-    public void expectAnswers() {
-        excusedUntil = System.nanoTime();
+    /** Ends the period started by {@link #allowSilence}. */
+    public void endAllowedSilence() {
+        silenceAllowedUntil = System.nanoTime();
     }
 
     @Override
     public boolean isViewFresh() {
-        return complete;
+        return viewFresh;
     }
 
     @Override
@@ -187,9 +187,9 @@ public final class NodeWatch implements NodeConnection.Listener, WatchedNode {
      */
     public Future<Void> tick() {
         long now = System.nanoTime();
-        silence.awake(now);
-        if (!openProbes.isEmpty()) {
-            end.look(now);
+        silence.markRunning(now);
+        if (!pendingProbes.isEmpty()) {
+            exitWatch.checkProcess(now);
             replaceIfDead(now);
             watchProcess(now);
             return Future.succeededFuture();
@@ -199,55 +199,55 @@ public final class NodeWatch implements NodeConnection.Listener, WatchedNode {
                         && now - fullProbeAt < timing.retry().toNanos())) {
             return Future.succeededFuture();
         }
-        Future<Void> done = greeted && problems.problem() == NodeProblem.NONE ? ask(depth(now)) : greet();
-        end.expect(done);
+        Future<Void> done = identified && problems.problem() == NodeProblem.NONE ? sendProbe(depth(now)) : sendInitialProbe();
+        exitWatch.checkUnlessAnswered(done);
         // Ignore the failure: onDisconnected() handles a lost connection, and the next heartbeat reports it.
         return done.otherwiseEmpty();
     }
 
     @Override
     public Future<Void> refresh() {
-        return ask(NodeProbe.Depth.FULL);
+        return sendProbe(NodeProbe.Depth.FULL);
     }
 
     @Override
-    public Future<List<NodeReply>> runAndRead(List<Request> commands) {
+    public Future<List<NodeReply>> runAndRefresh(List<Request> commands) {
         Future<List<NodeReply>> done = connection.run(commands);
-        return timed(probe.requests(NodeProbe.Depth.FULL)).compose(answers -> {
-            take(answers);
+        return runTimed(probe.requests(NodeProbe.Depth.FULL)).compose(answers -> {
+            processReplies(answers);
             return done;
         });
     }
 
-    private ProbeOutcome take(List<NodeReply> probeReplies) {
+    private ProbeOutcome processReplies(List<NodeReply> probeReplies) {
         ProbeOutcome outcome = probe.read(probeReplies);
         process = outcome.process();
         if (process == ProcessState.LOADING) {
-            lookAgainSoon();
+            scheduleEarlyProbe();
         }
-        complete = outcome.complete();
+        viewFresh = outcome.complete();
         brokenAt = Optional.empty();
         answered = true;
         if (probeReplies.stream().anyMatch(reply -> reply.isError("BUSY"))) {
-            silence.putOff(lastAskedAt);
+            silence.onBusyReply(lastProbeSentAt);
             watchProcess(System.nanoTime());
         } else {
-            silence.noLongerPutOff();
-            osProcess.answered();
+            silence.clearBusy();
+            osProcess.onReply();
         }
         if (outcome.complete()) {
-            if (probe.claimHold()) {
-                syncGuard.markUnverified().onComplete(answered -> probe.holdEnded());
+            if (probe.tryBeginSyncBlock()) {
+                syncGuard.markUnverified().onComplete(answered -> probe.onSyncBlockEnded());
             }
-            Optional<Long> digest = view.map(NodeView::viewDigest);
+            Optional<Long> digest = view.map(ReportedNodeState::viewDigest);
             view = probe.view();
             if (view.filter(now -> now.keys() == 0 && !digest.equals(Optional.of(now.viewDigest())))
                     .isPresent()) {
-                unsettledAt = System.nanoTime();
+                viewChangedAt = System.nanoTime();
             }
         }
         problems.onProblem(outcome.problem());
-        listener.stateRead();
+        listener.onStateRead();
         // Run this after the listener, which restores a fence that was lifted manually.
         if (outcome.complete() && probe.isFull(probeReplies)) {
             view.ifPresent(fresh -> syncGuard.onView(fresh, probe.isSyncRequested()));
@@ -256,9 +256,9 @@ public final class NodeWatch implements NodeConnection.Listener, WatchedNode {
     }
 
     /** Schedules an early probe, so that the end of loading is detected without waiting for the next heartbeat. */
-    private void lookAgainSoon() {
-        vertx.cancelTimer(nextLook);
-        nextLook = vertx.setTimer(timing.reconnect().toMillis(), due -> tick());
+    private void scheduleEarlyProbe() {
+        vertx.cancelTimer(earlyProbeTimer);
+        earlyProbeTimer = vertx.setTimer(timing.reconnect().toMillis(), due -> tick());
     }
 
     @Override
@@ -267,29 +267,29 @@ public final class NodeWatch implements NodeConnection.Listener, WatchedNode {
     }
 
     @Override
-    public void connected() {
-        listener.connected();
-        end.connected();
-        silence.ended();
+    public void onConnected() {
+        listener.onNodeConnected();
+        exitWatch.onConnected();
+        silence.onSilenceEnded();
         problems.onConnected();
         process = ProcessState.UNKNOWN;
         answered = false;
-        greeted = false;
-        complete = false;
-        probe.newConnection();
+        identified = false;
+        viewFresh = false;
+        probe.onNewConnection();
         // If the connection breaks, onDisconnected() handles that.
-        greet().onSuccess(done -> LOG.debug("The node at {} is responding", options.redis()));
+        sendInitialProbe().onSuccess(done -> LOG.debug("The node at {} is responding", options.redis()));
     }
 
     @Override
     public boolean isKnownDead() {
-        return end.isEnding(System.nanoTime());
+        return exitWatch.isExiting(System.nanoTime());
     }
 
     @Override
-    public void broken() {
-        end.disconnected();
-        silence.noLongerPutOff();
+    public void onDisconnected() {
+        exitWatch.onDisconnected();
+        silence.clearBusy();
         process = ProcessState.UNKNOWN;
         if (brokenAt.isEmpty()) {
             brokenAt = Optional.of(System.nanoTime());
@@ -301,10 +301,10 @@ public final class NodeWatch implements NodeConnection.Listener, WatchedNode {
     }
 
     @Override
-    public void failed(ConnectFailure failure, Throwable cause) {
+    public void onConnectFailed(ConnectFailure failure, Throwable cause) {
         process = failure == ConnectFailure.REFUSED ? ProcessState.GONE : ProcessState.UNKNOWN;
         if (failure != ConnectFailure.NO_ANSWER && failure != ConnectFailure.OTHER) {
-            silence.ended();
+            silence.onSilenceEnded();
         }
         if (brokenAt.isEmpty()) {
             brokenAt = Optional.of(System.nanoTime());
@@ -315,33 +315,33 @@ public final class NodeWatch implements NodeConnection.Listener, WatchedNode {
         if (failure == ConnectFailure.GARBAGE && view.isEmpty()) {
             problems.onProblem(NodeProblem.NOT_REDIS);
         }
-        listener.stateRead();
+        listener.onStateRead();
         problems.onConnectFailed(failure, cause);
     }
 
-    private Future<Void> greet() {
+    private Future<Void> sendInitialProbe() {
         List<Request> requests = new ArrayList<>();
         NodeRequests.login(options.credentials()).ifPresent(requests::add);
         int skip = requests.size();
         requests.addAll(probe.requests(NodeProbe.Depth.CONNECT));
-        return timed(requests).map(replies -> {
-            greeted = take(replies.subList(skip, replies.size())).complete();
-            probe.introduction().ifPresent(osProcess::introduced);
-            view.filter(fresh -> greeted).map(NodeView::runId).ifPresent(end::greeted);
+        return runTimed(requests).map(replies -> {
+            identified = processReplies(replies.subList(skip, replies.size())).complete();
+            probe.processInfo().ifPresent(osProcess::identify);
+            view.filter(fresh -> identified).map(ReportedNodeState::runId).ifPresent(exitWatch::onIdentified);
             return null;
         });
     }
 
-    private Future<Void> ask(NodeProbe.Depth depth) {
-        return timed(probe.requests(depth)).compose(replies -> {
-            take(replies);
-            return depth == NodeProbe.Depth.LIGHT && probe.stale()
-                    ? ask(NodeProbe.Depth.FULL)
+    private Future<Void> sendProbe(NodeProbe.Depth depth) {
+        return runTimed(probe.requests(depth)).compose(replies -> {
+            processReplies(replies);
+            return depth == NodeProbe.Depth.LIGHT && probe.isStale()
+                    ? sendProbe(NodeProbe.Depth.FULL)
                     : Future.succeededFuture();
         });
     }
 
-    private Future<List<NodeReply>> timed(List<Request> requests) {
+    private Future<List<NodeReply>> runTimed(List<Request> requests) {
         long start = System.nanoTime();
         if (requests.size() > probe.requests(NodeProbe.Depth.LIGHT).size()) {
             fullProbeAt = start;
@@ -349,23 +349,23 @@ public final class NodeWatch implements NodeConnection.Listener, WatchedNode {
         if (!connection.isOpen()) {
             return connection.run(requests);
         }
-        openProbes.addLast(start);
+        pendingProbes.addLast(start);
         return connection.run(requests).onComplete(result -> {
-            lastAskedAt = openProbes.removeFirst();
+            lastProbeSentAt = pendingProbes.removeFirst();
             if (result.succeeded()) {
-                listener.probeAnswered(System.nanoTime() - start);
+                listener.onProbeAnswered(System.nanoTime() - start);
             }
         });
     }
 
     private NodeProbe.Depth depth(long now) {
-        boolean full = now - fullProbeAt >= FULL_PROBE_NANOS || now - unsettledAt < FULL_PROBE_NANOS;
+        boolean full = now - fullProbeAt >= FULL_PROBE_INTERVAL_NANOS || now - viewChangedAt < FULL_PROBE_INTERVAL_NANOS;
         return full ? NodeProbe.Depth.FULL : NodeProbe.Depth.LIGHT;
     }
 
     private void watchProcess(long now) {
         if (silentNanos(now) > timing.hangAfter().toNanos() / 4) {
-            osProcess.watch();
+            osProcess.sampleState();
         }
     }
 
@@ -380,27 +380,27 @@ public final class NodeWatch implements NodeConnection.Listener, WatchedNode {
     }
 
     private long silentNanos(long now) {
-        long since = silence.since(openProbes.isEmpty() ? connection.connectingSince() : openProbes.getFirst());
-        return since == 0 ? 0 : silence.nanos(since, now);
+        long since = silence.silentSince(pendingProbes.isEmpty() ? connection.connectingSince() : pendingProbes.getFirst());
+        return since == 0 ? 0 : silence.measureNanos(since, now);
     }
 
-    private void alarmed(NodeProcess.Look look) {
-        end.seen(look);
+    private void onExitAlarm(NodeProcess.LivenessCheck check) {
+        exitWatch.onCheckResult(check);
     }
 
-    private void died(Life life) {
-        if (life == Life.ENDED) {
-            connection.orphaned();
+    private void onProcessExit(ProcessLiveness liveness) {
+        if (liveness == ProcessLiveness.EXITED) {
+            connection.onProcessExited();
         } else {
-            listener.stateRead();
+            listener.onStateRead();
         }
     }
 
     private void replaceIfDead(long now) {
-        if (!silence.isPutOff()
-                && !end.isEnding(now)
+        if (!silence.isBusy()
+                && !exitWatch.isExiting(now)
                 && silentNanos(now) > REPLACE_AFTER_HANGS * timing.hangAfter().toNanos()) {
-            silence.abandoned(openProbes.getFirst());
+            silence.onConnectionDropped(pendingProbes.getFirst());
             connection.replace();
         }
     }

@@ -27,20 +27,20 @@ final class Pipeline implements NodeCommands {
     private static final int WRITE_BYTES = 16 * 1024;
 
     /** The size limit of a bulk reply. The receiver copies the reply, and running out of heap terminates the agent. */
-    private static final long LONGEST_TEXT = Runtime.getRuntime().maxMemory() / 3;
+    private static final long MAX_BULK_BYTES = Runtime.getRuntime().maxMemory() / 3;
 
     private final Thread eventLoop = Thread.currentThread();
     private final Context context = Vertx.currentContext();
     private final NetSocket socket;
     private final RedisAddress address;
-    private final ReplyDecoder decoder = new ReplyDecoder(LONGEST_TEXT, this::keptBytes, this::answered);
+    private final ReplyDecoder decoder = new ReplyDecoder(MAX_BULK_BYTES, this::keptBytes, this::onReply);
     private final Deque<Batch> unanswered = new ArrayDeque<>();
-    private Runnable ended = () -> {};
-    private boolean over;
+    private Runnable closeCallback = () -> {};
+    private boolean terminated;
 
     /** Commands that were sent together. */
     private static final class Batch {
-        /** The reply size limit of each command; see {@link Request#keeping}. */
+        /** The reply size limit of each command; see {@link Request#truncateReplyAfter}. */
         final long[] keptBytes;
 
         final List<NodeReply> replies;
@@ -55,14 +55,14 @@ final class Pipeline implements NodeCommands {
     Pipeline(NetSocket socket, RedisAddress address) {
         this.socket = socket;
         this.address = address;
-        socket.handler(this::received);
-        socket.exceptionHandler(this::end);
-        socket.closeHandler(closed -> end(null));
+        socket.handler(this::onData);
+        socket.exceptionHandler(this::terminate);
+        socket.closeHandler(closed -> terminate(null));
     }
 
     /** Sets the callback that runs once, after the connection has closed and all pending requests have failed. */
-    void onEnd(Runnable then) {
-        ended = then;
+    void onClose(Runnable callback) {
+        closeCallback = callback;
     }
 
     @Override
@@ -71,9 +71,9 @@ final class Pipeline implements NodeCommands {
             // Switch to the event loop. Otherwise commands could be written in a different order than they are queued,
             // and get each other's replies.
             return Future.future(
-                    replies -> context.runOnContext(there -> run(requests).onComplete(replies)));
+                    replies -> context.runOnContext(onEventLoop -> run(requests).onComplete(replies)));
         }
-        if (over) {
+        if (terminated) {
             return Future.failedFuture(NodeLostException.unconnected(address));
         }
         if (requests.isEmpty()) {
@@ -94,7 +94,7 @@ final class Pipeline implements NodeCommands {
     /** Appends a request in chunks, because the key names of one command may take megabytes. */
     private void append(Request request, RespWriter out) {
         RespWriter words = request.words();
-        out.begin(request.size());
+        out.arrayHeader(request.size());
         for (int from = 0; from < words.length(); from += WRITE_BYTES) {
             if (out.length() >= WRITE_BYTES) {
                 write(out);
@@ -109,13 +109,13 @@ final class Pipeline implements NodeCommands {
         out.clear();
     }
 
-    private void received(Buffer chunk) {
+    private void onData(Buffer chunk) {
         try {
-            if (!over) {
+            if (!terminated) {
                 decoder.read(chunk.getBytes());
             }
         } catch (ProtocolException e) {
-            end(e);
+            terminate(e);
         }
     }
 
@@ -124,10 +124,10 @@ final class Pipeline implements NodeCommands {
         return batch == null ? 0 : batch.keptBytes[batch.replies.size()];
     }
 
-    private void answered(NodeReply reply) {
+    private void onReply(NodeReply reply) {
         Batch batch = unanswered.peek();
         if (batch == null) {
-            end(new ProtocolException("the server sent a reply without a request"));
+            terminate(new ProtocolException("the server sent a reply without a request"));
             return;
         }
         batch.replies.add(reply);
@@ -141,16 +141,16 @@ final class Pipeline implements NodeCommands {
      *
      * @param cause null if the connection was closed without an error
      */
-    private void end(Throwable cause) {
-        if (over) {
+    private void terminate(Throwable cause) {
+        if (terminated) {
             return;
         }
-        over = true;
+        terminated = true;
         socket.close();
         while (!unanswered.isEmpty()) {
             complete(unanswered.remove(), NodeLostException.broken(address, cause));
         }
-        ended.run();
+        closeCallback.run();
     }
 
     /**

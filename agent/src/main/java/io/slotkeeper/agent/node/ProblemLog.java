@@ -31,7 +31,7 @@ final class ProblemLog {
             // Log after a delay, because a failover has priority.
             vertx.setTimer(
                     NodeConnection.FAILOVER_MILLIS,
-                    calm -> LOG.info("The node at {} cannot be reached ({}): {}", address, current, reason(cause)));
+                    timerId -> LOG.info("The node at {} cannot be reached ({}): {}", address, current, reason(cause)));
         }
     }
 

@@ -5,16 +5,16 @@ final class ProcessStart {
     private static final long RECENT_SECONDS = 60;
 
     private InfoReply server = InfoReply.parse("");
-    private boolean replacesOther;
-    private boolean untouched;
+    private boolean restarted;
+    private boolean configUnchanged;
 
     /** Processes {@code INFO server} and {@code INFO commandstats} from a new connection. */
-    void onGreeting(InfoReply current, InfoReply commandStats) {
+    void onInitialProbe(InfoReply current, InfoReply commandStats) {
         String before = server.text("run_id");
-        replacesOther = !before.isEmpty() && !before.equals(current.text("run_id"));
+        restarted = !before.isEmpty() && !before.equals(current.text("run_id"));
         server = current;
         // Redis 6.2 does not count subcommands, and its CONFIG counter includes the agent's own CONFIG GET calls.
-        untouched = commandStats.has("cmdstat_config|get")
+        configUnchanged = commandStats.has("cmdstat_config|get")
                 && !commandStats.has("cmdstat_config|set")
                 && !commandStats.has("cmdstat_config|resetstat");
     }
@@ -25,11 +25,11 @@ final class ProcessStart {
     }
 
     boolean isRecent() {
-        return replacesOther || server.number("uptime_in_seconds", Long.MAX_VALUE) < RECENT_SECONDS;
+        return restarted || server.number("uptime_in_seconds", Long.MAX_VALUE) < RECENT_SECONDS;
     }
 
     /** Returns whether the settings read on connecting are certain to be those that the process started with. */
     boolean hasBootSettings() {
-        return replacesOther || untouched;
+        return restarted || configUnchanged;
     }
 }

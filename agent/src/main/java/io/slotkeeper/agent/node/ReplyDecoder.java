@@ -12,10 +12,10 @@ import java.util.function.LongSupplier;
 /** Decodes the RESP2 replies of one connection from chunks of any size. Not thread-safe. */
 final class ReplyDecoder {
     private static final byte[] NO_TEXT = {};
-    private static final String KINDS = "$:+*-";
+    private static final String TYPE_PREFIXES = "$:+*-";
 
     private final RespParser parser = new RespParser();
-    private final long longestText;
+    private final long maxBulkBytes;
     private final LongSupplier keptBytes;
     private final Consumer<NodeReply> replies;
 
@@ -29,17 +29,17 @@ final class ReplyDecoder {
     private static final class OpenArray {
         final List<NodeReply> elements = new ArrayList<>();
         long missing;
-        long room;
+        long bytesLeft;
 
         OpenArray(long size, long keptBytes) {
             missing = size;
-            room = keptBytes;
+            bytesLeft = keptBytes;
         }
 
         void add(NodeReply element) {
             missing--;
-            if (room > 0) {
-                room -= element.bytes().length;
+            if (bytesLeft > 0) {
+                bytesLeft -= element.bytes().length;
                 elements.add(element);
             }
         }
@@ -48,13 +48,13 @@ final class ReplyDecoder {
     /**
      * Creates a decoder.
      *
-     * @param longestText the size limit of a bulk string in bytes; its buffer is allocated before the data arrives
-     * @param keptBytes supplies the size limit of the next reply; see {@link Request#keeping}
+     * @param maxBulkBytes the size limit of a bulk string in bytes; its buffer is allocated before the data arrives
+     * @param keptBytes supplies the size limit of the next reply; see {@link Request#truncateReplyAfter}
      * @param replies receives each complete reply
      */
-    ReplyDecoder(long longestText, LongSupplier keptBytes, Consumer<NodeReply> replies) {
+    ReplyDecoder(long maxBulkBytes, LongSupplier keptBytes, Consumer<NodeReply> replies) {
         this.keptBytes = keptBytes;
-        this.longestText = Math.min(longestText, Integer.MAX_VALUE - 8);
+        this.maxBulkBytes = Math.min(maxBulkBytes, Integer.MAX_VALUE - 8);
         this.replies = replies;
     }
 
@@ -73,7 +73,7 @@ final class ReplyDecoder {
                 case LINE -> onLine();
                 case BULK_PART ->
                     System.arraycopy(data, from, text, text.length - (int) parser.bulkLeft() - (at - from), at - from);
-                case BULK_END -> endText();
+                case BULK_END -> endBulk();
                 case NONE, BLANK -> {}
             }
         }
@@ -83,7 +83,7 @@ final class ReplyDecoder {
         try {
             int end = parser.parse(data, from);
             // Check the type before the line is complete, because another protocol may never end the line.
-            if (KINDS.indexOf(parser.kind()) < 0) {
+            if (TYPE_PREFIXES.indexOf(parser.kind()) < 0) {
                 throw new IllegalArgumentException("unknown reply type");
             }
             length = parser.token() == RespParser.Token.LINE && isHeader() ? parser.length() : 0;
@@ -101,25 +101,25 @@ final class ReplyDecoder {
 
     private void onLine() throws ProtocolException {
         switch (parser.kind()) {
-            case '$' -> beginText();
+            case '$' -> beginBulk();
             case '*' -> beginArray();
-            case '-' -> ended(NodeReply.error(parser.text()));
-            default -> ended(NodeReply.of(parser.bytes()));
+            case '-' -> onElement(NodeReply.error(parser.text()));
+            default -> onElement(NodeReply.of(parser.bytes()));
         }
     }
 
-    private void endText() {
+    private void endBulk() {
         byte[] whole = text;
         text = NO_TEXT;
-        ended(NodeReply.of(whole));
+        onElement(NodeReply.of(whole));
     }
 
-    private void beginText() throws ProtocolException {
-        if (length > longestText) {
+    private void beginBulk() throws ProtocolException {
+        if (length > maxBulkBytes) {
             throw new ProtocolException(
-                    "a reply of " + length + " bytes exceeds the agent's limit of " + longestText + " bytes");
+                    "a reply of " + length + " bytes exceeds the agent's limit of " + maxBulkBytes + " bytes");
         } else if (length < 0) {
-            ended(NodeReply.NIL);
+            onElement(NodeReply.NIL);
         } else {
             text = new byte[(int) length];
         }
@@ -129,11 +129,11 @@ final class ReplyDecoder {
         if (length > 0) {
             arrays.push(new OpenArray(length, keptBytes.getAsLong()));
         } else {
-            ended(length < 0 ? NodeReply.NIL : NodeReply.of(List.of()));
+            onElement(length < 0 ? NodeReply.NIL : NodeReply.of(List.of()));
         }
     }
 
-    private void ended(NodeReply element) {
+    private void onElement(NodeReply element) {
         NodeReply reply = element;
         for (OpenArray array = arrays.peek(); array != null; array = arrays.peek()) {
             array.add(reply);

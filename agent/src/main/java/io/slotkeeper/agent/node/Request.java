@@ -15,10 +15,10 @@ import java.util.List;
  */
 public final class Request {
     /** The initial buffer size, which fits a command for one slot. */
-    private static final int USUAL_BYTES = 104;
+    private static final int INITIAL_BYTES = 104;
 
     private final String command;
-    private final RespWriter words = new RespWriter(USUAL_BYTES);
+    private final RespWriter words = new RespWriter(INITIAL_BYTES);
     private int count;
     private long keptBytes = Long.MAX_VALUE;
 
@@ -45,7 +45,7 @@ public final class Request {
     }
 
     public Request arg(byte[] bytes) {
-        words.word(bytes);
+        words.bulkString(bytes);
         count++;
         return this;
     }
@@ -53,7 +53,7 @@ public final class Request {
     /**
      * Truncates an array reply: once the kept elements reach the given size, later elements are dropped as they arrive.
      */
-    public Request keeping(long bytes) {
+    public Request truncateReplyAfter(long bytes) {
         keptBytes = bytes;
         return this;
     }

@@ -19,10 +19,10 @@ public final class ServingNode implements NodeCommands {
 
     @Override
     public Future<List<NodeReply>> run(List<Request> requests) {
-        return node.run(requests).compose(ServingNode::served);
+        return node.run(requests).compose(ServingNode::failIfNotServing);
     }
 
-    private static Future<List<NodeReply>> served(List<NodeReply> replies) {
+    private static Future<List<NodeReply>> failIfNotServing(List<NodeReply> replies) {
         for (NodeReply reply : replies) {
             if (reply.isError("BUSY") || reply.isError("LOADING")) {
                 return Future.failedFuture(new NodeLostException(true, "the node is not serving commands: " + reply.error()));

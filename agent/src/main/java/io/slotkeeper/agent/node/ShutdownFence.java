@@ -1,6 +1,6 @@
 package io.slotkeeper.agent.node;
 
-import io.slotkeeper.agent.process.Life;
+import io.slotkeeper.agent.process.ProcessLiveness;
 import io.slotkeeper.agent.process.NodeProcess;
 import io.slotkeeper.agent.process.ShutdownSave;
 import io.vertx.core.Future;
@@ -43,14 +43,14 @@ final class ShutdownFence {
     }
 
     /**
-     * Same as {@link NodeProcess#life}, except that a managed process that is shutting down is fenced and counts as
-     * {@link Life#ENDING}. Never fails.
+     * Same as {@link NodeProcess#checkLiveness}, except that a managed process that is shutting down is fenced and counts as
+     * {@link ProcessLiveness#EXITING}. Never fails.
      */
-    Future<Life> life(String runId) {
-        return process.life(runId)
-                .compose(life -> life == Life.RUNNING && settings.isInCharge()
-                        ? isShuttingDown(runId).map(yes -> yes && queueFence() ? Life.ENDING : Life.RUNNING)
-                        : Future.succeededFuture(life));
+    Future<ProcessLiveness> checkLiveness(String runId) {
+        return process.checkLiveness(runId)
+                .compose(liveness -> liveness == ProcessLiveness.RUNNING && settings.isManaged()
+                        ? isShuttingDown(runId).map(shuttingDown -> shuttingDown && queueFence() ? ProcessLiveness.EXITING : ProcessLiveness.RUNNING)
+                        : Future.succeededFuture(liveness));
     }
 
     private Future<Boolean> isShuttingDown(String runId) {

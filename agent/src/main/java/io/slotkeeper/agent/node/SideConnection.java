@@ -26,8 +26,8 @@ public final class SideConnection implements NodeCommands, NodeConnection.Listen
     private final Optional<Credentials> credentials;
     private Optional<NodeConnection> connection = Optional.empty();
     private Promise<Void> ready = Promise.promise();
-    private int waiting;
-    private boolean refused;
+    private int waitingCallers;
+    private boolean loginRefused;
 
     /** Creates a connection to the agent's own node, without opening it. */
     public SideConnection(Vertx vertx, AgentOptions options) {
@@ -55,7 +55,7 @@ public final class SideConnection implements NodeCommands, NodeConnection.Listen
 
     private Future<NodeConnection> open() {
         if (ready.future().succeeded()) {
-            if (refused) {
+            if (loginRefused) {
                 // Retry the login: the server may accept the password by now, or the agent may have a new password.
                 // Later commands are pipelined behind AUTH.
                 logIn();
@@ -65,16 +65,16 @@ public final class SideConnection implements NodeCommands, NodeConnection.Listen
         if (connection.isEmpty()) {
             connection = Optional.of(new NodeConnection(vertx, address, tls, timing, this));
         }
-        waiting++;
+        waitingCallers++;
         connection.get().open();
-        long patience = timing.connectTimeout().toMillis();
-        return TimeLimit.within(vertx, patience, ready.future())
-                .andThen(ended -> waiting--)
+        long timeoutMillis = timing.connectTimeout().toMillis();
+        return TimeLimit.within(vertx, timeoutMillis, ready.future())
+                .andThen(ended -> waitingCallers--)
                 .map(v -> connection.orElseThrow())
                 .recover(e -> Future.failedFuture(
                         e instanceof TimeoutException
                                 ? new NodeLostException(
-                                        false, "could not open a second connection to the node within " + patience + " ms")
+                                        false, "could not open a second connection to the node within " + timeoutMillis + " ms")
                                 : e));
     }
 
@@ -87,9 +87,9 @@ public final class SideConnection implements NodeCommands, NodeConnection.Listen
     }
 
     @Override
-    public void connected() {
-        Promise<Void> mine = ready;
-        logIn().onSuccess(answered -> mine.tryComplete());
+    public void onConnected() {
+        Promise<Void> currentReady = ready;
+        logIn().onSuccess(answered -> currentReady.tryComplete());
     }
 
     private Future<?> logIn() {
@@ -97,22 +97,22 @@ public final class SideConnection implements NodeCommands, NodeConnection.Listen
                 .map(login -> connection
                         .orElseThrow()
                         .run(List.of(login))
-                        .onSuccess(replies -> refused = replies.get(0).isError("WRONGPASS")))
+                        .onSuccess(replies -> loginRefused = replies.get(0).isError("WRONGPASS")))
                 .orElse(Future.succeededFuture());
     }
 
     @Override
-    public void broken() {
+    public void onDisconnected() {
         ready = Promise.promise();
     }
 
     @Override
-    public void failed(ConnectFailure failure, Throwable cause) {
+    public void onConnectFailed(ConnectFailure failure, Throwable cause) {
         // NodeConnection retries, and waiting callers time out.
     }
 
     @Override
     public boolean needsConnection() {
-        return waiting > 0;
+        return waitingCallers > 0;
     }
 }

@@ -12,7 +12,7 @@ import java.util.List;
  * because most commands are rejected when they are queued.
  */
 public final class StaleReplica {
-    private static final String SERVES = "replica-serve-stale-data";
+    private static final String SERVE_STALE_DATA = "replica-serve-stale-data";
 
     private StaleReplica() {}
 
@@ -23,9 +23,9 @@ public final class StaleReplica {
 
     /** Runs the requests with the setting overridden. Use only for a node that {@link #hasRefused}. */
     public static Future<List<NodeReply>> run(NodeCommands node, List<Request> requests) {
-        List<Request> all = new ArrayList<>(List.of(NodeRequests.configSet(SERVES, "yes")));
+        List<Request> all = new ArrayList<>(List.of(NodeRequests.configSet(SERVE_STALE_DATA, "yes")));
         all.addAll(requests);
-        all.add(NodeRequests.configSet(SERVES, "no"));
+        all.add(NodeRequests.configSet(SERVE_STALE_DATA, "no"));
         return node.run(all).map(replies -> replies.subList(1, replies.size() - 1));
     }
 }

@@ -4,7 +4,7 @@ import io.slotkeeper.agent.RedisAddress;
 import io.slotkeeper.core.protocol.BootGuard;
 import io.slotkeeper.core.protocol.FenceValue;
 import io.slotkeeper.core.protocol.NodeRole;
-import io.slotkeeper.core.protocol.NodeView;
+import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.slotkeeper.core.protocol.SyncGuard;
 import io.vertx.core.Future;
 import java.util.List;
@@ -38,7 +38,7 @@ final class SyncGuardKeeper {
         return node.run(List.of(
                         NodeRequests.configSet(SyncGuard.SETTING, SyncGuard.UNVERIFIED.value()),
                         NodeRequests.configSet("repl-diskless-sync", "yes"),
-                        NodeRequests.configSet(NodeSettings.SYNC_AT_ONCE, "0")))
+                        NodeRequests.configSet(NodeSettings.SYNC_MAX_REPLICAS, "0")))
                 // Ignore the last reply: Redis 6.2 neither has nor needs that setting.
                 .onSuccess(replies -> replies.stream()
                         .limit(2)
@@ -55,7 +55,7 @@ final class SyncGuardKeeper {
      *
      * @param syncRequested whether a client is waiting for an RDB from this node
      */
-    void onView(NodeView view, boolean syncRequested) {
+    void onView(ReportedNodeState view, boolean syncRequested) {
         SyncGuard guard = view.syncGuard();
         if (guard == SyncGuard.FENCED && !view.fenced()) {
             change(view, SyncGuard.OPEN, (info, fenced) -> !fenced);
@@ -74,7 +74,7 @@ final class SyncGuardKeeper {
      * Changes the guard state after reading the node again, because the view may predate a fence, a promotion or
      * another guard change.
      */
-    private void change(NodeView view, SyncGuard next, BiPredicate<InfoReply, Boolean> stillApplies) {
+    private void change(ReportedNodeState view, SyncGuard next, BiPredicate<InfoReply, Boolean> stillApplies) {
         if (changing) {
             return;
         }

@@ -1,9 +1,9 @@
 package io.slotkeeper.agent.node;
 
 import io.slotkeeper.core.map.NodeId;
-import io.slotkeeper.core.protocol.LooseEnds;
+import io.slotkeeper.core.protocol.TopologyAnomalies;
 import io.slotkeeper.core.protocol.NodeProblem;
-import io.slotkeeper.core.protocol.NodeView;
+import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.slotkeeper.core.slot.SlotSet;
 import java.util.List;
 import java.util.Map;
@@ -18,7 +18,7 @@ import java.util.Optional;
  */
 public interface TopologyProbe {
     /**
-     * The node's identity and place in the topology. The components match those of {@link NodeView}.
+     * The node's identity and place in the topology. The components match those of {@link ReportedNodeState}.
      *
      * @param followed the node's primary, if the node is a replica
      */
@@ -29,7 +29,7 @@ public interface TopologyProbe {
             SlotSet slots,
             long viewDigest,
             int knownNodes,
-            LooseEnds looseEnds) {}
+            TopologyAnomalies anomalies) {}
 
     /**
      * Returns the requests for every heartbeat. A loading server must reject at least one of them, and a stale replica

@@ -33,5 +33,5 @@ public interface WatchedNode extends NodeCommands {
      * @return the replies to the commands, after the state has been updated. Fails with {@link NodeLostException} if
      *     the node does not reply
      */
-    Future<List<NodeReply>> runAndRead(List<Request> commands);
+    Future<List<NodeReply>> runAndRefresh(List<Request> commands);
 }

@@ -18,9 +18,9 @@ import java.util.Optional;
  * @param offset the replication offset if the command returns one; otherwise -1
  * @param fresh whether the node's state needs no further refresh, usually because the handler read it after its last
  *     step
- * @param figures additional numbers that the command returns
+ * @param stats additional numbers that the command returns
  */
-public record Outcome(Result result, String text, long offset, boolean fresh, Map<String, Long> figures) {
+public record Outcome(Result result, String text, long offset, boolean fresh, Map<String, Long> stats) {
     public static final Outcome DONE = new Outcome(Result.DONE, "", -1, false);
 
     public Outcome(Result result, String text, long offset, boolean fresh) {
@@ -32,7 +32,7 @@ public record Outcome(Result result, String text, long offset, boolean fresh, Ma
     }
 
     /** Converts an exception to a failed outcome. A {@link NodeLostException} is propagated instead. */
-    public static Future<Outcome> givenUp(Throwable failure) {
+    public static Future<Outcome> fromFailure(Throwable failure) {
         return failure instanceof NodeLostException
                 ? Future.failedFuture(failure)
                 : Future.succeededFuture(failed(Objects.toString(failure.getMessage(), failure.toString())));
@@ -62,11 +62,11 @@ public record Outcome(Result result, String text, long offset, boolean fresh, Ma
                 .orElse(DONE);
     }
 
-    public Outcome read() {
-        return new Outcome(result, text, offset, true, figures);
+    public Outcome markFresh() {
+        return new Outcome(result, text, offset, true, stats);
     }
 
-    public Outcome with(Map<String, Long> more) {
+    public Outcome withStats(Map<String, Long> more) {
         return new Outcome(result, text, offset, fresh, more);
     }
 }

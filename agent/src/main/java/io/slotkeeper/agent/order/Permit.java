@@ -3,16 +3,16 @@ package io.slotkeeper.agent.order;
 import io.slotkeeper.core.protocol.CommandGuard;
 import io.slotkeeper.core.protocol.CommandGuard.Refusal;
 import io.slotkeeper.core.protocol.Guard;
-import io.slotkeeper.core.protocol.GuardedOrder;
+import io.slotkeeper.core.protocol.GuardedCommand;
 import io.vertx.core.Future;
 import java.util.Optional;
 
 /** Lets a running command check whether it may still proceed. */
 public final class Permit {
     private final CommandGuard guard;
-    private final GuardedOrder command;
+    private final GuardedCommand command;
 
-    public Permit(CommandGuard guard, GuardedOrder command) {
+    public Permit(CommandGuard guard, GuardedCommand command) {
         this.guard = guard;
         this.command = command;
     }
@@ -26,7 +26,7 @@ public final class Permit {
     }
 
     /** Returns a future that fails with the {@link #refusal}, if there is one. */
-    public Future<Void> demanded() {
+    public Future<Void> requireValid() {
         return refusal()
                 .<Future<Void>>map(refusal -> Future.failedFuture(refusal.text()))
                 .orElse(Future.succeededFuture());

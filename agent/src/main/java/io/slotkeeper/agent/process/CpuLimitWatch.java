@@ -10,59 +10,59 @@ import java.util.stream.LongStream;
  * change at run time. Runs on the agent's event loop and reads files on a worker thread.
  */
 public final class CpuLimitWatch {
-    private static final long USUALLY_NANOS = 10_000_000_000L;
-    private static final long SOONEST_NANOS = 100_000_000;
-    private static final long WHILE_LIMITED_NANOS = 1_000_000_000;
+    private static final long NORMAL_INTERVAL_NANOS = 10_000_000_000L;
+    private static final long MIN_INTERVAL_NANOS = 100_000_000;
+    private static final long LIMITED_INTERVAL_NANOS = 1_000_000_000;
 
     private final Vertx vertx;
-    private final Runnable changed;
+    private final Runnable onChange;
     private final CpuQuota quota = new CpuQuota(Path.of("/"));
     private final RunQueue runQueue = new RunQueue(Path.of("/"));
     private final CpuShare share = new CpuShare();
-    private long lookedNanos = System.nanoTime() - USUALLY_NANOS;
-    private long millis;
+    private long lastCheckNanos = System.nanoTime() - NORMAL_INTERVAL_NANOS;
+    private long millicores;
 
-    private record Reading(long quotaMillis, double runnablePerCore) {}
+    private record Reading(long quotaMillicores, double runnablePerCore) {}
 
-    public CpuLimitWatch(Vertx vertx, Runnable changed) {
+    public CpuLimitWatch(Vertx vertx, Runnable onChange) {
         this.vertx = vertx;
-        this.changed = changed;
+        this.onChange = onChange;
     }
 
     /** Returns the limit in thousandths of a core; 0 if there is no limit. */
-    public long millis() {
-        return millis;
+    public long millicores() {
+        return millicores;
     }
 
     /**
      * Reads the limit again if a check is due.
      *
-     * @param heldUp whether the agent was just scheduled late, which may indicate a new limit or contention
+     * @param delayed whether the agent was just scheduled late, which may indicate a new limit or contention
      */
-    public void look(boolean heldUp) {
+    public void checkIfDue(boolean delayed) {
         long now = System.nanoTime();
-        if (now - lookedNanos >= intervalNanos(heldUp)) {
-            lookedNanos = now;
-            vertx.executeBlocking(() -> new Reading(quota.millis(), runQueue.runnablePerCore()), false)
-                    .onSuccess(this::found);
+        if (now - lastCheckNanos >= intervalNanos(delayed)) {
+            lastCheckNanos = now;
+            vertx.executeBlocking(() -> new Reading(quota.millicores(), runQueue.runnablePerCore()), false)
+                    .onSuccess(this::onReading);
         }
     }
 
-    private long intervalNanos(boolean heldUp) {
-        if (share.isUnsettled() || (heldUp && millis == 0)) {
-            return SOONEST_NANOS;
+    private long intervalNanos(boolean delayed) {
+        if (share.isUnsettled() || (delayed && millicores == 0)) {
+            return MIN_INTERVAL_NANOS;
         }
-        return heldUp ? WHILE_LIMITED_NANOS : USUALLY_NANOS;
+        return delayed ? LIMITED_INTERVAL_NANOS : NORMAL_INTERVAL_NANOS;
     }
 
-    private void found(Reading reading) {
-        long limit = LongStream.of(reading.quotaMillis, share.sample(reading.runnablePerCore, System.nanoTime()))
+    private void onReading(Reading reading) {
+        long limit = LongStream.of(reading.quotaMillicores, share.sample(reading.runnablePerCore, System.nanoTime()))
                 .filter(each -> each > 0)
                 .min()
                 .orElse(0);
-        if (limit != millis) {
-            millis = limit;
-            changed.run();
+        if (limit != millicores) {
+            millicores = limit;
+            onChange.run();
         }
     }
 }

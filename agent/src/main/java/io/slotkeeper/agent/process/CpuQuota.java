@@ -17,11 +17,11 @@ import java.util.stream.LongStream;
  * @param root the root of the file system
  */
 record CpuQuota(Path root) {
-    private static final long MILLIS_PER_CORE = 1000;
+    private static final long MILLICORES_PER_CORE = 1000;
     private static final Pattern QUOTA_AND_PERIOD = Pattern.compile("([0-9]{1,15}) ([1-9][0-9]{0,14})");
 
     /** Returns the limit in thousandths of a core; 0 if there is no limit or it cannot be determined. Blocks. */
-    long millis() {
+    long millicores() {
         LongStream.Builder limits = LongStream.builder();
         for (String line : read(root.resolve("proc/self/cgroup")).lines().toList()) {
             String[] fields = line.split(":", 3);
@@ -32,20 +32,20 @@ record CpuQuota(Path root) {
                 for (Path group = Path.of(top + fields[2]).normalize();
                         group.startsWith(top);
                         group = group.getParent()) {
-                    limits.add(millis(group, unified));
+                    limits.add(millicores(group, unified));
                 }
             }
         }
         return limits.build().filter(limit -> limit > 0).min().orElse(0);
     }
 
-    private static long millis(Path group, boolean unified) {
+    private static long millicores(Path group, boolean unified) {
         String limit = unified
                 ? read(group.resolve("cpu.max"))
                 : read(group.resolve("cpu.cfs_quota_us")) + " " + read(group.resolve("cpu.cfs_period_us"));
-        Matcher figures = QUOTA_AND_PERIOD.matcher(limit);
-        return figures.matches()
-                ? Math.max(1, MILLIS_PER_CORE * Long.parseLong(figures.group(1)) / Long.parseLong(figures.group(2)))
+        Matcher matcher = QUOTA_AND_PERIOD.matcher(limit);
+        return matcher.matches()
+                ? Math.max(1, MILLICORES_PER_CORE * Long.parseLong(matcher.group(1)) / Long.parseLong(matcher.group(2)))
                 : 0;
     }
 
@@ -58,7 +58,7 @@ record CpuQuota(Path root) {
             return Files.exists(file)
                     ? Files.readString(file, StandardCharsets.ISO_8859_1).strip()
                     : "";
-        } catch (IOException gone) {
+        } catch (IOException unreadable) {
             return "";
         }
     }

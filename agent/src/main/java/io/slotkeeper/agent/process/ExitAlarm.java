@@ -30,28 +30,28 @@ final class ExitAlarm {
      * The main thread may need to wait for a CPU before it can exit, so the check is repeated. The delay doubles from
      * this value up to the maximum.
      */
-    private static final long FIRST_PAUSE_NANOS = 50_000;
+    private static final long MIN_BACKOFF_NANOS = 50_000;
 
-    private static final long LAST_PAUSE_NANOS = 60_000_000;
+    private static final long MAX_BACKOFF_NANOS = 60_000_000;
 
     private final long pid;
-    private final BooleanSupplier look;
-    private final Set<Long> spent = new HashSet<>();
+    private final BooleanSupplier deathCheck;
+    private final Set<Long> alreadyWatched = new HashSet<>();
     private volatile Optional<ThreadExits> exits = Optional.empty();
     private volatile boolean cancelled;
 
-    private ExitAlarm(long pid, BooleanSupplier look) {
+    private ExitAlarm(long pid, BooleanSupplier deathCheck) {
         this.pid = pid;
-        this.look = look;
+        this.deathCheck = deathCheck;
     }
 
     /**
      * Watches a process until it is dead. If the system does not support this, the reason is logged.
      *
-     * @param look returns whether the process is dead; runs on the alarm's thread and may block
+     * @param deathCheck returns whether the process is dead; runs on the alarm's thread and may block
      */
-    static ExitAlarm set(long pid, BooleanSupplier look) {
-        ExitAlarm alarm = new ExitAlarm(pid, look);
+    static ExitAlarm start(long pid, BooleanSupplier deathCheck) {
+        ExitAlarm alarm = new ExitAlarm(pid, deathCheck);
         Thread thread = new Thread(alarm::run, "exit-alarm-" + pid);
         thread.setDaemon(true);
         thread.start();
@@ -69,7 +69,7 @@ final class ExitAlarm {
             exits = Optional.of(opened);
             watch(opened);
             // Delay this thread's exit, which would take CPU time from the failover.
-            LockSupport.parkNanos(LAST_PAUSE_NANOS);
+            LockSupport.parkNanos(MAX_BACKOFF_NANOS);
         } catch (NoSuchFileException e) {
             LOG.debug("Process {} exited before it could be watched", pid);
         } catch (IOException | UncheckedIOException e) {
@@ -81,20 +81,20 @@ final class ExitAlarm {
     }
 
     private void watch(ThreadExits opened) throws IOException {
-        boolean dead = look.getAsBoolean();
+        boolean dead = deathCheck.getAsBoolean();
         while (!dead && !cancelled) {
             List<Long> threads = nextThreads();
             if (threads.isEmpty()) {
                 return;
             }
             opened.awaitAny(threads);
-            dead = diesSoon();
+            dead = pollForDeath();
         }
     }
 
-    private boolean diesSoon() {
-        for (long pause = FIRST_PAUSE_NANOS; pause <= LAST_PAUSE_NANOS && !cancelled; pause *= 2) {
-            if (look.getAsBoolean()) {
+    private boolean pollForDeath() {
+        for (long pause = MIN_BACKOFF_NANOS; pause <= MAX_BACKOFF_NANOS && !cancelled; pause *= 2) {
+            if (deathCheck.getAsBoolean()) {
                 return true;
             }
             LockSupport.parkNanos(pause);
@@ -110,10 +110,10 @@ final class ExitAlarm {
         try (Stream<Path> tasks = Files.list(Path.of("/proc", Long.toString(pid), "task"))) {
             List<Long> threads = tasks.map(
                             task -> Long.valueOf(task.getFileName().toString()))
-                    .filter(thread -> thread != pid && !spent.contains(thread))
+                    .filter(thread -> thread != pid && !alreadyWatched.contains(thread))
                     .limit(WATCHED_THREADS)
                     .toList();
-            spent.addAll(threads);
+            alreadyWatched.addAll(threads);
             return threads;
         }
     }

@@ -30,7 +30,7 @@ final class ListeningSockets {
      * @param process the process's directory in {@code /proc}
      * @throws IOException if the process's files are not readable or the process has exited
      */
-    static boolean has(Path process, int port) throws IOException {
+    static boolean isListening(Path process, int port) throws IOException {
         Set<String> sockets = new HashSet<>();
         for (String table : TABLES) {
             Path file = process.resolve(table);

@@ -31,22 +31,22 @@ import org.slf4j.LoggerFactory;
  */
 public final class NodeProcess {
     private static final Logger LOG = LoggerFactory.getLogger(NodeProcess.class);
-    private static final long SLACK_SECONDS = 3;
-    private static final long KILL_WITHIN_NANOS = 1_500_000_000L;
-    private static final long STOP_WITHIN_NANOS = 500_000_000L;
-    private static final long LOOK_AGAIN_MILLIS = 2;
+    private static final long UPTIME_TOLERANCE_SECONDS = 3;
+    private static final long KILL_TIMEOUT_NANOS = 1_500_000_000L;
+    private static final long SUSPEND_TIMEOUT_NANOS = 500_000_000L;
+    private static final long POLL_MILLIS = 2;
     private static final Path PROC = Path.of("/proc");
 
     private final Vertx vertx;
-    private final HangVerdict verdict;
-    private final Consumer<Look> died;
+    private final HangDetector hangDetector;
+    private final Consumer<LivenessCheck> onDeath;
     private Optional<ExitAlarm> alarm = Optional.empty();
     private boolean closed;
-    private Optional<Found> found = Optional.empty();
+    private Optional<IdentifiedProcess> found = Optional.empty();
     private boolean sampling;
 
     /** A process that has been identified as the node's. */
-    private record Found(String runId, ProcessHandle handle, long startTicks, WaitingTime waiting) {}
+    private record IdentifiedProcess(String runId, ProcessHandle handle, long startTicks, CpuWaitTime waiting) {}
 
     /**
      * The process details that a node reports.
@@ -56,29 +56,29 @@ public final class NodeProcess {
      * @param port the port on which the node listens
      * @param upSeconds the uptime
      */
-    public record Introduction(String runId, long pid, int port, long upSeconds) {}
+    public record ProcessInfo(String runId, long pid, int port, long upSeconds) {}
 
     /**
      * The result of a liveness check on the process with the given run ID.
      *
      * @param nanos the {@link System#nanoTime()} just before the check
      */
-    public record Look(String runId, Life life, long nanos) {}
+    public record LivenessCheck(String runId, ProcessLiveness liveness, long nanos) {}
 
     /**
      * Creates an instance that has no process yet.
      *
-     * @param died called as soon as the process dies, on systems that support {@link ExitAlarm}
+     * @param onDeath called as soon as the process dies, on systems that support {@link ExitAlarm}
      */
-    public NodeProcess(Vertx vertx, AgentTiming timing, Consumer<Look> died) {
-        this.died = died;
+    public NodeProcess(Vertx vertx, AgentTiming timing, Consumer<LivenessCheck> onDeath) {
+        this.onDeath = onDeath;
         this.vertx = vertx;
-        this.verdict =
-                new HangVerdict(timing.hangAfter().toNanos(), timing.busyAfter().toNanos());
+        this.hangDetector =
+                new HangDetector(timing.hangAfter().toNanos(), timing.busyAfter().toNanos());
     }
 
     /** Looks up the process that the node has reported, unless it is already known. */
-    public void introduced(Introduction node) {
+    public void identify(ProcessInfo node) {
         if (found.filter(f -> f.runId.equals(node.runId())).isPresent()) {
             return;
         }
@@ -95,18 +95,18 @@ public final class NodeProcess {
                 .onFailure(e -> LOG.warn("The process of the node on port {} cannot be looked up", node.port(), e));
     }
 
-    private void setAlarm(Found process) {
+    private void setAlarm(IdentifiedProcess process) {
         Context context = vertx.getOrCreateContext();
         alarm.ifPresent(ExitAlarm::cancel);
-        alarm = Optional.of(ExitAlarm.set(process.handle.pid(), () -> tellIfDead(process, context)));
+        alarm = Optional.of(ExitAlarm.start(process.handle.pid(), () -> notifyIfDead(process, context)));
     }
 
-    private boolean tellIfDead(Found process, Context context) {
+    private boolean notifyIfDead(IdentifiedProcess process, Context context) {
         long now = System.nanoTime();
-        Look look = new Look(process.runId, lifeOf(process), now);
-        boolean dead = look.life() != Life.RUNNING;
+        LivenessCheck check = new LivenessCheck(process.runId, livenessOf(process), now);
+        boolean dead = check.liveness() != ProcessLiveness.RUNNING;
         if (dead) {
-            context.runOnContext(turn -> died.accept(look));
+            context.runOnContext(turn -> onDeath.accept(check));
         }
         return dead;
     }
@@ -117,7 +117,7 @@ public final class NodeProcess {
         alarm.ifPresent(ExitAlarm::cancel);
     }
 
-    private static Optional<Found> find(Introduction node) throws IOException {
+    private static Optional<IdentifiedProcess> find(ProcessInfo node) throws IOException {
         Optional<ProcessHandle> handle = node.pid() > 1 ? ProcessHandle.of(node.pid()) : Optional.empty();
         if (handle.isEmpty() || !Files.isReadable(PROC.resolve(node.pid() + "/stat"))) {
             return Optional.empty();
@@ -126,29 +126,29 @@ public final class NodeProcess {
         String command = read(node.pid(), "cmdline");
         boolean server = name.contains("redis") || name.contains("valkey");
         boolean port = command.contains(":" + node.port());
-        boolean mine = handle.get()
+        boolean permitted = handle.get()
                         .info()
                         .user()
                         .equals(ProcessHandle.current().info().user())
                 || ProcessHandle.current().info().user().filter("root"::equals).isPresent();
-        if (!server || !mine || !((port && fits(handle.get(), node)) || listens(node))) {
+        if (!server || !permitted || !((port && matchesUptime(handle.get(), node)) || listens(node))) {
             return Optional.empty();
         }
         return ProcessStat.parse(read(node.pid(), "stat"))
-                .map(stat -> new Found(node.runId(), handle.get(), stat.startTicks(), new WaitingTime()));
+                .map(stat -> new IdentifiedProcess(node.runId(), handle.get(), stat.startTicks(), new CpuWaitTime()));
     }
 
-    private static boolean fits(ProcessHandle process, Introduction node) {
+    private static boolean matchesUptime(ProcessHandle process, ProcessInfo node) {
         return process.info()
                 .startInstant()
                 .map(start -> (System.currentTimeMillis() - start.toEpochMilli()) / 1000)
-                .filter(age -> Math.abs(age - node.upSeconds()) <= SLACK_SECONDS)
+                .filter(age -> Math.abs(age - node.upSeconds()) <= UPTIME_TOLERANCE_SECONDS)
                 .isPresent();
     }
 
-    private static boolean listens(Introduction node) {
+    private static boolean listens(ProcessInfo node) {
         try {
-            return ListeningSockets.has(PROC.resolve(Long.toString(node.pid())), node.port());
+            return ListeningSockets.isListening(PROC.resolve(Long.toString(node.pid())), node.port());
         } catch (IOException | UncheckedIOException e) {
             LOG.debug("Cannot determine whether process {} listens on port {}", node.pid(), node.port(), e);
             return false;
@@ -165,38 +165,38 @@ public final class NodeProcess {
     }
 
     /** Samples the process's state. Called while a probe is unanswered. */
-    public void watch() {
+    public void sampleState() {
         if (sampling || found.isEmpty()) {
             return;
         }
         sampling = true;
-        Found process = found.get();
+        IdentifiedProcess process = found.get();
         waitedNanos(process.runId)
                 .compose(waited -> vertx.executeBlocking(() -> stat(process), false)
                         .otherwise(Optional.empty())
-                        .onSuccess(stat -> verdict.sample(stat, waited, System.nanoTime())))
+                        .onSuccess(stat -> hangDetector.sample(stat, waited, System.nanoTime())))
                 .onComplete(looked -> sampling = false);
     }
 
     /**
-     * Checks the liveness of the process with the given run ID. Returns {@link Life#RUNNING} if it cannot be
+     * Checks the liveness of the process with the given run ID. Returns {@link ProcessLiveness#RUNNING} if it cannot be
      * determined. Never fails.
      */
-    public Future<Life> life(String runId) {
-        return of(runId)
-                .compose(process -> vertx.executeBlocking(() -> lifeOf(process), false))
-                .otherwise(Life.RUNNING);
+    public Future<ProcessLiveness> checkLiveness(String runId) {
+        return processOf(runId)
+                .compose(process -> vertx.executeBlocking(() -> livenessOf(process), false))
+                .otherwise(ProcessLiveness.RUNNING);
     }
 
-    private static Life lifeOf(Found process) {
+    private static ProcessLiveness livenessOf(IdentifiedProcess process) {
         try {
-            return stat(process).map(ProcessStat::life).orElse(Life.ENDED);
+            return stat(process).map(ProcessStat::liveness).orElse(ProcessLiveness.EXITED);
         } catch (IOException e) {
-            return e instanceof NoSuchFileException ? Life.ENDED : Life.RUNNING;
+            return e instanceof NoSuchFileException ? ProcessLiveness.EXITED : ProcessLiveness.RUNNING;
         }
     }
 
-    private static Optional<ProcessStat> stat(Found process) throws IOException {
+    private static Optional<ProcessStat> stat(IdentifiedProcess process) throws IOException {
         return ProcessStat.parse(read(process.handle.pid(), "stat"))
                 .filter(stat -> stat.startTicks() == process.startTicks);
     }
@@ -207,43 +207,43 @@ public final class NodeProcess {
      * @return the time in nanoseconds; 0 if it cannot be determined. Never fails
      */
     public Future<Long> waitedNanos(String runId) {
-        return of(runId)
+        return processOf(runId)
                 .compose(process ->
-                        vertx.executeBlocking(() -> schedule(process), false).map(process.waiting::update))
+                        vertx.executeBlocking(() -> readSchedStat(process), false).map(process.waiting::update))
                 .otherwise(0L);
     }
 
-    private static WaitingTime.Sample schedule(Found process) throws IOException {
+    private static CpuWaitTime.Sample readSchedStat(IdentifiedProcess process) throws IOException {
         boolean runnable = stat(process).filter(stat -> stat.state() == 'R').isPresent();
-        return WaitingTime.Sample.parse(read(process.handle.pid(), "schedstat"), runnable, System.nanoTime());
+        return CpuWaitTime.Sample.parse(read(process.handle.pid(), "schedstat"), runnable, System.nanoTime());
     }
 
     /** Blocking work on the files of a process. */
     public interface Inspection<T> {
-        T of(ProcessFiles files) throws IOException;
+        T inspect(ProcessFiles files) throws IOException;
     }
 
     /** Runs the inspection on a worker thread. Fails if the agent cannot see the process with the given run ID. */
     public <T> Future<T> inspect(String runId, Inspection<T> inspection) {
-        return of(runId).compose(process -> {
+        return processOf(runId).compose(process -> {
             long pid = process.handle.pid();
             return vertx.executeBlocking(
-                    () -> inspection.of(new ProcessFiles(pid, PROC.resolve(Long.toString(pid)))), false);
+                    () -> inspection.inspect(new ProcessFiles(pid, PROC.resolve(Long.toString(pid)))), false);
         });
     }
 
     /** Resets hang detection because the node has replied. */
-    public void answered() {
-        verdict.forget();
+    public void onReply() {
+        hangDetector.reset();
     }
 
     /**
      * Classifies a node that has been silent for at least {@code hang-after}.
      *
-     * @param excused whether the node was given a long command
+     * @param silenceAllowed whether the node was given a long command
      */
-    public ProcessState judge(long silentNanos, boolean excused) {
-        return verdict.judge(silentNanos, excused, System.nanoTime());
+    public ProcessState classifySilence(long silentNanos, boolean silenceAllowed) {
+        return hangDetector.classify(silentNanos, silenceAllowed, System.nanoTime());
     }
 
     /**
@@ -253,16 +253,16 @@ public final class NodeProcess {
      *     killed or does not die in time
      */
     public Future<Void> kill(String runId) {
-        return of(runId).compose(this::kill);
+        return processOf(runId).compose(this::kill);
     }
 
-    private Future<Found> of(String runId) {
+    private Future<IdentifiedProcess> processOf(String runId) {
         return found.filter(f -> f.runId.equals(runId))
                 .map(Future::succeededFuture)
                 .orElseGet(() -> Future.failedFuture("the agent cannot see the server process with that run ID, or is not permitted to signal" + " it; stop or restart the server by other means"));
     }
 
-    private Future<Void> kill(Found target) {
+    private Future<Void> kill(IdentifiedProcess target) {
         ProcessHandle handle = target.handle;
         LOG.warn("Killing process {} of the node", handle.pid());
         // Java compares the start time, so a process that has reused the PID is not killed.
@@ -275,10 +275,10 @@ public final class NodeProcess {
                             return null;
                         },
                         false)
-                .compose(sent -> until(
+                .compose(sent -> awaitState(
                         target,
                         ProcessStat::isDead,
-                        System.nanoTime() + KILL_WITHIN_NANOS,
+                        System.nanoTime() + KILL_TIMEOUT_NANOS,
                         "was sent SIGKILL but has not exited yet"));
     }
 
@@ -289,35 +289,35 @@ public final class NodeProcess {
      * @param time how long the process stays suspended
      * @return a future that completes when the process is suspended, and fails with a readable message otherwise
      */
-    public Future<Void> stop(String runId, Duration time) {
-        return of(runId).compose(target -> {
+    public Future<Void> suspend(String runId, Duration time) {
+        return processOf(runId).compose(target -> {
             LOG.warn("Suspending process {} of the node for {} ms", target.handle.pid(), time.toMillis());
             return vertx.executeBlocking(
                             () -> {
-                                BoundedStop.begin(target.handle.pid(), target.startTicks, time);
+                                TimedSuspend.start(target.handle.pid(), target.startTicks, time);
                                 return null;
                             },
                             false)
-                    .compose(begun -> until(
+                    .compose(begun -> awaitState(
                             target,
                             s -> s.state() == 'T',
-                            System.nanoTime() + STOP_WITHIN_NANOS,
+                            System.nanoTime() + SUSPEND_TIMEOUT_NANOS,
                             "was not suspended in time"));
         });
     }
 
     /** Waits until the process reaches a state or exits. */
-    private Future<Void> until(Found process, Predicate<ProcessStat> reached, long untilNanos, String late) {
+    private Future<Void> awaitState(IdentifiedProcess process, Predicate<ProcessStat> reached, long deadlineNanos, String timeoutMessage) {
         return vertx.executeBlocking(
                         () -> stat(process).filter(reached.negate()).isEmpty(), false)
                 .otherwise(true)
-                .compose(there -> {
-                    if (there) {
+                .compose(done -> {
+                    if (done) {
                         return Future.succeededFuture();
                     }
-                    return System.nanoTime() - untilNanos > 0
-                            ? Future.failedFuture("process " + process.handle.pid() + " " + late)
-                            : vertx.timer(LOOK_AGAIN_MILLIS).compose(tick -> until(process, reached, untilNanos, late));
+                    return System.nanoTime() - deadlineNanos > 0
+                            ? Future.failedFuture("process " + process.handle.pid() + " " + timeoutMessage)
+                            : vertx.timer(POLL_MILLIS).compose(tick -> awaitState(process, reached, deadlineNanos, timeoutMessage));
                 });
     }
 }

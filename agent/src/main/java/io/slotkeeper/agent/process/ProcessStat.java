@@ -6,11 +6,11 @@ import java.util.Optional;
  * The parsed contents of {@code /proc/<pid>/stat}.
  *
  * @param state the state letter: R running, S sleeping, D uninterruptible sleep, T stopped, Z zombie; see proc(5)
- * @param life the liveness, derived from the state, the flags and the number of threads
+ * @param liveness the liveness, derived from the state, the flags and the number of threads
  * @param cpuTicks the user and system CPU time used so far, in clock ticks
  * @param startTicks the start time in clock ticks since boot; together with the PID it identifies a process
  */
-record ProcessStat(char state, Life life, long cpuTicks, long startTicks) {
+record ProcessStat(char state, ProcessLiveness liveness, long cpuTicks, long startTicks) {
     private static final int STATE = 0;
     private static final int FLAGS = 6;
     private static final int USER_TICKS = 11;
@@ -21,7 +21,7 @@ record ProcessStat(char state, Life life, long cpuTicks, long startTicks) {
      * {@code PF_EXITING} and {@code PF_SIGNALED} from the kernel's sched.h. A thread with either flag never returns to
      * user space.
      */
-    private static final long ON_ITS_WAY_OUT = 0x4 | 0x400;
+    private static final long EXITING_FLAGS = 0x4 | 0x400;
 
     /**
      * Parses the line; returns empty if it is malformed. The process name is in parentheses and may contain any
@@ -38,7 +38,7 @@ record ProcessStat(char state, Life life, long cpuTicks, long startTicks) {
             char state = fields[STATE].charAt(0);
             return Optional.of(new ProcessStat(
                     state,
-                    lifeOf(state, Long.parseLong(fields[FLAGS]), Long.parseLong(fields[THREADS])),
+                    livenessOf(state, Long.parseLong(fields[FLAGS]), Long.parseLong(fields[THREADS])),
                     Long.parseLong(fields[USER_TICKS]) + Long.parseLong(fields[SYSTEM_TICKS]),
                     Long.parseLong(fields[START_TICKS])));
         } catch (NumberFormatException e) {
@@ -50,16 +50,16 @@ record ProcessStat(char state, Life life, long cpuTicks, long startTicks) {
      * Derives the liveness from the state and flags of the main thread, which alone executes commands. The last thread
      * to exit frees the memory.
      */
-    private static Life lifeOf(char state, long flags, long threads) {
+    private static ProcessLiveness livenessOf(char state, long flags, long threads) {
         if (state == 'Z' || state == 'X') {
-            return threads > 1 ? Life.ENDING : Life.ENDED;
+            return threads > 1 ? ProcessLiveness.EXITING : ProcessLiveness.EXITED;
         }
-        return (flags & ON_ITS_WAY_OUT) == 0 ? Life.RUNNING : Life.ENDING;
+        return (flags & EXITING_FLAGS) == 0 ? ProcessLiveness.RUNNING : ProcessLiveness.EXITING;
     }
 
     /** Returns whether the process will never execute another command. */
     boolean isDead() {
-        return life != Life.RUNNING;
+        return liveness != ProcessLiveness.RUNNING;
     }
 
     /** Returns whether the process cannot run at all: it is stopped, traced, dead, or in uninterruptible sleep. */

@@ -16,18 +16,18 @@ import java.util.stream.IntStream;
 final class ThreadExits implements AutoCloseable {
     private static final Pattern RELEASE = Pattern.compile("([0-9]{1,4})\\.([0-9]{1,4})");
     private static final Set<String> ARCHITECTURES = Set.of("amd64", "aarch64");
-    private static final int FOR_EVER = -1;
+    private static final int NO_TIMEOUT = -1;
 
-    private final int cancellation;
+    private final int cancelDescriptor;
     private boolean closed;
 
-    private ThreadExits(int cancellation) {
-        this.cancellation = cancellation;
+    private ThreadExits(int cancelDescriptor) {
+        this.cancelDescriptor = cancelDescriptor;
     }
 
     /** Opens an instance, or throws with the reason why this system does not support it. */
     static ThreadExits open() throws IOException {
-        if (!areToldHere()) {
+        if (!isSupported()) {
             throw new IOException("watching thread exits requires Linux 6.9 or later on x86_64 or aarch64");
         }
         try {
@@ -37,12 +37,12 @@ final class ThreadExits implements AutoCloseable {
         }
     }
 
-    static boolean areToldHere() {
-        return areTold(System.getProperty("os.name"), System.getProperty("os.version"), System.getProperty("os.arch"));
+    static boolean isSupported() {
+        return isSupportedOn(System.getProperty("os.name"), System.getProperty("os.version"), System.getProperty("os.arch"));
     }
 
     /** Returns whether the given system can signal the exit of individual threads. */
-    static boolean areTold(String system, String release, String architecture) {
+    static boolean isSupportedOn(String system, String release, String architecture) {
         Matcher numbers = RELEASE.matcher(release);
         if (!system.equals("Linux") || !ARCHITECTURES.contains(architecture) || !numbers.lookingAt()) {
             return false;
@@ -59,7 +59,7 @@ final class ThreadExits implements AutoCloseable {
                 descriptors.add((int) Libc.syscall(Libc.SYS_PIDFD_OPEN, thread, Libc.PIDFD_THREAD));
             }
             poll(IntStream.concat(
-                            IntStream.of(cancellation), descriptors.stream().mapToInt(Integer::intValue))
+                            IntStream.of(cancelDescriptor), descriptors.stream().mapToInt(Integer::intValue))
                     .flatMap(descriptor -> IntStream.of(descriptor, Libc.POLLIN))
                     .toArray());
         } catch (LastErrorException e) {
@@ -76,7 +76,7 @@ final class ThreadExits implements AutoCloseable {
     private static void poll(int[] entries) {
         while (true) {
             try {
-                Libc.poll(entries, entries.length / 2, FOR_EVER);
+                Libc.poll(entries, entries.length / 2, NO_TIMEOUT);
                 return;
             } catch (LastErrorException e) {
                 if (e.getErrorCode() != Libc.EINTR) {
@@ -89,7 +89,7 @@ final class ThreadExits implements AutoCloseable {
     /** Cancels the current wait and all later waits. */
     synchronized void cancel() {
         if (!closed) {
-            Libc.write(cancellation, new long[] {1}, Long.BYTES);
+            Libc.write(cancelDescriptor, new long[] {1}, Long.BYTES);
         }
     }
 
@@ -97,7 +97,7 @@ final class ThreadExits implements AutoCloseable {
     public synchronized void close() {
         if (!closed) {
             closed = true;
-            Libc.close(cancellation);
+            Libc.close(cancelDescriptor);
         }
     }
 }

@@ -12,10 +12,10 @@ import io.slotkeeper.agent.node.ServingNode;
 import io.slotkeeper.agent.order.Outcome;
 import io.slotkeeper.agent.order.Permit;
 import io.slotkeeper.core.map.NodeId;
-import io.slotkeeper.core.protocol.MoveFigures;
-import io.slotkeeper.core.protocol.NodeView;
-import io.slotkeeper.core.protocol.SlotMark;
-import io.slotkeeper.core.protocol.SlotOrder;
+import io.slotkeeper.core.protocol.MoveStats;
+import io.slotkeeper.core.protocol.ReportedNodeState;
+import io.slotkeeper.core.protocol.SlotStateChange;
+import io.slotkeeper.core.protocol.SlotCommand;
 import io.slotkeeper.core.slot.SlotRange;
 import io.slotkeeper.core.slot.SlotSet;
 import io.vertx.core.Future;
@@ -37,108 +37,108 @@ import java.util.Optional;
  */
 public final class AtomicSlotsHandler {
     /** Asks which kind of server-side migration the server supports: driven by the source, or driven by the target. */
-    static final Request COMMAND = NodeRequests.of("COMMAND", "INFO", "cluster|migrateslots", "cluster|migration");
+    static final Request SUPPORT_QUERY = NodeRequests.of("COMMAND", "INFO", "cluster|migrateslots", "cluster|migration");
 
-    private static final int AS_SOURCE = 0;
-    private static final int AS_TARGET = 1;
+    private static final int SOURCE_DRIVEN = 0;
+    private static final int TARGET_DRIVEN = 1;
 
     private static final Request CANCEL = NodeRequests.of("CLUSTER", "CANCELSLOTMIGRATIONS");
-    private static final Request MOVES = NodeRequests.of("CLUSTER", "GETSLOTMIGRATIONS");
+    private static final Request GET_MIGRATIONS = NodeRequests.of("CLUSTER", "GETSLOTMIGRATIONS");
     private static final long POLL_MILLIS = 5;
-    private static final long LONGEST_SETTLE_NANOS = 1_000_000_000L;
+    private static final long SETTLE_TIMEOUT_NANOS = 1_000_000_000L;
 
     private final Vertx vertx;
     private final AgentOptions options;
     private final NodeWatch node;
-    private final NodeCommands marks;
+    private final NodeCommands slowConnection;
     private final SlotImport imports;
     /**
      * Counts the commands that have stopped a migration on this source. A start that overlaps such a command is
      * abandoned.
      */
-    private long settled;
+    private long settleCount;
 
     /**
-     * @param marks a second connection to the same node, for commands that wait for its replicas
+     * @param slowConnection a second connection to the same node, for commands that wait for its replicas
      */
-    public AtomicSlotsHandler(Vertx vertx, AgentOptions options, NodeWatch node, NodeCommands marks) {
+    public AtomicSlotsHandler(Vertx vertx, AgentOptions options, NodeWatch node, NodeCommands slowConnection) {
         this.vertx = vertx;
         this.options = options;
         this.node = node;
-        this.marks = marks;
+        this.slowConnection = slowConnection;
         this.imports = new SlotImport(vertx, options, node);
     }
 
-    /** Returns whether a reply to {@link #COMMAND} shows support for server-side migration. */
-    static boolean isAble(NodeReply known) {
-        return knows(known, AS_SOURCE) || knows(known, AS_TARGET);
+    /** Returns whether a reply to {@link #SUPPORT_QUERY} shows support for server-side migration. */
+    static boolean isSupported(NodeReply commandInfo) {
+        return hasCommand(commandInfo, SOURCE_DRIVEN) || hasCommand(commandInfo, TARGET_DRIVEN);
     }
 
     /** Returns whether the target drives the migration, as on Redis 8.4. */
-    private static boolean takesSlots(NodeReply known) {
-        return knows(known, AS_TARGET);
+    private static boolean isTargetDriven(NodeReply commandInfo) {
+        return hasCommand(commandInfo, TARGET_DRIVEN);
     }
 
-    private static boolean knows(NodeReply known, int way) {
-        return known.size() > way && known.element(way).size() > 0;
+    private static boolean hasCommand(NodeReply commandInfo, int index) {
+        return commandInfo.size() > index && commandInfo.element(index).size() > 0;
     }
 
     /** One entry of {@code CLUSTER GETSLOTMIGRATIONS}. The server also lists migrations that have ended. */
-    private record Move(SlotSet slots, String state, String message) {
-        private static final List<String> ENDS = List.of("success", "failed", "cancelled");
+    private record Migration(SlotSet slots, String state, String message) {
+        private static final List<String> FINAL_STATES = List.of("success", "failed", "cancelled");
 
-        static Move of(Map<String, String> fields) {
-            return new Move(
+        static Migration of(Map<String, String> fields) {
+            return new Migration(
                     SlotSet.parse(fields.getOrDefault("slot_ranges", "")),
                     fields.getOrDefault("state", ""),
                     fields.getOrDefault("message", ""));
         }
 
-        boolean isOver() {
-            return ENDS.contains(state);
+        boolean hasEnded() {
+            return FINAL_STATES.contains(state);
         }
     }
 
     /** Starts a migration unless it is already running, and waits for it to end. */
-    public Future<Outcome> migrate(SlotOrder.MigrateSlots order, Permit permit) {
-        NodeId target = order.target().id();
-        if (self().equals(target)) {
-            return imports.migrate(order, permit);
+    public Future<Outcome> migrate(SlotCommand.MigrateSlots command, Permit permit) {
+        NodeId target = command.target().id();
+        if (localNodeId().equals(target)) {
+            return imports.migrate(command, permit);
         }
-        long before = settled;
+        long settleCountAtStart = settleCount;
         return node.refresh().compose(read -> {
-            if (owns(target, order.slots())) {
-                return Future.succeededFuture(figures(0, 0));
+            if (owns(target, command.slots())) {
+                return Future.succeededFuture(progress(0, 0));
             }
-            return node.run(SlotCommands.count(order.slots())).compose(counts -> {
+            return node.run(SlotRequests.count(command.slots())).compose(counts -> {
                 long keys = counts.stream().mapToLong(NodeReply::number).sum();
                 return new ServingNode(node)
-                        .run(COMMAND)
-                        .compose(known -> takesSlots(known)
-                                ? Future.succeededFuture(byTarget(keys))
-                                : give(order, permit, keys, before));
+                        .run(SUPPORT_QUERY)
+                        .compose(commandInfo -> isTargetDriven(commandInfo)
+                                ? Future.succeededFuture(delegateToTarget(keys))
+                                : migrateFromSource(command, permit, keys, settleCountAtStart));
             });
         });
     }
 
-    private static Outcome byTarget(long keys) {
-        Map<String, Long> figures = new HashMap<>(new MoveFigures(keys, 0, 1, 0).toMap());
-        figures.put(SlotOrder.MigrateSlots.BY_TARGET, 1L);
-        return Outcome.DONE.with(figures).read();
+    private static Outcome delegateToTarget(long keys) {
+        Map<String, Long> progress = new HashMap<>(new MoveStats(keys, 0, 1, 0).toMap());
+        progress.put(SlotCommand.MigrateSlots.BY_TARGET, 1L);
+        return Outcome.DONE.withStats(progress).markFresh();
     }
 
-    private Future<Outcome> give(SlotOrder.MigrateSlots order, Permit permit, long keys, long before) {
-        long until = System.nanoTime() + order.maxMillis() * 1_000_000;
-        return moves(order.slots()).compose(moves -> {
-            if (moves.stream().anyMatch(move -> !move.isOver())) {
-                return awaitEnd(order, keys, until);
+    private Future<Outcome> migrateFromSource(SlotCommand.MigrateSlots command, Permit permit, long keys, long settleCountAtStart) {
+        long deadlineNanos = System.nanoTime() + command.maxMillis() * 1_000_000;
+        return migrations(command.slots()).compose(migrations -> {
+            if (migrations.stream().anyMatch(migration -> !migration.hasEnded())) {
+                return awaitEnd(command, keys, deadlineNanos);
             }
-            return FunctionLibraries.bring(vertx, options, new ServingNode(node), order.target())
-                    .compose(brought -> permit.demanded())
-                    .compose(permitted -> settled == before
-                            ? node.run(begin(order.slots(), order.target().id()))
+            return FunctionLibraries.copyToTarget(vertx, options, new ServingNode(node), command.target())
+                    .compose(librariesCopied -> permit.requireValid())
+                    .compose(permitted -> settleCount == settleCountAtStart
+                            ? node.run(migrateSlotsRequest(command.slots(), command.target().id()))
                             : Future.succeededFuture(NodeReply.error("the migration was cancelled before it started")))
-                    .compose(reply -> reply.isError() ? refused(order, keys, reply) : awaitEnd(order, keys, until));
+                    .compose(reply -> reply.isError() ? refused(command, keys, reply) : awaitEnd(command, keys, deadlineNanos));
         });
     }
 
@@ -146,14 +146,14 @@ public final class AtomicSlotsHandler {
      * Handles a refused start. The migration of an earlier command may have completed since the slot owners were last
      * read.
      */
-    private Future<Outcome> refused(SlotOrder.MigrateSlots order, long keys, NodeReply refusal) {
+    private Future<Outcome> refused(SlotCommand.MigrateSlots command, long keys, NodeReply errorReply) {
         return node.refresh()
-                .map(read -> owns(order.target().id(), order.slots())
-                        ? figures(keys, 0)
-                        : Outcome.failed("the source refused the server-side slot migration: " + refusal.error()));
+                .map(read -> owns(command.target().id(), command.slots())
+                        ? progress(keys, 0)
+                        : Outcome.failed("the source refused the server-side slot migration: " + errorReply.error()));
     }
 
-    private static Request begin(SlotSet slots, NodeId target) {
+    private static Request migrateSlotsRequest(SlotSet slots, NodeId target) {
         List<String> words = new ArrayList<>(List.of("MIGRATESLOTS", "SLOTSRANGE"));
         for (SlotRange range : slots.ranges()) {
             words.add(Integer.toString(range.first()));
@@ -163,45 +163,45 @@ public final class AtomicSlotsHandler {
         return NodeRequests.of("CLUSTER", words);
     }
 
-    private Future<Outcome> awaitEnd(SlotOrder.MigrateSlots order, long keys, long until) {
-        return moves(order.slots()).compose(moves -> {
-            if (moves.stream().allMatch(Move::isOver)) {
+    private Future<Outcome> awaitEnd(SlotCommand.MigrateSlots command, long keys, long deadlineNanos) {
+        return migrations(command.slots()).compose(migrations -> {
+            if (migrations.stream().allMatch(Migration::hasEnded)) {
                 return node.refresh()
-                        .map(read -> owns(order.target().id(), order.slots())
-                                ? figures(keys, 0)
+                        .map(read -> owns(command.target().id(), command.slots())
+                                ? progress(keys, 0)
                                 : Outcome.failed(
-                                        "the server-side slot migration has ended, but the target does not own the slots" + reason(moves)));
+                                        "the server-side slot migration has ended, but the target does not own the slots" + reason(migrations)));
             }
-            return System.nanoTime() - until > 0
-                    ? Future.succeededFuture(figures(keys, 1))
-                    : vertx.timer(POLL_MILLIS).compose(tick -> awaitEnd(order, keys, until));
+            return System.nanoTime() - deadlineNanos > 0
+                    ? Future.succeededFuture(progress(keys, 1))
+                    : vertx.timer(POLL_MILLIS).compose(tick -> awaitEnd(command, keys, deadlineNanos));
         });
     }
 
-    private static String reason(List<Move> moves) {
-        return moves.stream()
-                .map(Move::message)
+    private static String reason(List<Migration> migrations) {
+        return migrations.stream()
+                .map(Migration::message)
                 .filter(text -> !text.isEmpty())
                 .findFirst()
                 .map(text -> ": " + text)
                 .orElse("");
     }
 
-    private static Outcome figures(long keys, long left) {
-        return Outcome.DONE.with(new MoveFigures(keys, 0, left, 0).toMap()).read();
+    private static Outcome progress(long keys, long left) {
+        return Outcome.DONE.withStats(new MoveStats(keys, 0, left, 0).toMap()).markFresh();
     }
 
     /** Returns the migrations that involve any of the slots. */
-    private Future<List<Move>> moves(SlotSet slots) {
-        return new ServingNode(node).run(MOVES).map(reply -> {
-            List<Move> moves = new ArrayList<>();
+    private Future<List<Migration>> migrations(SlotSet slots) {
+        return new ServingNode(node).run(GET_MIGRATIONS).map(reply -> {
+            List<Migration> migrations = new ArrayList<>();
             for (int i = 0; i < reply.size(); i++) {
-                Move move = Move.of(reply.element(i).fields());
-                if (move.slots().intersects(slots)) {
-                    moves.add(move);
+                Migration migration = Migration.of(reply.element(i).fields());
+                if (migration.slots().intersects(slots)) {
+                    migrations.add(migration);
                 }
             }
-            return moves;
+            return migrations;
         });
     }
 
@@ -218,33 +218,33 @@ public final class AtomicSlotsHandler {
      * Stops the migration on the local node, and reports whether the target owns the slots. A node that is neither the
      * source nor the target only reports its view.
      */
-    public Future<Outcome> settle(SlotOrder.SettleSlots order, Permit permit) {
-        long until = System.nanoTime() + LONGEST_SETTLE_NANOS;
-        if (self().equals(order.target())) {
-            return permit.demanded().compose(permitted -> refuse(order, until));
+    public Future<Outcome> settle(SlotCommand.SettleSlots command, Permit permit) {
+        long deadlineNanos = System.nanoTime() + SETTLE_TIMEOUT_NANOS;
+        if (localNodeId().equals(command.target())) {
+            return permit.requireValid().compose(permitted -> refuseImport(command, deadlineNanos));
         }
-        if (self().equals(order.source())) {
-            settled++;
-            return permit.demanded()
-                    .compose(permitted -> order.refused() ? Future.succeededFuture(true) : refusedAtTarget(order))
-                    .compose(refused -> refused ? cancel(order.slots()) : closeLinks())
-                    .compose(ended -> given(order, until));
+        if (localNodeId().equals(command.source())) {
+            settleCount++;
+            return permit.requireValid()
+                    .compose(permitted -> command.refused() ? Future.succeededFuture(true) : cancelAtTarget(command))
+                    .compose(refused -> refused ? cancel(command.slots()) : closeLinks())
+                    .compose(ended -> awaitSourceSettled(command, deadlineNanos));
         }
-        return node.refresh().map(read -> ownershipOutcome(order));
+        return node.refresh().map(read -> ownershipOutcome(command));
     }
 
-    private NodeId self() {
-        return node.state().view().map(NodeView::id).orElseThrow();
+    private NodeId localNodeId() {
+        return node.state().view().map(ReportedNodeState::id).orElseThrow();
     }
 
     /**
      * Cancels the import on the target from the source's side. A target that drives the migration retries forever, even
      * if its agent is down.
      */
-    private Future<Boolean> refusedAtTarget(SlotOrder.SettleSlots order) {
+    private Future<Boolean> cancelAtTarget(SlotCommand.SettleSlots command) {
         return new ServingNode(node)
-                .run(COMMAND)
-                .compose(known -> takesSlots(known) ? imports.endAtTarget(order) : Future.succeededFuture(false));
+                .run(SUPPORT_QUERY)
+                .compose(commandInfo -> isTargetDriven(commandInfo) ? imports.cancelAtTarget(command) : Future.succeededFuture(false));
     }
 
     private Future<Void> cancel(SlotSet slots) {
@@ -255,19 +255,19 @@ public final class AtomicSlotsHandler {
      * Makes the target refuse the migration by setting one slot to IMPORTING. A server with such a slot accepts no
      * server-side import. It also rejects the state while an import is running, so this method retries.
      */
-    private Future<Outcome> refuse(SlotOrder.SettleSlots order, long until) {
-        Request mark = SlotCommands.mark(SlotMark.Kind.IMPORTING, order.slots().first(), order.source());
+    private Future<Outcome> refuseImport(SlotCommand.SettleSlots command, long deadlineNanos) {
+        Request mark = SlotRequests.setMigrationState(SlotStateChange.Kind.IMPORTING, command.slots().first(), command.source());
         return closeLinks()
-                .compose(closed -> imports.end(order.slots()))
-                .compose(ended -> marks.run(mark))
+                .compose(closed -> imports.cancelImport(command.slots()))
+                .compose(ended -> slowConnection.run(mark))
                 .compose(marked -> node.refresh().map(read -> marked))
                 .compose(marked -> {
-                    if (!marked.isError() || owns(order.target(), order.slots())) {
-                        return Future.succeededFuture(ownershipOutcome(order));
+                    if (!marked.isError() || owns(command.target(), command.slots())) {
+                        return Future.succeededFuture(ownershipOutcome(command));
                     }
-                    return System.nanoTime() - until > 0
+                    return System.nanoTime() - deadlineNanos > 0
                             ? Future.succeededFuture(Outcome.failed("the target is still importing slots: " + marked.error()))
-                            : vertx.timer(POLL_MILLIS).compose(tick -> refuse(order, until));
+                            : vertx.timer(POLL_MILLIS).compose(tick -> refuseImport(command, deadlineNanos));
                 });
     }
 
@@ -284,27 +284,27 @@ public final class AtomicSlotsHandler {
         });
     }
 
-    private Future<Outcome> given(SlotOrder.SettleSlots order, long until) {
-        return underWay(order.slots()).compose(state -> {
+    private Future<Outcome> awaitSourceSettled(SlotCommand.SettleSlots command, long deadlineNanos) {
+        return runningMigrationState(command.slots()).compose(state -> {
             if (state.isEmpty()) {
-                return node.refresh().map(read -> ownershipOutcome(order));
+                return node.refresh().map(read -> ownershipOutcome(command));
             }
-            return System.nanoTime() - until > 0
-                    ? Future.succeededFuture(Outcome.failed("the source is handing over slots " + order.slots() + " (state " + state.get() + "), but the target has not confirmed that it owns them"))
-                    : vertx.timer(POLL_MILLIS).compose(tick -> given(order, until));
+            return System.nanoTime() - deadlineNanos > 0
+                    ? Future.succeededFuture(Outcome.failed("the source is handing over slots " + command.slots() + " (state " + state.get() + "), but the target has not confirmed that it owns them"))
+                    : vertx.timer(POLL_MILLIS).compose(tick -> awaitSourceSettled(command, deadlineNanos));
         });
     }
 
-    private Future<Optional<String>> underWay(SlotSet slots) {
-        return moves(slots).compose(moves -> moves.stream()
-                .filter(move -> !move.isOver())
+    private Future<Optional<String>> runningMigrationState(SlotSet slots) {
+        return migrations(slots).compose(migrations -> migrations.stream()
+                .filter(migration -> !migration.hasEnded())
                 .findFirst()
-                .map(move -> Future.succeededFuture(Optional.of(move.state())))
-                .orElseGet(() -> SlotImport.givenAway(node, slots)));
+                .map(migration -> Future.succeededFuture(Optional.of(migration.state())))
+                .orElseGet(() -> SlotImport.exportState(node, slots)));
     }
 
-    private Outcome ownershipOutcome(SlotOrder.SettleSlots order) {
-        long taken = owns(order.target(), order.slots()) ? 1 : 0;
-        return Outcome.DONE.with(Map.of(SlotOrder.SettleSlots.TAKEN, taken)).read();
+    private Outcome ownershipOutcome(SlotCommand.SettleSlots command) {
+        long taken = owns(command.target(), command.slots()) ? 1 : 0;
+        return Outcome.DONE.withStats(Map.of(SlotCommand.SettleSlots.TAKEN, taken)).markFresh();
     }
 }

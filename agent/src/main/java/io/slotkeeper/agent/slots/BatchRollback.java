@@ -41,7 +41,7 @@ final class BatchRollback {
     private static final long RENEW_MILLIS = 100;
 
     /** Limits the pause, because it also blocks writes to the source's other slots while the target is unresponsive. */
-    private static final long LONGEST_PAUSE_MILLIS = 2_000;
+    private static final long MAX_PAUSE_MILLIS = 2_000;
 
     private static final int TRAILING_PROBES = 3;
     private static final Request PAUSE = NodeRequests.of("CLIENT", "PAUSE", Long.toString(PAUSE_MILLIS), "WRITE");
@@ -67,7 +67,7 @@ final class BatchRollback {
      * aborts the transaction. A timeout leaves the last keys behind. Several keys are probed because clients may have
      * deleted some.
      */
-    static List<Request> pauseIfLeft(List<Buffer> keys) {
+    static List<Request> pauseIfKeysRemain(List<Buffer> keys) {
         return IntStream.range(0, keys.size())
                 .filter(i -> i == 0 || i >= keys.size() - TRAILING_PROBES)
                 .boxed()
@@ -79,7 +79,7 @@ final class BatchRollback {
     /** Runs the rollback right after a failure, and keeps the source's writes paused meanwhile. */
     Future<Void> runPaused() {
         long timer = vertx.setPeriodic(RENEW_MILLIS, due -> node.run(PAUSE));
-        return TimeLimit.within(vertx, LONGEST_PAUSE_MILLIS, node.run(PAUSE).compose(paused -> run()))
+        return TimeLimit.within(vertx, MAX_PAUSE_MILLIS, node.run(PAUSE).compose(paused -> run()))
                 .onComplete(ended -> vertx.cancelTimer(timer))
                 .onFailure(failure -> LOG.warn(
                         "Writes resume before a failed MIGRATE of slots {} is rolled back ({}). A key of that batch may"
@@ -90,11 +90,11 @@ final class BatchRollback {
 
     /** Rolls back whatever is pending. Completes at once if nothing is. */
     Future<Void> run() {
-        return Retry.until(this::nextSlot, Future::succeededFuture).mapEmpty();
+        return Retry.until(this::rollBackNextSlot, Future::succeededFuture).mapEmpty();
     }
 
     /** Rolls back one slot. Returns a value when no slot is left. */
-    private Future<Optional<Boolean>> nextSlot() {
+    private Future<Optional<Boolean>> rollBackNextSlot() {
         return failed.pendingSlot(slots)
                 .map(slot -> fence(slot).compose(fenced -> clean(slot)).map(Optional.<Boolean>empty()))
                 .orElseGet(() -> Future.succeededFuture(Optional.of(true)));
@@ -102,15 +102,15 @@ final class BatchRollback {
 
     private Future<Void> fence(int slot) {
         return failed.keyToFence(slot)
-                .map(key -> target.fence(key).onSuccess(fenced -> failed.fenced(slot)))
+                .map(key -> target.fence(key).onSuccess(fenced -> failed.markFenced(slot)))
                 .orElseGet(Future::succeededFuture);
     }
 
     private Future<Boolean> clean(int slot) {
         List<Buffer> keys = failed.keysToClean(slot);
-        return onSource(keys).compose(target::existing).compose(this::delete).onSuccess(deleted -> {
+        return existingOnSource(keys).compose(target::existing).compose(this::delete).onSuccess(deleted -> {
             if (deleted) {
-                failed.cleaned(slot, keys);
+                failed.markCleaned(slot, keys);
             }
         });
     }
@@ -118,11 +118,11 @@ final class BatchRollback {
     private Future<Boolean> delete(List<Buffer> copies) {
         return copies.isEmpty()
                 ? Future.succeededFuture(true)
-                : target.watch(copies).compose(watched -> onSource(copies)).compose(target::deleteIfUnchanged);
+                : target.watch(copies).compose(watched -> existingOnSource(copies)).compose(target::deleteIfUnchanged);
     }
 
     /** Returns those of the keys that the source still has. */
-    private Future<List<Buffer>> onSource(List<Buffer> keys) {
+    private Future<List<Buffer>> existingOnSource(List<Buffer> keys) {
         if (keys.isEmpty()) {
             return Future.succeededFuture(keys);
         }

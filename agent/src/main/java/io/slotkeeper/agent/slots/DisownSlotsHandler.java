@@ -1,11 +1,11 @@
 package io.slotkeeper.agent.slots;
 
 import io.slotkeeper.agent.node.WatchedNode;
-import io.slotkeeper.agent.order.OrderHandler;
+import io.slotkeeper.agent.order.CommandHandler;
 import io.slotkeeper.agent.order.Outcome;
 import io.slotkeeper.agent.order.Permit;
-import io.slotkeeper.core.protocol.NodeView;
-import io.slotkeeper.core.protocol.SlotOrder;
+import io.slotkeeper.core.protocol.ReportedNodeState;
+import io.slotkeeper.core.protocol.SlotCommand;
 import io.slotkeeper.core.slot.SlotSet;
 import io.vertx.core.Future;
 
@@ -13,7 +13,7 @@ import io.vertx.core.Future;
  * Withdraws the node's claim to slots that belong to another node. The node keeps its keys, whereas it would delete
  * them if it first learned of the owner by gossip.
  */
-public final class DisownSlotsHandler implements OrderHandler<SlotOrder.DisownSlots> {
+public final class DisownSlotsHandler implements CommandHandler<SlotCommand.DisownSlots> {
     private final WatchedNode node;
 
     public DisownSlotsHandler(WatchedNode node) {
@@ -21,17 +21,17 @@ public final class DisownSlotsHandler implements OrderHandler<SlotOrder.DisownSl
     }
 
     @Override
-    public Future<Outcome> handle(SlotOrder.DisownSlots order, Permit permit) {
+    public Future<Outcome> handle(SlotCommand.DisownSlots command, Permit permit) {
         return node.refresh()
-                .compose(read -> permit.demanded())
-                .compose(permitted -> node.runAndRead(SlotCommands.unassign(claimed(order))))
-                .map(replies -> claimed(order).isEmpty()
-                        ? Outcome.DONE.read()
-                        : Outcome.failed("the node still owns slots " + claimed(order))
-                                .read());
+                .compose(read -> permit.requireValid())
+                .compose(permitted -> node.runAndRefresh(SlotRequests.unassign(claimedSlots(command))))
+                .map(replies -> claimedSlots(command).isEmpty()
+                        ? Outcome.DONE.markFresh()
+                        : Outcome.failed("the node still owns slots " + claimedSlots(command))
+                                .markFresh());
     }
 
-    private SlotSet claimed(SlotOrder.DisownSlots order) {
-        return node.state().view().map(NodeView::slots).orElse(SlotSet.empty()).intersect(order.slots());
+    private SlotSet claimedSlots(SlotCommand.DisownSlots command) {
+        return node.state().view().map(ReportedNodeState::slots).orElse(SlotSet.empty()).intersect(command.slots());
     }
 }

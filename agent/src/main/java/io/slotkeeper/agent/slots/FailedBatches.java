@@ -30,20 +30,20 @@ final class FailedBatches {
     private final Map<Integer, Buffer> toFence = new HashMap<>();
 
     /** Records that the call for these keys, all of one slot, got no complete reply. */
-    void interrupted(List<Buffer> keys) {
+    void markInterrupted(List<Buffer> keys) {
         timedOut.addAll(keys);
         Buffer shortest = Collections.min(keys, Comparator.comparingInt(Buffer::length));
         toFence.put(slotOf(shortest), shortest);
     }
 
     /** Records that the target may hold copies of these keys while the source still has them. */
-    void mayBeStale(List<Buffer> keys) {
+    void markPossiblyStale(List<Buffer> keys) {
         unconfirmed.addAll(keys);
         keys.forEach(key ->
                 toClean.computeIfAbsent(slotOf(key), slot -> new HashSet<>()).add(key));
     }
 
-    void moved(List<Buffer> keys) {
+    void markMoved(List<Buffer> keys) {
         keys.forEach(timedOut::remove);
         keys.forEach(unconfirmed::remove);
     }
@@ -73,7 +73,7 @@ final class FailedBatches {
         return Optional.ofNullable(toFence.get(slot));
     }
 
-    void fenced(int slot) {
+    void markFenced(int slot) {
         toFence.remove(slot);
     }
 
@@ -81,7 +81,7 @@ final class FailedBatches {
         return List.copyOf(toClean.getOrDefault(slot, Set.of()));
     }
 
-    void cleaned(int slot, List<Buffer> keys) {
+    void markCleaned(int slot, List<Buffer> keys) {
         toClean.computeIfPresent(slot, (same, left) -> {
             keys.forEach(left::remove);
             return left.isEmpty() ? null : left;

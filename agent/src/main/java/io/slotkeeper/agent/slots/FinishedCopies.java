@@ -1,6 +1,6 @@
 package io.slotkeeper.agent.slots;
 
-import io.slotkeeper.core.protocol.HistoryPoint;
+import io.slotkeeper.core.protocol.ReplicationPosition;
 import io.slotkeeper.core.slot.SlotSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -11,14 +11,14 @@ import java.util.Optional;
  * keys. A new leader may not know these positions.
  */
 public final class FinishedCopies {
-    private static final int MOST = 64;
+    private static final int MAX_ENTRIES = 64;
 
-    private final Map<SlotSet, HistoryPoint> points = new LinkedHashMap<>() {
+    private final Map<SlotSet, ReplicationPosition> points = new LinkedHashMap<>() {
         private static final long serialVersionUID = 1L;
 
         @Override
-        protected boolean removeEldestEntry(Map.Entry<SlotSet, HistoryPoint> eldest) {
-            return size() > MOST;
+        protected boolean removeEldestEntry(Map.Entry<SlotSet, ReplicationPosition> eldest) {
+            return size() > MAX_ENTRIES;
         }
     };
 
@@ -27,29 +27,29 @@ public final class FinishedCopies {
         points.keySet().removeIf(slots::intersects);
     }
 
-    public void remember(SlotSet slots, HistoryPoint reached) {
-        points.put(slots, reached);
+    public void remember(SlotSet slots, ReplicationPosition point) {
+        points.put(slots, point);
     }
 
     /**
      * Records that the target has lost keys. From then on no position in its history proves that it has all keys, not
      * even one from the leader.
      */
-    void lost(SlotSet slots) {
-        points.put(slots, HistoryPoint.NOWHERE);
+    void markKeysLost(SlotSet slots) {
+        points.put(slots, ReplicationPosition.NOWHERE);
     }
 
     /**
-     * Returns the position at which the target had all keys, or {@link HistoryPoint#NOWHERE} if no valid position is
+     * Returns the position at which the target had all keys, or {@link ReplicationPosition#NOWHERE} if no valid position is
      * known.
      *
-     * @param told the position that the leader knows
+     * @param fromLeader the position that the leader knows
      */
-    HistoryPoint of(SlotSet slots, Optional<HistoryPoint> told) {
-        Optional<HistoryPoint> own = Optional.ofNullable(points.get(slots));
-        return own.filter(HistoryPoint.NOWHERE::equals)
-                .or(() -> told)
-                .or(() -> own)
-                .orElse(HistoryPoint.NOWHERE);
+    ReplicationPosition completionPoint(SlotSet slots, Optional<ReplicationPosition> fromLeader) {
+        Optional<ReplicationPosition> local = Optional.ofNullable(points.get(slots));
+        return local.filter(ReplicationPosition.NOWHERE::equals)
+                .or(() -> fromLeader)
+                .or(() -> local)
+                .orElse(ReplicationPosition.NOWHERE);
     }
 }

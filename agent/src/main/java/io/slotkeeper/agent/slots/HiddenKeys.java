@@ -9,7 +9,7 @@ import io.slotkeeper.agent.node.NodeRequests;
 import io.slotkeeper.agent.node.Request;
 import io.slotkeeper.agent.node.ServingNode;
 import io.slotkeeper.core.protocol.Capability;
-import io.slotkeeper.core.protocol.SlotMark;
+import io.slotkeeper.core.protocol.SlotStateChange;
 import io.slotkeeper.core.slot.SlotSet;
 import io.vertx.core.Future;
 import java.util.ArrayList;
@@ -26,7 +26,7 @@ import java.util.stream.IntStream;
  */
 final class HiddenKeys {
     /** The number of commands for each hidden slot: SETSLOT, COUNTKEYSINSLOT, SETSLOT. */
-    private static final int STEPS = 3;
+    private static final int COMMANDS_PER_SLOT = 3;
 
     private HiddenKeys() {}
 
@@ -39,7 +39,7 @@ final class HiddenKeys {
             if (reply.isError()) {
                 return Future.failedFuture(reply.error());
             }
-            return Future.succeededFuture(InfoReply.parse(reply.text()).offers(Capability.HIDES_KEYS));
+            return Future.succeededFuture(InfoReply.parse(reply.text()).supports(Capability.HIDES_KEYS));
         });
     }
 
@@ -53,14 +53,14 @@ final class HiddenKeys {
                 return Future.succeededFuture(List.of(reply));
             }
             ClusterNodeLine self = ClusterNodesReply.parse(reply.text()).myself();
-            SlotSet hidden = slots.minus(self.slots()).minus(self.imports());
+            SlotSet hidden = slots.minus(self.slots()).minus(self.importingSlots());
             List<Request> requests = new ArrayList<>();
             hidden.stream().forEach(slot -> {
-                requests.add(SlotCommands.mark(SlotMark.Kind.IMPORTING, slot, self.id()));
-                requests.add(SlotCommands.count(slot));
-                requests.add(SlotCommands.close(slot));
+                requests.add(SlotRequests.setMigrationState(SlotStateChange.Kind.IMPORTING, slot, self.id()));
+                requests.add(SlotRequests.count(slot));
+                requests.add(SlotRequests.setStable(slot));
             });
-            requests.addAll(SlotCommands.count(slots.minus(hidden)));
+            requests.addAll(SlotRequests.count(slots.minus(hidden)));
             return node.run(requests).map(replies -> counts(replies, hidden.size()));
         });
     }
@@ -69,24 +69,24 @@ final class HiddenKeys {
      * Fails unless the node still owns or imports all of these slots. A node drops the IMPORTING state when it forgets
      * the source node, and a count of zero proves nothing after that.
      */
-    static Future<Void> requireShown(NodeCommands node, SlotSet slots) {
+    static Future<Void> requireVisible(NodeCommands node, SlotSet slots) {
         return node.run(NodeRequests.of("CLUSTER", "NODES")).compose(reply -> {
             if (reply.isError()) {
                 return Future.failedFuture(reply.error());
             }
             ClusterNodeLine self = ClusterNodesReply.parse(reply.text()).myself();
-            SlotSet hidden = slots.minus(self.slots()).minus(self.imports());
+            SlotSet hidden = slots.minus(self.slots()).minus(self.importingSlots());
             return hidden.isEmpty()
                     ? Future.succeededFuture()
                     : Future.failedFuture("slots " + hidden + " lost their IMPORTING state while their keys were being checked");
         });
     }
 
-    private static List<NodeReply> counts(List<NodeReply> replies, int marked) {
-        List<NodeReply> counts = new ArrayList<>(replies.subList(STEPS * marked, replies.size()));
-        IntStream.range(0, marked).forEach(i -> {
-            NodeReply mark = replies.get(STEPS * i);
-            counts.add(mark.isError() ? mark : replies.get(STEPS * i + 1));
+    private static List<NodeReply> counts(List<NodeReply> replies, int hiddenCount) {
+        List<NodeReply> counts = new ArrayList<>(replies.subList(COMMANDS_PER_SLOT * hiddenCount, replies.size()));
+        IntStream.range(0, hiddenCount).forEach(i -> {
+            NodeReply mark = replies.get(COMMANDS_PER_SLOT * i);
+            counts.add(mark.isError() ? mark : replies.get(COMMANDS_PER_SLOT * i + 1));
         });
         return counts;
     }

@@ -4,7 +4,7 @@ import io.slotkeeper.agent.node.NodeCommands;
 import io.slotkeeper.agent.node.NodeReply;
 import io.slotkeeper.agent.node.NodeRequests;
 import io.slotkeeper.agent.node.Request;
-import io.slotkeeper.agent.slots.KeyLister.Holding;
+import io.slotkeeper.agent.slots.KeyLister.SlotKeyCount;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.ArrayList;
@@ -17,55 +17,55 @@ import java.util.List;
  */
 final class KeyDeletion {
     /** A batch of this size blocks clients for about a third of a millisecond, and replicas for twice as long. */
-    private static final int KEYS_AT_ONCE = 96;
+    private static final int BATCH_KEYS = 96;
 
     private static final Request ASKING = NodeRequests.of("ASKING");
 
     private final KeyLister lister;
-    private final Eraser eraser;
-    private final long untilNanos;
-    private final Promise<Boolean> end = Promise.promise();
+    private final Deleter deleter;
+    private final long deadlineNanos;
+    private final Promise<Boolean> result = Promise.promise();
 
     /** Deletes one batch of keys, which are grouped by slot. */
-    interface Eraser {
-        Future<?> erase(List<List<NodeReply>> slots);
+    interface Deleter {
+        Future<?> delete(List<List<NodeReply>> slots);
     }
 
-    private KeyDeletion(NodeCommands holder, Eraser eraser, List<Holding> slots, long untilNanos) {
-        this.lister = new KeyLister(holder, slots, KEYS_AT_ONCE);
-        this.eraser = eraser;
-        this.untilNanos = untilNanos;
+    private KeyDeletion(NodeCommands holder, Deleter deleter, List<SlotKeyCount> slots, long deadlineNanos) {
+        this.lister = new KeyLister(holder, slots, BATCH_KEYS);
+        this.deleter = deleter;
+        this.deadlineNanos = deadlineNanos;
     }
 
     /**
      * Deletes the keys, and returns whether the last slot was reached before the deadline. Only a new count proves that
      * no key is left.
      *
-     * @param untilNanos no step starts after this deadline, not even the first: a newer command may have created new
+     * @param deadlineNanos no step starts after this deadline, not even the first: a newer command may have created new
      *     copies by then
      */
-    static Future<Boolean> run(NodeCommands node, List<Holding> slots, long untilNanos) {
-        return run(node, names -> unlink(node, names), slots, untilNanos);
+    static Future<Boolean> run(NodeCommands node, List<SlotKeyCount> slots, long deadlineNanos) {
+        return run(node, names -> unlink(node, names), slots, deadlineNanos);
     }
 
     /** Deletes the keys with a custom deleter, for a node that can list its keys but cannot delete them itself. */
-    static Future<Boolean> run(NodeCommands holder, Eraser eraser, List<Holding> slots, long untilNanos) {
-        KeyDeletion deletion = new KeyDeletion(holder, eraser, slots, untilNanos);
-        deletion.goOn();
-        return deletion.end.future();
+    static Future<Boolean> run(NodeCommands holder, Deleter deleter, List<SlotKeyCount> slots, long deadlineNanos) {
+        KeyDeletion deletion = new KeyDeletion(holder, deleter, slots, deadlineNanos);
+        deletion.deleteNextBatch();
+        return deletion.result.future();
     }
 
-    private void goOn() {
-        boolean inTime = System.nanoTime() - untilNanos <= 0;
+    private void deleteNextBatch() {
+        boolean inTime = System.nanoTime() - deadlineNanos <= 0;
         if (inTime && lister.hasNext()) {
-            lister.next().compose(this::erase).onComplete(deleted -> goOn(), end::fail);
+            lister.next().compose(this::delete).onComplete(deleted -> deleteNextBatch(), result::fail);
         } else {
-            end.complete(inTime);
+            result.complete(inTime);
         }
     }
 
-    private Future<?> erase(List<List<NodeReply>> slots) {
-        return slots.isEmpty() ? Future.succeededFuture() : eraser.erase(slots);
+    private Future<?> delete(List<List<NodeReply>> slots) {
+        return slots.isEmpty() ? Future.succeededFuture() : deleter.delete(slots);
     }
 
     /**
@@ -73,21 +73,21 @@ final class KeyDeletion {
      * one key is missing, and it treats an expired key as missing. In that case the keys are deleted one by one.
      */
     private static Future<?> unlink(NodeCommands node, List<List<NodeReply>> slots) {
-        List<Request> together = new ArrayList<>();
-        slots.forEach(names -> together.addAll(unlinking(names)));
-        return node.run(together).compose(replies -> {
+        List<Request> grouped = new ArrayList<>();
+        slots.forEach(names -> grouped.addAll(unlinkRequests(names)));
+        return node.run(grouped).compose(replies -> {
             KeyLister.requireAllowed(replies);
-            List<Request> singly = new ArrayList<>();
+            List<Request> individual = new ArrayList<>();
             for (int i = 0; i < slots.size(); i++) {
                 if (replies.get(2 * i + 1).isError()) {
-                    slots.get(i).forEach(name -> singly.addAll(unlinking(List.of(name))));
+                    slots.get(i).forEach(name -> individual.addAll(unlinkRequests(List.of(name))));
                 }
             }
-            return singly.isEmpty() ? Future.succeededFuture() : node.run(singly);
+            return individual.isEmpty() ? Future.succeededFuture() : node.run(individual);
         });
     }
 
-    static List<Request> unlinking(List<NodeReply> names) {
+    static List<Request> unlinkRequests(List<NodeReply> names) {
         Request unlink = Request.of("UNLINK");
         for (NodeReply name : names) {
             unlink.arg(name.bytes());

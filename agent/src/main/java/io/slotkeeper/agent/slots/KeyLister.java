@@ -19,35 +19,35 @@ import java.util.stream.IntStream;
  */
 final class KeyLister {
     /** The first batch is small, because the agent's heap is small and the length of the names is not known yet. */
-    private static final int FIRST_KEYS = 16;
+    private static final int FIRST_BATCH_KEYS = 16;
 
-    private static final int BYTES_AT_ONCE = 1 << 20;
+    private static final int MAX_BATCH_BYTES = 1 << 20;
 
     private final NodeCommands node;
-    private final Deque<Holding> left;
-    private final int mostKeys;
-    private int keysAtOnce = FIRST_KEYS;
+    private final Deque<SlotKeyCount> remainingSlots;
+    private final int maxBatchKeys;
+    private int batchKeys = FIRST_BATCH_KEYS;
 
     /** A slot and its number of keys. */
-    record Holding(int slot, long keys) {
-        /** Returns the slots that have keys, given the replies to {@link SlotCommands#count}. */
-        static List<Holding> of(SlotSet slots, List<NodeReply> counts) {
+    record SlotKeyCount(int slot, long keys) {
+        /** Returns the slots that have keys, given the replies to {@link SlotRequests#count}. */
+        static List<SlotKeyCount> of(SlotSet slots, List<NodeReply> counts) {
             requireAllowed(counts);
             int[] all = slots.stream().toArray();
             return IntStream.range(0, all.length)
-                    .mapToObj(i -> new Holding(all[i], counts.get(i).number()))
+                    .mapToObj(i -> new SlotKeyCount(all[i], counts.get(i).number()))
                     .filter(slot -> slot.keys() > 0)
                     .toList();
         }
     }
 
     /**
-     * @param mostKeys the maximum number of keys in one batch
+     * @param maxBatchKeys the maximum number of keys in one batch
      */
-    KeyLister(NodeCommands node, List<Holding> slots, int mostKeys) {
+    KeyLister(NodeCommands node, List<SlotKeyCount> slots, int maxBatchKeys) {
         this.node = node;
-        this.left = new ArrayDeque<>(slots);
-        this.mostKeys = mostKeys;
+        this.remainingSlots = new ArrayDeque<>(slots);
+        this.maxBatchKeys = maxBatchKeys;
     }
 
     /** Throws if the server has disabled or denied a command. Such a reply must not be mistaken for "no keys". */
@@ -61,29 +61,29 @@ final class KeyLister {
 
     /** Returns whether slots are left. The result is valid only while no call of {@link #next} is pending. */
     boolean hasNext() {
-        return !left.isEmpty();
+        return !remainingSlots.isEmpty();
     }
 
     /** Returns the next batch of names, with one list for each slot that has any. */
     Future<List<List<NodeReply>>> next() {
-        List<Holding> asked = new ArrayList<>();
+        List<SlotKeyCount> requested = new ArrayList<>();
         List<Request> lists = new ArrayList<>();
-        long room = keysAtOnce;
-        while (room > 0 && hasNext()) {
-            Holding held = left.remove();
-            long bytes = Math.min(room, held.keys()) * BYTES_AT_ONCE / keysAtOnce;
-            asked.add(held);
-            lists.add(SlotCommands.keys(held.slot(), (int) room).keeping(bytes));
-            room -= held.keys();
+        long keyBudget = batchKeys;
+        while (keyBudget > 0 && hasNext()) {
+            SlotKeyCount held = remainingSlots.remove();
+            long bytes = Math.min(keyBudget, held.keys()) * MAX_BATCH_BYTES / batchKeys;
+            requested.add(held);
+            lists.add(SlotRequests.listKeys(held.slot(), (int) keyBudget).truncateReplyAfter(bytes));
+            keyBudget -= held.keys();
         }
-        return node.run(lists).map(replies -> listed(asked, replies));
+        return node.run(lists).map(replies -> collectNames(requested, replies));
     }
 
-    private List<List<NodeReply>> listed(List<Holding> asked, List<NodeReply> replies) {
+    private List<List<NodeReply>> collectNames(List<SlotKeyCount> requested, List<NodeReply> replies) {
         requireAllowed(replies);
         List<List<NodeReply>> slots = new ArrayList<>();
         int longest = 1;
-        for (int i = 0; i < asked.size(); i++) {
+        for (int i = 0; i < requested.size(); i++) {
             List<NodeReply> names = replies.get(i).elements();
             if (names.isEmpty()) {
                 continue;
@@ -92,12 +92,12 @@ final class KeyLister {
             for (NodeReply name : names) {
                 longest = Math.max(longest, name.bytes().length);
             }
-            Holding held = asked.get(i);
+            SlotKeyCount held = requested.get(i);
             if (held.keys() > names.size()) {
-                left.addFirst(new Holding(held.slot(), held.keys() - names.size()));
+                remainingSlots.addFirst(new SlotKeyCount(held.slot(), held.keys() - names.size()));
             }
         }
-        keysAtOnce = Math.min(mostKeys, 1 + BYTES_AT_ONCE / longest);
+        batchKeys = Math.min(maxBatchKeys, 1 + MAX_BATCH_BYTES / longest);
         return slots;
     }
 }

@@ -9,9 +9,9 @@ import io.slotkeeper.agent.node.Request;
 import io.slotkeeper.agent.order.Outcome;
 import io.slotkeeper.agent.order.Permit;
 import io.slotkeeper.agent.order.Retry;
-import io.slotkeeper.agent.slots.KeyLister.Holding;
-import io.slotkeeper.core.protocol.MoveFigures;
-import io.slotkeeper.core.protocol.SlotOrder;
+import io.slotkeeper.agent.slots.KeyLister.SlotKeyCount;
+import io.slotkeeper.core.protocol.MoveStats;
+import io.slotkeeper.core.protocol.SlotCommand;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
@@ -39,7 +39,7 @@ final class KeyMover {
     /** The {@code MIGRATE} timeout. It is well below the time after which a blocked node counts as hung. */
     private static final long TIMEOUT_MILLIS = 400;
 
-    private static final long LEAST_BIG_KEY_MILLIS = 2_000;
+    private static final long MIN_BIG_KEY_TIMEOUT_MILLIS = 2_000;
 
     /** A lower bound for the combined speed of serializing, sending, restoring and replicating a value. */
     private static final long BYTES_PER_MILLI = 5_000;
@@ -47,8 +47,8 @@ final class KeyMover {
     private final Vertx vertx;
     private final NodeCommands node;
     private final NodeWatch watch;
-    private final MigrateCommand command;
-    private final SlotOrder.MoveKeys order;
+    private final MigrateCommand migrateCommand;
+    private final SlotCommand.MoveKeys command;
     private final BatchSize batchSize;
     private final Permit permit;
     private final FailedBatches failed;
@@ -56,9 +56,9 @@ final class KeyMover {
     private final BatchRollback rollback;
 
     private final KeyLister lister;
-    private final Deque<Found> found = new ArrayDeque<>();
+    private final Deque<KeyBatch> pending = new ArrayDeque<>();
     private final long startNanos = System.nanoTime();
-    private String problem = "";
+    private String failureReason = "";
     /** The number of keys that were sent. */
     private long sent;
 
@@ -74,13 +74,13 @@ final class KeyMover {
      *
      * @param onTarget whether the target already had a key of that name
      */
-    private record Found(List<WeighedKey> keys, boolean onTarget) {
+    private record KeyBatch(List<SizedKey> keys, boolean onTarget) {
         List<Buffer> names() {
-            return keys.stream().map(WeighedKey::key).toList();
+            return keys.stream().map(SizedKey::key).toList();
         }
 
         long bytes() {
-            return keys.stream().mapToLong(WeighedKey::bytes).sum();
+            return keys.stream().mapToLong(SizedKey::bytes).sum();
         }
     }
 
@@ -97,18 +97,18 @@ final class KeyMover {
             BatchSize batchSize,
             FailedBatches failed) {}
 
-    KeyMover(Source source, SlotOrder.MoveKeys order, Permit permit, List<Holding> slots) {
+    KeyMover(Source source, SlotCommand.MoveKeys command, Permit permit, List<SlotKeyCount> slots) {
         this.vertx = source.vertx();
         this.node = source.node();
         this.watch = source.watch();
         this.batchSize = source.batchSize();
         this.failed = source.failed();
-        this.command = new MigrateCommand(order.target(), source.options().credentials());
-        this.order = order;
+        this.migrateCommand = new MigrateCommand(command.target(), source.options().credentials());
+        this.command = command;
         this.permit = permit;
-        this.lister = new KeyLister(node, slots, BatchSize.MOST_KEYS);
-        this.target = new MigrationTarget(vertx, source.options(), node, order.target());
-        this.rollback = new BatchRollback(vertx, node, target, failed, order.slots());
+        this.lister = new KeyLister(node, slots, BatchSize.MAX_KEYS);
+        this.target = new MigrationTarget(vertx, source.options(), node, command.target());
+        this.rollback = new BatchRollback(vertx, node, target, failed, command.slots());
     }
 
     /**
@@ -117,28 +117,28 @@ final class KeyMover {
      */
     Future<String> run() {
         return Retry.until(this::step, Future::succeededFuture)
-                .recover(failure -> Outcome.givenUp(failure).map(Outcome::text))
+                .recover(failure -> Outcome.fromFailure(failure).map(Outcome::text))
                 .onComplete(ended -> target.close());
     }
 
     /** Runs one step. Returns a value when the run has ended. */
     private Future<Optional<String>> step() {
-        if (!problem.isEmpty()) {
-            return Future.succeededFuture(Optional.of(problem));
+        if (!failureReason.isEmpty()) {
+            return Future.succeededFuture(Optional.of(failureReason));
         }
         return rollback.run().compose(clean -> {
-            if (isOver() || (found.isEmpty() && !lister.hasNext())) {
+            if (shouldStop() || (pending.isEmpty() && !lister.hasNext())) {
                 return Future.succeededFuture(Optional.of(""));
             }
-            return (found.isEmpty() ? list() : send(nextBatch())).map(Optional.<String>empty());
+            return (pending.isEmpty() ? list() : send(nextBatch())).map(Optional.<String>empty());
         });
     }
 
-    private boolean isOver() {
+    private boolean shouldStop() {
         // At least one batch is always sent, so that a slow node makes progress too.
         boolean late =
-                sent > 0 && System.nanoTime() - startNanos >= order.limits().maxMillis() * 1_000_000;
-        boolean enough = order.limits().maxKeys() > 0 && sent >= order.limits().maxKeys();
+                sent > 0 && System.nanoTime() - startNanos >= command.limits().maxMillis() * 1_000_000;
+        boolean enough = command.limits().maxKeys() > 0 && sent >= command.limits().maxKeys();
         return late || enough || permit.refusal().isPresent();
     }
 
@@ -146,9 +146,9 @@ final class KeyMover {
      * Returns whether a key must be sent alone. This can be true even if the leader expects no big keys, because its
      * scan measured only the first keys of each slot.
      */
-    private boolean isBig(WeighedKey key) {
-        long ordered = order.limits().bigKeyBytes();
-        return key.bytes() > TIMEOUT_MILLIS * BYTES_PER_MILLI || (ordered > 0 && key.bytes() > ordered);
+    private boolean isBig(SizedKey key) {
+        long bigKeyThreshold = command.limits().bigKeyBytes();
+        return key.bytes() > TIMEOUT_MILLIS * BYTES_PER_MILLI || (bigKeyThreshold > 0 && key.bytes() > bigKeyThreshold);
     }
 
     private Future<Void> list() {
@@ -158,53 +158,53 @@ final class KeyMover {
                     .map(name -> Buffer.buffer(name.bytes()))
                     .toList();
             Future<Set<Buffer>> onTarget = target.existing(names).map(Set::copyOf);
-            return Future.all(slots.stream().map(slot -> weigh(slot, onTarget)).toList())
+            return Future.all(slots.stream().map(slot -> measureKeys(slot, onTarget)).toList())
                     .mapEmpty();
         });
     }
 
-    private Future<?> weigh(List<NodeReply> names, Future<Set<Buffer>> onTarget) {
-        return WeighedKey.weigh(node, names, failed.timedOut())
+    private Future<?> measureKeys(List<NodeReply> names, Future<Set<Buffer>> onTarget) {
+        return SizedKey.measure(node, names, failed.timedOut())
                 .compose(keys -> onTarget.onSuccess(existing -> add(keys, existing)));
     }
 
-    private Future<Void> send(Found batch) {
-        long begun = System.nanoTime();
-        WeighedKey first = batch.keys().get(0);
-        Future<NodeReply> answer = isBig(first) ? migrateBig(batch, first) : migrate(batch, TIMEOUT_MILLIS);
-        return answer.compose(reply -> {
+    private Future<Void> send(KeyBatch batch) {
+        long startedAt = System.nanoTime();
+        SizedKey first = batch.keys().get(0);
+        Future<NodeReply> response = isBig(first) ? migrateBig(batch, first) : migrate(batch, TIMEOUT_MILLIS);
+        return response.compose(reply -> {
             if (reply.isError()) {
-                return refused(batch, reply);
+                return onErrorReply(batch, reply);
             }
-            account(batch, begun);
+            recordSuccess(batch, startedAt);
             return Future.succeededFuture();
         });
     }
 
-    private Future<NodeReply> migrate(Found batch, long millis) {
-        List<Request> requests = new ArrayList<>(List.of(command.of(batch.names(), millis)));
+    private Future<NodeReply> migrate(KeyBatch batch, long millis) {
+        List<Request> requests = new ArrayList<>(List.of(migrateCommand.moveRequest(batch.names(), millis)));
         if (!batch.onTarget()) {
-            requests.addAll(BatchRollback.pauseIfLeft(batch.names()));
+            requests.addAll(BatchRollback.pauseIfKeysRemain(batch.names()));
         }
-        return node.run(requests).map(replies -> replies.get(0)).onFailure(lost -> remember(batch, true));
+        return node.run(requests).map(replies -> replies.get(0)).onFailure(lost -> recordFailure(batch, true));
     }
 
-    private Future<NodeReply> migrateBig(Found batch, WeighedKey key) {
-        long millis = LEAST_BIG_KEY_MILLIS + key.bytes() / BYTES_PER_MILLI;
+    private Future<NodeReply> migrateBig(KeyBatch batch, SizedKey key) {
+        long millis = MIN_BIG_KEY_TIMEOUT_MILLIS + key.bytes() / BYTES_PER_MILLI;
         LOG.info("Moving a key of {} bytes blocks the node for up to {} ms", key.bytes(), millis);
-        watch.excuse(millis);
-        return migrate(batch, millis).andThen(ended -> watch.expectAnswers());
+        watch.allowSilence(millis);
+        return migrate(batch, millis).andThen(ended -> watch.endAllowedSilence());
     }
 
-    private Future<Void> refused(Found batch, NodeReply reply) {
+    private Future<Void> onErrorReply(KeyBatch batch, NodeReply reply) {
         if (MigrateCommand.isStaleCopy(reply)) {
             // The next step deletes the copy, and the key is listed again.
-            failed.mayBeStale(batch.names());
+            failed.markPossiblyStale(batch.names());
             return Future.succeededFuture();
         }
-        problem = command.problem(reply);
+        failureReason = migrateCommand.describeError(reply);
         boolean interrupted = MigrateCommand.isInterruption(reply);
-        remember(batch, interrupted);
+        recordFailure(batch, interrupted);
         if (batch.onTarget()) {
             return Future.succeededFuture();
         }
@@ -216,73 +216,73 @@ final class KeyMover {
                         : vertx.timer(2 * BatchRollback.PAUSE_MILLIS).<Void>mapEmpty());
     }
 
-    private void remember(Found batch, boolean interrupted) {
+    private void recordFailure(KeyBatch batch, boolean interrupted) {
         if (interrupted) {
-            failed.interrupted(batch.names());
+            failed.markInterrupted(batch.names());
         }
         if (!batch.onTarget()) {
-            failed.mayBeStale(batch.names());
+            failed.markPossiblyStale(batch.names());
         }
     }
 
-    private Found nextBatch() {
-        long room = BatchSize.MOST_KEYS;
-        if (order.limits().maxKeys() > 0) {
-            room = Math.min(room, order.limits().maxKeys() - sent);
+    private KeyBatch nextBatch() {
+        long keyBudget = BatchSize.MAX_KEYS;
+        if (command.limits().maxKeys() > 0) {
+            keyBudget = Math.min(keyBudget, command.limits().maxKeys() - sent);
         }
-        Found next = found.removeFirst();
-        int split = fitting(next.keys(), room);
+        KeyBatch next = pending.removeFirst();
+        int split = countFitting(next.keys(), keyBudget);
         if (split < next.keys().size()) {
-            found.addFirst(new Found(next.keys().subList(split, next.keys().size()), next.onTarget()));
-            next = new Found(next.keys().subList(0, split), next.onTarget());
+            pending.addFirst(new KeyBatch(next.keys().subList(split, next.keys().size()), next.onTarget()));
+            next = new KeyBatch(next.keys().subList(0, split), next.onTarget());
         }
         sent += next.keys().size();
         return next;
     }
 
-    private int fitting(List<WeighedKey> keys, long room) {
+    private int countFitting(List<SizedKey> keys, long keyBudget) {
         long bytes = keys.get(0).bytes();
         int count = 1;
-        while (count < Math.min(room, keys.size()) && bytes + keys.get(count).bytes() <= batchSize.bytes()) {
+        while (count < Math.min(keyBudget, keys.size()) && bytes + keys.get(count).bytes() <= batchSize.bytes()) {
             bytes += keys.get(count).bytes();
             count++;
         }
         return count;
     }
 
-    private void account(Found batch, long begunNanos) {
-        failed.moved(batch.names());
+    private void recordSuccess(KeyBatch batch, long batchStartNanos) {
+        failed.markMoved(batch.names());
         long bytes = batch.bytes();
         moved += batch.keys().size();
         movedBytes += bytes;
-        long micros = (System.nanoTime() - begunNanos) / 1000;
+        long micros = (System.nanoTime() - batchStartNanos) / 1000;
         longestMicros = Math.max(longestMicros, micros);
         if (!isBig(batch.keys().get(0))) {
-            batchSize.took(bytes, micros, order.limits().maxBlockMillis() * 1000);
+            batchSize.recordBatch(bytes, micros, command.limits().maxBlockMillis() * 1000);
         }
     }
 
-    private void add(List<WeighedKey> keys, Set<Buffer> onTarget) {
-        List<WeighedKey> together = new ArrayList<>();
-        for (WeighedKey key : keys) {
+    private void add(List<SizedKey> keys, Set<Buffer> onTarget) {
+        List<SizedKey> together = new ArrayList<>();
+        for (SizedKey key : keys) {
             boolean exists = onTarget.contains(key.key());
             if (exists && failed.isUnconfirmed(key.key())) {
                 // Without a gate, a failed call can arrive after its rollback.
-                failed.mayBeStale(List.of(key.key()));
+                failed.markPossiblyStale(List.of(key.key()));
                 exists = false;
             }
             if (exists || isBig(key)) {
-                found.addLast(new Found(List.of(key), exists));
+                pending.addLast(new KeyBatch(List.of(key), exists));
             } else {
                 together.add(key);
             }
         }
         if (!together.isEmpty()) {
-            found.addLast(new Found(together, false));
+            pending.addLast(new KeyBatch(together, false));
         }
     }
 
-    MoveFigures figures(long left) {
-        return new MoveFigures(moved, movedBytes, left, longestMicros);
+    MoveStats stats(long left) {
+        return new MoveStats(moved, movedBytes, left, longestMicros);
     }
 }

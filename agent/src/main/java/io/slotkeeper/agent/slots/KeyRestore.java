@@ -1,14 +1,14 @@
 package io.slotkeeper.agent.slots;
 
 import io.slotkeeper.agent.AgentOptions;
-import io.slotkeeper.agent.copy.HeldKeys;
-import io.slotkeeper.agent.copy.MissingKeys;
+import io.slotkeeper.agent.copy.LocalKeyCursor;
+import io.slotkeeper.agent.copy.MissingKeyFinder;
 import io.slotkeeper.agent.node.NodeCommands;
 import io.slotkeeper.agent.order.Retry;
 import io.slotkeeper.core.protocol.Endpoint;
-import io.slotkeeper.core.protocol.HistoryPoint;
-import io.slotkeeper.core.protocol.SlotMark;
-import io.slotkeeper.core.protocol.SlotOrder;
+import io.slotkeeper.core.protocol.ReplicationPosition;
+import io.slotkeeper.core.protocol.SlotStateChange;
+import io.slotkeeper.core.protocol.SlotCommand;
 import io.slotkeeper.core.slot.SlotRange;
 import io.slotkeeper.core.slot.SlotSet;
 import io.vertx.core.Future;
@@ -31,23 +31,23 @@ final class KeyRestore {
     private final SlotSet slots;
     private final Endpoint owner;
     private final MigrateCommand migrate;
-    private final HeldKeys held;
-    private final MissingKeys missing;
+    private final LocalKeyCursor localKeys;
+    private final MissingKeyFinder missingKeys;
     /** The slots whose keys have not been listed yet. */
-    private SlotSet unlisted;
+    private SlotSet remainingSlots;
     /** All slots that need to be listed, including those that are already done. */
-    private SlotSet listed = SlotSet.empty();
+    private SlotSet slotsToCheck = SlotSet.empty();
 
-    private Future<Integer> turn = Future.succeededFuture();
+    private Future<Integer> currentRun = Future.succeededFuture();
 
-    KeyRestore(Vertx vertx, AgentOptions options, NodeCommands node, SlotOrder.RestoreKeys order) {
+    KeyRestore(Vertx vertx, AgentOptions options, NodeCommands node, SlotCommand.RestoreKeys command) {
         this.node = node;
-        this.slots = order.slots();
-        this.owner = order.owner();
+        this.slots = command.slots();
+        this.owner = command.owner();
         this.migrate = new MigrateCommand(owner, options.credentials());
-        this.held = new HeldKeys(vertx, options);
-        this.missing = new MissingKeys(vertx, options, owner);
-        this.unlisted = slots;
+        this.localKeys = new LocalKeyCursor(vertx, options);
+        this.missingKeys = new MissingKeyFinder(vertx, options, owner);
+        this.remainingSlots = slots;
     }
 
     boolean sendsTo(Endpoint other) {
@@ -60,29 +60,29 @@ final class KeyRestore {
      * @param copied the position in the owner's replication history at which it had all keys
      * @return the number of slots that must be checked
      */
-    Future<Integer> begin(HistoryPoint copied) {
-        turn = missing.open()
-                .compose(open -> missing.areDeleted(slots, copied))
+    Future<Integer> begin(ReplicationPosition copied) {
+        currentRun = missingKeys.open()
+                .compose(open -> missingKeys.wereDeletedByClients(slots, copied))
                 .compose(deleted ->
-                        deleted ? Future.succeededFuture(slots) : held.open().compose(open -> withoutCopies()))
-                .map(needless -> {
-                    listed = slots.minus(needless);
-                    unlisted = listed;
-                    return left();
+                        deleted ? Future.succeededFuture(slots) : localKeys.open().compose(open -> slotsWithoutKeys()))
+                .map(skippedSlots -> {
+                    slotsToCheck = slots.minus(skippedSlots);
+                    remainingSlots = slotsToCheck;
+                    return remainingSlotCount();
                 });
-        return turn;
+        return currentRun;
     }
 
     /**
      * Returns the slots in which the local node has no keys. These are never set to IMPORTING, because Valkey might
      * then claim them. The result is empty on servers that hide keys, where a count of zero proves nothing.
      */
-    private Future<SlotSet> withoutCopies() {
+    private Future<SlotSet> slotsWithoutKeys() {
         int[] all = slots.stream().toArray();
         return HiddenKeys.areHiddenBy(node)
                 .compose(hides -> hides
                         ? Future.succeededFuture(SlotSet.empty())
-                        : node.run(SlotCommands.count(slots))
+                        : node.run(SlotRequests.count(slots))
                                 .map(counts -> SlotSet.ofSlots(IntStream.range(0, all.length)
                                         .filter(i -> !counts.get(i).isError()
                                                 && counts.get(i).number() == 0)
@@ -94,29 +94,29 @@ final class KeyRestore {
      *
      * @return the number of slots that are left
      */
-    Future<Integer> goOn(long millis) {
-        if (turn.isComplete()) {
-            long until = System.nanoTime() + millis * 1_000_000;
-            turn = Retry.until(
+    Future<Integer> restoreFor(long millis) {
+        if (currentRun.isComplete()) {
+            long deadline = System.nanoTime() + millis * 1_000_000;
+            currentRun = Retry.until(
                     () -> nextBatch()
                             .compose(this::restore)
-                            .compose(sent -> confirmEnd())
-                            .map(sure -> leftIfOver(until)),
+                            .compose(sent -> verifyIfDone())
+                            .map(verified -> remainingIfStopping(deadline)),
                     Future::succeededFuture);
         }
-        return turn;
+        return currentRun;
     }
 
-    private Future<Void> confirmEnd() {
-        return left() == 0 ? HiddenKeys.requireShown(node, listed) : Future.succeededFuture();
+    private Future<Void> verifyIfDone() {
+        return remainingSlotCount() == 0 ? HiddenKeys.requireVisible(node, slotsToCheck) : Future.succeededFuture();
     }
 
-    private Optional<Integer> leftIfOver(long untilNanos) {
-        return left() == 0 || System.nanoTime() - untilNanos >= 0 ? Optional.of(left()) : Optional.empty();
+    private Optional<Integer> remainingIfStopping(long deadlineNanos) {
+        return remainingSlotCount() == 0 || System.nanoTime() - deadlineNanos >= 0 ? Optional.of(remainingSlotCount()) : Optional.empty();
     }
 
-    private int left() {
-        return unlisted.size() + (held.hasMore() ? 1 : 0);
+    private int remainingSlotCount() {
+        return remainingSlots.size() + (localKeys.hasMore() ? 1 : 0);
     }
 
     /**
@@ -124,38 +124,38 @@ final class KeyRestore {
      * that it does not own.
      */
     private Future<List<Buffer>> nextBatch() {
-        if (held.hasMore()) {
-            return held.next();
+        if (localKeys.hasMore()) {
+            return localKeys.next();
         }
-        int slot = unlisted.first();
-        unlisted = unlisted.minus(SlotSet.of(SlotRange.of(slot)));
-        return node.run(SlotCommands.mark(SlotMark.Kind.IMPORTING, slot, owner.id()))
+        int slot = remainingSlots.first();
+        remainingSlots = remainingSlots.minus(SlotSet.of(SlotRange.of(slot)));
+        return node.run(SlotRequests.setMigrationState(SlotStateChange.Kind.IMPORTING, slot, owner.id()))
                 .compose(marked -> marked.isError()
                         ? Future.failedFuture("the copies of slot " + slot + " cannot be read: " + marked.error())
-                        : held.first(slot));
+                        : localKeys.first(slot));
     }
 
     private Future<Void> restore(List<Buffer> keys) {
-        return keys.isEmpty() ? Future.succeededFuture() : missing.of(keys).compose(this::send);
+        return keys.isEmpty() ? Future.succeededFuture() : missingKeys.findMissing(keys).compose(this::send);
     }
 
     private Future<Void> send(List<Buffer> keys) {
         if (keys.isEmpty()) {
             return Future.succeededFuture();
         }
-        return node.run(migrate.copyOf(keys, TIMEOUT_MILLIS)).compose(reply -> {
+        return node.run(migrate.copyRequest(keys, TIMEOUT_MILLIS)).compose(reply -> {
             if (!reply.isError()) {
                 return Future.succeededFuture();
             }
             // A client has written one of the keys meanwhile. MIGRATE reports only the first error, so check the owner
             // again.
-            return reply.error().contains("BUSYKEY") ? restore(keys) : Future.failedFuture(migrate.problem(reply));
+            return reply.error().contains("BUSYKEY") ? restore(keys) : Future.failedFuture(migrate.describeError(reply));
         });
     }
 
     /** Closes the connections. A running call fails. */
     void close() {
-        held.close();
-        missing.close();
+        localKeys.close();
+        missingKeys.close();
     }
 }

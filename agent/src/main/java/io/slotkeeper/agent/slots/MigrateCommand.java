@@ -17,7 +17,7 @@ import java.util.Optional;
  */
 final class MigrateCommand {
     private static final String DATABASE = "0";
-    private static final String TARGETS_ERROR = "ERR Target instance replied with error: ";
+    private static final String TARGET_ERROR_PREFIX = "ERR Target instance replied with error: ";
 
     private final Endpoint target;
     private final Optional<Credentials> credentials;
@@ -31,12 +31,12 @@ final class MigrateCommand {
      * Returns a request that moves keys of one slot. If the target does not respond, the node is blocked for at most
      * the timeout.
      */
-    Request of(List<Buffer> keys, long timeoutMillis) {
+    Request moveRequest(List<Buffer> keys, long timeoutMillis) {
         return request(keys, List.of(), timeoutMillis);
     }
 
     /** Returns a request that copies keys of one slot. Keys that the target already has stay unchanged. */
-    Request copyOf(List<Buffer> keys, long timeoutMillis) {
+    Request copyRequest(List<Buffer> keys, long timeoutMillis) {
         return request(keys, List.of("COPY"), timeoutMillis);
     }
 
@@ -66,39 +66,39 @@ final class MigrateCommand {
      * Returns the failure message, or an empty string on success. The message starts with a {@link MoveProblem} code if
      * the operator has to intervene.
      */
-    String problem(NodeReply reply) {
+    String describeError(NodeReply reply) {
         if (!reply.isError()) {
             return "";
         }
         String error = reply.error();
-        String at = "target " + target.host() + ":" + target.port();
+        String targetLabel = "target " + target.host() + ":" + target.port();
         if (error.contains("OOM ")) {
-            return MoveProblem.TARGET_OUT_OF_MEMORY.say(at + " has no memory for more keys");
+            return MoveProblem.TARGET_OUT_OF_MEMORY.message(targetLabel + " has no memory for more keys");
         }
         if (error.contains("BUSYKEY")) {
-            return MoveProblem.BUSY_KEY.say(at + " holds another copy of a key: " + error);
+            return MoveProblem.BUSY_KEY.message(targetLabel + " holds another copy of a key: " + error);
         }
-        if (!error.startsWith(TARGETS_ERROR) && CommandRefusal.isIn(error)) {
-            return MoveProblem.SOURCE_REFUSES.say("the source refused MIGRATE: " + error);
+        if (!error.startsWith(TARGET_ERROR_PREFIX) && CommandRefusal.isIn(error)) {
+            return MoveProblem.SOURCE_REFUSES.message("the source refused MIGRATE: " + error);
         }
         if (isRefusal(error)) {
             // Report only the code: the reply to a login may quote the credentials.
-            return MoveProblem.TARGET_REFUSES.say(at + " does not accept keys (" + code(error) + ")");
+            return MoveProblem.TARGET_REFUSES.message(targetLabel + " does not accept keys (" + code(error) + ")");
         }
         if (CommandRefusal.isIn(error)) {
-            return MoveProblem.TARGET_REFUSES.say(at + " does not accept keys (" + error + ")");
+            return MoveProblem.TARGET_REFUSES.message(targetLabel + " does not accept keys (" + error + ")");
         }
-        return at + ": " + error;
+        return targetLabel + ": " + error;
     }
 
     /** Returns whether the connection to the target failed. It is then unknown which keys the target has received. */
     static boolean isInterruption(NodeReply reply) {
-        return reply.error().contains("IOERR") && !reply.error().startsWith(TARGETS_ERROR);
+        return reply.error().contains("IOERR") && !reply.error().startsWith(TARGET_ERROR_PREFIX);
     }
 
     /** Returns whether the gate reports that the target's copy of the key is stale. */
     static boolean isStaleCopy(NodeReply reply) {
-        return reply.error().equals(TARGETS_ERROR + ImportGate.STALE_COPY);
+        return reply.error().equals(TARGET_ERROR_PREFIX + ImportGate.STALE_COPY);
     }
 
     private static boolean isRefusal(String error) {
@@ -111,6 +111,6 @@ final class MigrateCommand {
     }
 
     private static String code(String error) {
-        return error.replaceFirst("^" + TARGETS_ERROR, "").split(" ", 2)[0];
+        return error.replaceFirst("^" + TARGET_ERROR_PREFIX, "").split(" ", 2)[0];
     }
 }

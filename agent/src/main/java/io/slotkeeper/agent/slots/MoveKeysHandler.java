@@ -6,13 +6,13 @@ import io.slotkeeper.agent.node.NodeCommands;
 import io.slotkeeper.agent.node.NodeReply;
 import io.slotkeeper.agent.node.NodeRequests;
 import io.slotkeeper.agent.node.NodeWatch;
-import io.slotkeeper.agent.order.OrderHandler;
+import io.slotkeeper.agent.order.CommandHandler;
 import io.slotkeeper.agent.order.Outcome;
 import io.slotkeeper.agent.order.Permit;
-import io.slotkeeper.agent.slots.KeyLister.Holding;
-import io.slotkeeper.core.protocol.MoveFigures;
+import io.slotkeeper.agent.slots.KeyLister.SlotKeyCount;
+import io.slotkeeper.core.protocol.MoveStats;
 import io.slotkeeper.core.protocol.MoveProblem;
-import io.slotkeeper.core.protocol.SlotOrder;
+import io.slotkeeper.core.protocol.SlotCommand;
 import io.slotkeeper.core.slot.SlotSet;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -23,7 +23,7 @@ import java.util.Optional;
  * waits until a replica has received the deletions. Otherwise a promoted replica could hold old values of keys that
  * clients have since changed on the target.
  */
-public final class MoveKeysHandler implements OrderHandler<SlotOrder.MoveKeys> {
+public final class MoveKeysHandler implements CommandHandler<SlotCommand.MoveKeys> {
     private final NodeCommands node;
     private final KeyMover.Source source;
 
@@ -36,23 +36,23 @@ public final class MoveKeysHandler implements OrderHandler<SlotOrder.MoveKeys> {
     }
 
     @Override
-    public Future<Outcome> handle(SlotOrder.MoveKeys order, Permit permit) {
-        return node.run(SlotCommands.count(order.slots()))
-                .map(counts -> new KeyMover(source, order, permit, Holding.of(order.slots(), counts)))
-                .compose(mover -> move(order, mover), Outcome::givenUp);
+    public Future<Outcome> handle(SlotCommand.MoveKeys command, Permit permit) {
+        return node.run(SlotRequests.count(command.slots()))
+                .map(counts -> new KeyMover(source, command, permit, SlotKeyCount.of(command.slots(), counts)))
+                .compose(mover -> move(command, mover), Outcome::fromFailure);
     }
 
-    private Future<Outcome> move(SlotOrder.MoveKeys order, KeyMover mover) {
-        return mover.run().compose(problem -> problem.isEmpty() ? count(order, mover) : failed(problem, mover));
+    private Future<Outcome> move(SlotCommand.MoveKeys command, KeyMover mover) {
+        return mover.run().compose(problem -> problem.isEmpty() ? countRemaining(command, mover) : failed(problem, mover));
     }
 
     private static Future<Outcome> failed(String problem, KeyMover mover) {
         return Future.succeededFuture(
-                Outcome.failed(problem).with(mover.figures(1).toMap()));
+                Outcome.failed(problem).withStats(mover.stats(1).toMap()));
     }
 
-    private Future<Outcome> count(SlotOrder.MoveKeys order, KeyMover mover) {
-        return node.run(SlotCommands.count(order.slots())).compose(replies -> {
+    private Future<Outcome> countRemaining(SlotCommand.MoveKeys command, KeyMover mover) {
+        return node.run(SlotRequests.count(command.slots())).compose(replies -> {
             Optional<NodeReply> refused =
                     replies.stream().filter(NodeReply::isError).findFirst();
             if (refused.isPresent()) {
@@ -64,26 +64,26 @@ public final class MoveKeysHandler implements OrderHandler<SlotOrder.MoveKeys> {
             if (left == 0) {
                 // Keys of failed batches may never be reported as moved: they may have expired, or arrived before the
                 // interruption.
-                source.failed().forget(order.slots());
+                source.failed().forget(command.slots());
             }
-            MoveFigures figures = mover.figures(left);
+            MoveStats stats = mover.stats(left);
             return left > 0
-                    ? Future.succeededFuture(Outcome.DONE.with(figures.toMap()))
-                    : confirmEmpty(order.slots()).map(outcome -> outcome.with(figures.toMap()));
+                    ? Future.succeededFuture(Outcome.DONE.withStats(stats.toMap()))
+                    : confirmEmpty(command.slots()).map(outcome -> outcome.withStats(stats.toMap()));
         });
     }
 
     private Future<Outcome> confirmEmpty(SlotSet slots) {
         return OtherDatabases.count(source.watch(), slots)
-                .compose(others -> others.keys() == 0 ? confirm() : leftBehind(others));
+                .compose(others -> others.keys() == 0 ? awaitReplica() : otherDatabasesFailure(others));
     }
 
-    private static Future<Outcome> leftBehind(OtherDatabases others) {
-        String why = "slots " + others.slots() + " have keys in databases other than 0, which only a manual MIGRATE can move to the target";
-        return Future.succeededFuture(Outcome.failed(MoveProblem.OTHER_DATABASES.say(why)));
+    private static Future<Outcome> otherDatabasesFailure(OtherDatabases others) {
+        String reason = "slots " + others.slots() + " have keys in databases other than 0, which only a manual MIGRATE can move to the target";
+        return Future.succeededFuture(Outcome.failed(MoveProblem.OTHER_DATABASES.message(reason)));
     }
 
-    private Future<Outcome> confirm() {
+    private Future<Outcome> awaitReplica() {
         return node.run(NodeRequests.INFO_REPLICATION)
                 .map(reply -> InfoReply.parse(reply.text()))
                 .compose(info -> info.hasReplicas()
@@ -91,6 +91,6 @@ public final class MoveKeysHandler implements OrderHandler<SlotOrder.MoveKeys> {
                         : Future.succeededFuture(true))
                 .map(confirmed -> confirmed
                         ? Outcome.DONE
-                        : Outcome.failed("no replica of the source has acknowledged the removal of the moved keys within " + ReplicaConfirmation.WITHIN_MILLIS + " ms"));
+                        : Outcome.failed("no replica of the source has acknowledged the removal of the moved keys within " + ReplicaConfirmation.TIMEOUT_MILLIS + " ms"));
     }
 }

@@ -13,11 +13,11 @@ import io.slotkeeper.agent.order.Permit;
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.protocol.CommandReply.Result;
 import io.slotkeeper.core.protocol.HistoryFork;
-import io.slotkeeper.core.protocol.LooseEnds;
-import io.slotkeeper.core.protocol.NodeView;
+import io.slotkeeper.core.protocol.TopologyAnomalies;
+import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.slotkeeper.core.protocol.OpenSlotGroup.Direction;
-import io.slotkeeper.core.protocol.SlotMark;
-import io.slotkeeper.core.protocol.SlotOrder;
+import io.slotkeeper.core.protocol.SlotStateChange;
+import io.slotkeeper.core.protocol.SlotCommand;
 import io.slotkeeper.core.slot.SlotSet;
 import io.vertx.core.Future;
 import java.util.ArrayList;
@@ -34,39 +34,39 @@ import java.util.stream.IntStream;
  */
 public final class OpenSlotsHandler {
     /** The number of commands for each slot: COUNTKEYSINSLOT, SETSLOT, COUNTKEYSINSLOT. */
-    private static final int STEPS = 3;
+    private static final int COMMANDS_PER_SLOT = 3;
 
     private static final Request INFO_MEMORY = NodeRequests.of("INFO", "memory");
 
     private final NodeWatch node;
-    private final NodeCommands marks;
+    private final NodeCommands slowConnection;
     private final TraitsReader traits;
 
     /**
-     * @param marks a second connection to the same node, for slow commands
+     * @param slowConnection a second connection to the same node, for slow commands
      */
-    public OpenSlotsHandler(NodeWatch node, NodeCommands marks) {
+    public OpenSlotsHandler(NodeWatch node, NodeCommands slowConnection) {
         this.node = node;
-        this.marks = marks;
+        this.slowConnection = slowConnection;
         this.traits = new TraitsReader(node);
     }
 
     /** A slot whose IMPORTING or MIGRATING state is to be cleared. */
-    private record Mark(int slot, Direction direction, NodeId peer) {}
+    private record OpenSlot(int slot, Direction direction, NodeId peer) {}
 
-    public Future<Outcome> count(SlotOrder.CountKeys order, Permit permit) {
+    public Future<Outcome> count(SlotCommand.CountKeys command, Permit permit) {
         return new ServingNode(node)
-                .run(List.of(AtomicSlotsHandler.COMMAND, INFO_MEMORY, NodeRequests.INFO_REPLICATION))
-                .compose(about -> count(order.slots()).compose(counts -> OtherDatabases.count(node, order.slots())
-                        .map(others -> counted(counts, others, about))))
-                .compose(counted -> order.slots().isEmpty() ? withTraits(counted) : Future.succeededFuture(counted));
+                .run(List.of(AtomicSlotsHandler.SUPPORT_QUERY, INFO_MEMORY, NodeRequests.INFO_REPLICATION))
+                .compose(nodeInfo -> count(command.slots()).compose(counts -> OtherDatabases.count(node, command.slots())
+                        .map(others -> counted(counts, others, nodeInfo))))
+                .compose(counted -> command.slots().isEmpty() ? withTraits(counted) : Future.succeededFuture(counted));
     }
 
     private Future<Outcome> withTraits(Outcome counted) {
         return traits.read().map(read -> {
-            Map<String, Long> figures = new TreeMap<>(counted.figures());
-            figures.putAll(read.toMap());
-            return counted.with(figures);
+            Map<String, Long> stats = new TreeMap<>(counted.stats());
+            stats.putAll(read.toMap());
+            return counted.withStats(stats);
         });
     }
 
@@ -75,27 +75,27 @@ public final class OpenSlotsHandler {
             return Future.succeededFuture(List.of());
         }
         return HiddenKeys.areHiddenBy(node)
-                .compose(hides -> hides ? HiddenKeys.count(marks, slots) : node.run(SlotCommands.count(slots)));
+                .compose(hides -> hides ? HiddenKeys.count(slowConnection, slots) : node.run(SlotRequests.count(slots)));
     }
 
-    private static Outcome counted(List<NodeReply> counts, OtherDatabases others, List<NodeReply> about) {
-        Outcome said = Outcome.ofReplies(counts);
+    private static Outcome counted(List<NodeReply> counts, OtherDatabases others, List<NodeReply> nodeInfo) {
+        Outcome outcome = Outcome.ofReplies(counts);
         long keys = others.keys() + counts.stream().mapToLong(NodeReply::number).sum();
-        Map<String, Long> figures = new TreeMap<>();
-        figures.put(SlotOrder.CountKeys.KEYS, keys);
-        figures.put(SlotOrder.CountKeys.ATOMIC, AtomicSlotsHandler.isAble(about.get(0)) ? 1L : 0L);
-        FreeMemory.parse(about.get(1).text())
-                .ifPresent(free -> figures.put(SlotOrder.CountKeys.MEMORY_LEFT, free.bytes()));
-        InfoReply replication = InfoReply.parse(about.get(2).text());
+        Map<String, Long> stats = new TreeMap<>();
+        stats.put(SlotCommand.CountKeys.KEYS, keys);
+        stats.put(SlotCommand.CountKeys.ATOMIC, AtomicSlotsHandler.isSupported(nodeInfo.get(0)) ? 1L : 0L);
+        FreeMemory.parse(nodeInfo.get(1).text())
+                .ifPresent(free -> stats.put(SlotCommand.CountKeys.MEMORY_LEFT, free.bytes()));
+        InfoReply replication = InfoReply.parse(nodeInfo.get(2).text());
         HistoryFork.of(replication.text("master_replid"), replication.resumed())
-                .ifPresent(fork -> figures.putAll(fork.toMap()));
-        return said.result() == Result.DONE ? Outcome.doneAt(keys).with(figures) : said;
+                .ifPresent(fork -> stats.putAll(fork.toMap()));
+        return outcome.result() == Result.DONE ? Outcome.doneAt(keys).withStats(stats) : outcome;
     }
 
-    public Future<Outcome> close(SlotOrder.CloseSlots order, Permit permit) {
+    public Future<Outcome> close(SlotCommand.CloseSlots command, Permit permit) {
         return node.refresh().compose(read -> {
-            List<Mark> open = open(order.slots());
-            return open.isEmpty() ? closeOnReplicas(order.slots()) : close(open);
+            List<OpenSlot> open = open(command.slots());
+            return open.isEmpty() ? closeOnReplicas(command.slots()) : close(open);
         });
     }
 
@@ -103,67 +103,67 @@ public final class OpenSlotsHandler {
      * Clears the state on the replicas. Valkey replicates {@code SETSLOT} even if the slot is not open on the primary.
      */
     private Future<Outcome> closeOnReplicas(SlotSet slots) {
-        if (node.state().view().filter(NodeView::mayBeValkey).isEmpty()) {
-            return Future.succeededFuture(Outcome.DONE.read());
+        if (node.state().view().filter(ReportedNodeState::mayBeValkey).isEmpty()) {
+            return Future.succeededFuture(Outcome.DONE.markFresh());
         }
-        return marks.run(slots.stream().mapToObj(SlotCommands::close).toList())
-                .map(replies -> Outcome.ofReplies(replies).read());
+        return slowConnection.run(slots.stream().mapToObj(SlotRequests::setStable).toList())
+                .map(replies -> Outcome.ofReplies(replies).markFresh());
     }
 
-    private List<Mark> open(SlotSet slots) {
-        return node.state().view().map(NodeView::looseEnds).orElse(LooseEnds.NONE).openSlots().stream()
+    private List<OpenSlot> open(SlotSet slots) {
+        return node.state().view().map(ReportedNodeState::anomalies).orElse(TopologyAnomalies.NONE).openSlots().stream()
                 .flatMap(open -> open.slots().intersect(slots).stream()
-                        .mapToObj(slot -> new Mark(slot, open.direction(), open.peer())))
+                        .mapToObj(slot -> new OpenSlot(slot, open.direction(), open.peer())))
                 .toList();
     }
 
-    private Future<Outcome> close(List<Mark> open) {
+    private Future<Outcome> close(List<OpenSlot> open) {
         List<Request> requests = new ArrayList<>();
-        for (Mark slot : open) {
-            requests.add(SlotCommands.count(slot.slot()));
-            requests.add(SlotCommands.close(slot.slot()));
-            requests.add(SlotCommands.count(slot.slot()));
+        for (OpenSlot slot : open) {
+            requests.add(SlotRequests.count(slot.slot()));
+            requests.add(SlotRequests.setStable(slot.slot()));
+            requests.add(SlotRequests.count(slot.slot()));
         }
-        return marks.run(requests).compose(replies -> OtherDatabases.count(node, slots(open))
+        return slowConnection.run(requests).compose(replies -> OtherDatabases.count(node, slots(open))
                 .map(OtherDatabases::slots)
                 // If the count fails, assume that the slots have keys, so that they stay open.
                 .otherwise(slots(open))
                 .map(elsewhere -> stranded(open, replies, elsewhere))
                 .compose(stranded ->
-                        stranded.isEmpty() ? node.refresh().map(read -> closed(open, replies)) : reopen(stranded)));
+                        stranded.isEmpty() ? node.refresh().map(read -> verifyClosed(open, replies)) : reopen(stranded)));
     }
 
-    private static List<Mark> stranded(List<Mark> open, List<NodeReply> replies, SlotSet inOtherDatabases) {
+    private static List<OpenSlot> stranded(List<OpenSlot> open, List<NodeReply> replies, SlotSet inOtherDatabases) {
         return IntStream.range(0, open.size())
                 .filter(i -> open.get(i).direction() == Direction.IMPORTING)
-                .filter(i -> replies.get(STEPS * i).number() > 0
-                        || replies.get(STEPS * i + 2).number() > 0
+                .filter(i -> replies.get(COMMANDS_PER_SLOT * i).number() > 0
+                        || replies.get(COMMANDS_PER_SLOT * i + 2).number() > 0
                         || inOtherDatabases.contains(open.get(i).slot()))
                 .mapToObj(open::get)
                 .toList();
     }
 
-    private Future<Outcome> reopen(List<Mark> stranded) {
-        return marks.run(stranded.stream()
-                        .map(s -> SlotCommands.mark(SlotMark.Kind.IMPORTING, s.slot(), s.peer()))
+    private Future<Outcome> reopen(List<OpenSlot> stranded) {
+        return slowConnection.run(stranded.stream()
+                        .map(s -> SlotRequests.setMigrationState(SlotStateChange.Kind.IMPORTING, s.slot(), s.peer()))
                         .toList())
                 .compose(again -> node.refresh())
                 .map(again -> Outcome.failed("the node holds keys in slots that it does not own: " + slots(stranded) + "; the keys must be moved before the IMPORTING state can be cleared")
-                        .read());
+                        .markFresh());
     }
 
-    private Outcome closed(List<Mark> asked, List<NodeReply> replies) {
-        SlotSet left = slots(open(slots(asked)));
+    private Outcome verifyClosed(List<OpenSlot> requested, List<NodeReply> replies) {
+        SlotSet left = slots(open(slots(requested)));
         if (left.isEmpty()) {
-            return Outcome.DONE.read();
+            return Outcome.DONE.markFresh();
         }
-        Outcome said = Outcome.ofReplies(replies);
-        return said.text().isEmpty()
-                ? Outcome.failed("slots " + left + " are still IMPORTING or MIGRATING after CLUSTER SETSLOT STABLE").read()
-                : said.read();
+        Outcome outcome = Outcome.ofReplies(replies);
+        return outcome.text().isEmpty()
+                ? Outcome.failed("slots " + left + " are still IMPORTING or MIGRATING after CLUSTER SETSLOT STABLE").markFresh()
+                : outcome.markFresh();
     }
 
-    private static SlotSet slots(List<Mark> open) {
-        return SlotSet.ofSlots(open.stream().mapToInt(Mark::slot));
+    private static SlotSet slots(List<OpenSlot> open) {
+        return SlotSet.ofSlots(open.stream().mapToInt(OpenSlot::slot));
     }
 }

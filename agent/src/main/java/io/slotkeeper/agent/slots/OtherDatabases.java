@@ -4,7 +4,7 @@ import io.slotkeeper.agent.node.NodeReply;
 import io.slotkeeper.agent.node.NodeRequests;
 import io.slotkeeper.agent.node.Request;
 import io.slotkeeper.agent.node.WatchedNode;
-import io.slotkeeper.core.protocol.NodeView;
+import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.slotkeeper.core.slot.SlotSet;
 import io.slotkeeper.resp.Keyspace;
 import io.vertx.core.Future;
@@ -23,24 +23,24 @@ record OtherDatabases(SlotSet slots, long keys) {
 
     /** Counts the keys. Fails if the node refuses one of the commands. */
     static Future<OtherDatabases> count(WatchedNode node, SlotSet slots) {
-        if (slots.isEmpty() || node.state().view().filter(NodeView::mayBeValkey).isEmpty()) {
+        if (slots.isEmpty() || node.state().view().filter(ReportedNodeState::mayBeValkey).isEmpty()) {
             return Future.succeededFuture(NONE);
         }
         return lastReply(node, List.of(NodeRequests.INFO_KEYSPACE)).compose(info -> {
             Future<OtherDatabases> all = Future.succeededFuture(NONE);
             for (int database : Keyspace.parse(info.text()).otherDatabases()) {
                 all = all.compose(
-                        before -> lastReply(node, counts(database, slots)).map(exec -> before.plus(slots, exec)));
+                        before -> lastReply(node, countRequests(database, slots)).map(exec -> before.plus(slots, exec)));
             }
             return all;
         });
     }
 
     /** Returns the counting commands as a transaction, so that the connection cannot be left in the other database. */
-    private static List<Request> counts(int database, SlotSet slots) {
+    private static List<Request> countRequests(int database, SlotSet slots) {
         List<Request> requests = new ArrayList<>(
                 List.of(Request.of("MULTI"), Request.of("SELECT").arg(database)));
-        requests.addAll(SlotCommands.count(slots));
+        requests.addAll(SlotRequests.count(slots));
         requests.addAll(List.of(Request.of("SELECT").arg(0), Request.of("EXEC")));
         return requests;
     }
@@ -54,15 +54,15 @@ record OtherDatabases(SlotSet slots, long keys) {
                 .orElseGet(() -> Future.succeededFuture(replies.get(replies.size() - 1))));
     }
 
-    private OtherDatabases plus(SlotSet asked, NodeReply exec) {
-        BitSet holding = new BitSet();
+    private OtherDatabases plus(SlotSet countedSlots, NodeReply exec) {
+        BitSet nonEmpty = new BitSet();
         long sum = keys;
-        int[] all = asked.stream().toArray();
+        int[] all = countedSlots.stream().toArray();
         for (int i = 0; i < all.length; i++) {
             long count = exec.element(1 + i).number();
-            holding.set(all[i], count > 0);
+            nonEmpty.set(all[i], count > 0);
             sum += count;
         }
-        return new OtherDatabases(slots.union(SlotSet.ofSlots(holding.stream())), sum);
+        return new OtherDatabases(slots.union(SlotSet.ofSlots(nonEmpty.stream())), sum);
     }
 }

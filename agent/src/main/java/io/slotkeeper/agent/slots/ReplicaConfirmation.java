@@ -13,25 +13,25 @@ import java.util.List;
  * node has since abandoned.
  */
 final class ReplicaConfirmation {
-    static final int WITHIN_MILLIS = 500;
-    private static final int FIRST_MILLIS = 100;
+    static final int TIMEOUT_MILLIS = 500;
+    private static final int FIRST_WAIT_MILLIS = 100;
 
     private ReplicaConfirmation() {}
 
     /**
      * Returns whether a replica has acknowledged the writes within the timeout.
      *
-     * @param written the node's replication offset after the last write
+     * @param offset the node's replication offset after the last write
      */
-    static Future<Boolean> await(NodeCommands node, long written) {
-        return node.run(List.of(waitFor(FIRST_MILLIS), NodeRequests.INFO_REPLICATION))
+    static Future<Boolean> await(NodeCommands node, long offset) {
+        return node.run(List.of(waitRequest(FIRST_WAIT_MILLIS), NodeRequests.INFO_REPLICATION))
                 .compose(replies -> replies.get(0).number() > 0
-                                || InfoReply.parse(replies.get(1).text()).isConfirmed(written)
+                                || InfoReply.parse(replies.get(1).text()).isConfirmed(offset)
                         ? Future.succeededFuture(true)
-                        : node.run(waitFor(WITHIN_MILLIS - FIRST_MILLIS)).map(confirmed -> confirmed.number() > 0));
+                        : node.run(waitRequest(TIMEOUT_MILLIS - FIRST_WAIT_MILLIS)).map(confirmed -> confirmed.number() > 0));
     }
 
-    private static Request waitFor(int millis) {
+    private static Request waitRequest(int millis) {
         return NodeRequests.of("WAIT", "1", Integer.toString(millis));
     }
 }

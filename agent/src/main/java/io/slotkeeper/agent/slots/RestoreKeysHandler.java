@@ -2,11 +2,11 @@ package io.slotkeeper.agent.slots;
 
 import io.slotkeeper.agent.AgentOptions;
 import io.slotkeeper.agent.node.NodeCommands;
-import io.slotkeeper.agent.order.OrderHandler;
+import io.slotkeeper.agent.order.CommandHandler;
 import io.slotkeeper.agent.order.Outcome;
 import io.slotkeeper.agent.order.Permit;
-import io.slotkeeper.core.protocol.MoveFigures;
-import io.slotkeeper.core.protocol.SlotOrder;
+import io.slotkeeper.core.protocol.MoveStats;
+import io.slotkeeper.core.protocol.SlotCommand;
 import io.slotkeeper.core.slot.SlotSet;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -20,19 +20,19 @@ import java.util.Map;
  * first command therefore only detects the loss. Both the agent and the leader record the loss before any key is sent,
  * so either of them may be replaced afterwards.
  */
-public final class RestoreKeysHandler implements OrderHandler<SlotOrder.RestoreKeys> {
+public final class RestoreKeysHandler implements CommandHandler<SlotCommand.RestoreKeys> {
     /**
      * A restore is closed if no command has completed for this long. Either the leader has moved on, or a node hangs.
      */
-    private static final long STALLED_MILLIS = 10_000;
+    private static final long IDLE_TIMEOUT_MILLIS = 10_000;
 
     private final Vertx vertx;
     private final AgentOptions options;
     private final NodeCommands node;
     private final FinishedCopies finished;
-    private final Map<SlotSet, Kept> restores = new HashMap<>();
+    private final Map<SlotSet, ActiveRestore> restores = new HashMap<>();
 
-    private record Kept(KeyRestore restore, long timer) {}
+    private record ActiveRestore(KeyRestore restore, long timer) {}
 
     public RestoreKeysHandler(Vertx vertx, AgentOptions options, NodeCommands node, FinishedCopies finished) {
         this.vertx = vertx;
@@ -42,47 +42,47 @@ public final class RestoreKeysHandler implements OrderHandler<SlotOrder.RestoreK
     }
 
     @Override
-    public Future<Outcome> handle(SlotOrder.RestoreKeys order, Permit permit) {
-        SlotSet slots = order.slots();
-        Kept known = restores.get(slots);
-        if (known != null && known.restore().sendsTo(order.owner())) {
-            return answer(slots, known.restore(), known.restore().goOn(order.maxMillis()));
+    public Future<Outcome> handle(SlotCommand.RestoreKeys command, Permit permit) {
+        SlotSet slots = command.slots();
+        ActiveRestore active = restores.get(slots);
+        if (active != null && active.restore().sendsTo(command.owner())) {
+            return toOutcome(slots, active.restore(), active.restore().restoreFor(command.maxMillis()));
         }
         close(slots);
-        KeyRestore restore = new KeyRestore(vertx, options, node, order);
-        keep(slots, restore);
-        return answer(slots, restore, restore.begin(finished.of(slots, order.copied())));
+        KeyRestore restore = new KeyRestore(vertx, options, node, command);
+        keepAlive(slots, restore);
+        return toOutcome(slots, restore, restore.begin(finished.completionPoint(slots, command.copyEnd())));
     }
 
-    private Future<Outcome> answer(SlotSet slots, KeyRestore restore, Future<Integer> turn) {
-        return turn.andThen(left -> turnEnded(slots, restore, left.succeeded() && left.result() > 0))
-                .map(left -> Outcome.DONE.with(new MoveFigures(0, 0, left, 0).toMap()))
-                .recover(Outcome::givenUp);
+    private Future<Outcome> toOutcome(SlotSet slots, KeyRestore restore, Future<Integer> run) {
+        return run.andThen(left -> onRunEnded(slots, restore, left.succeeded() && left.result() > 0))
+                .map(left -> Outcome.DONE.withStats(new MoveStats(0, 0, left, 0).toMap()))
+                .recover(Outcome::fromFailure);
     }
 
-    private void turnEnded(SlotSet slots, KeyRestore restore, boolean goesOn) {
-        Kept known = restores.get(slots);
-        if (known == null || !known.restore().equals(restore)) {
+    private void onRunEnded(SlotSet slots, KeyRestore restore, boolean hasMore) {
+        ActiveRestore active = restores.get(slots);
+        if (active == null || !active.restore().equals(restore)) {
             return;
         }
-        if (goesOn) {
-            finished.lost(slots);
-            vertx.cancelTimer(known.timer());
-            keep(slots, restore);
+        if (hasMore) {
+            finished.markKeysLost(slots);
+            vertx.cancelTimer(active.timer());
+            keepAlive(slots, restore);
         } else {
             close(slots);
         }
     }
 
-    private void keep(SlotSet slots, KeyRestore restore) {
-        restores.put(slots, new Kept(restore, vertx.setTimer(STALLED_MILLIS, over -> close(slots))));
+    private void keepAlive(SlotSet slots, KeyRestore restore) {
+        restores.put(slots, new ActiveRestore(restore, vertx.setTimer(IDLE_TIMEOUT_MILLIS, over -> close(slots))));
     }
 
     private void close(SlotSet slots) {
-        Kept known = restores.remove(slots);
-        if (known != null) {
-            vertx.cancelTimer(known.timer());
-            known.restore().close();
+        ActiveRestore active = restores.remove(slots);
+        if (active != null) {
+            vertx.cancelTimer(active.timer());
+            active.restore().close();
         }
     }
 }

@@ -6,17 +6,17 @@ import io.slotkeeper.agent.node.NodeRequests;
 import io.slotkeeper.agent.node.NodeWatch;
 import io.slotkeeper.agent.node.Request;
 import io.slotkeeper.agent.node.ServingNode;
-import io.slotkeeper.agent.order.OrderHandler;
+import io.slotkeeper.agent.order.CommandHandler;
 import io.slotkeeper.agent.order.Outcome;
 import io.slotkeeper.agent.order.Permit;
-import io.slotkeeper.agent.slots.SlotLanes.Saying;
+import io.slotkeeper.agent.slots.SlotLanes.SlotRequest;
 import io.slotkeeper.core.protocol.CommandGuard.Refusal;
 import io.slotkeeper.core.protocol.KeysLeft;
 import io.slotkeeper.core.protocol.NodeRole;
-import io.slotkeeper.core.protocol.NodeView;
+import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.slotkeeper.core.protocol.OpenSlotGroup;
-import io.slotkeeper.core.protocol.SlotMark;
-import io.slotkeeper.core.protocol.SlotOrder;
+import io.slotkeeper.core.protocol.SlotStateChange;
+import io.slotkeeper.core.protocol.SlotCommand;
 import io.slotkeeper.core.slot.SlotSet;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -31,14 +31,14 @@ import java.util.stream.Stream;
  * it waits for its replicas. A replica learns slot owners only from primaries, so on a replica the handler just waits
  * for that.
  */
-public final class SetSlotsHandler implements OrderHandler<SlotOrder.SetSlots> {
-    private static final long LONGEST_WAIT_NANOS = 2_000_000_000L;
+public final class SetSlotsHandler implements CommandHandler<SlotCommand.SetSlots> {
+    private static final long TIMEOUT_NANOS = 2_000_000_000L;
     /** Nodes perform handshakes ten times a second, and each poll costs a full {@code CLUSTER NODES}. */
     private static final long POLL_MILLIS = 25;
     /** Large enough to make the round trip negligible, and small enough to notice newer commands between batches. */
-    private static final int BATCH = 200;
+    private static final int BATCH_SIZE = 200;
 
-    private static final String HOLDS_KEYS = "still hold keys";
+    private static final String HOLDS_KEYS_ERROR = "still hold keys";
 
     private final Vertx vertx;
     private final NodeWatch node;
@@ -51,39 +51,39 @@ public final class SetSlotsHandler implements OrderHandler<SlotOrder.SetSlots> {
     }
 
     @Override
-    public Future<Outcome> handle(SlotOrder.SetSlots order, Permit permit) {
+    public Future<Outcome> handle(SlotCommand.SetSlots command, Permit permit) {
         Future<Outcome> done = Future.succeededFuture(Outcome.DONE);
-        for (SlotMark mark : order.marks()) {
+        for (SlotStateChange mark : command.slotStates()) {
             done = done.compose(before -> before.text().isEmpty() ? set(mark, permit) : Future.succeededFuture(before));
         }
         return done;
     }
 
-    private Future<Outcome> set(SlotMark mark, Permit permit) {
-        Optional<NodeView> view = node.state().view();
+    private Future<Outcome> set(SlotStateChange mark, Permit permit) {
+        Optional<ReportedNodeState> view = node.state().view();
         boolean replica = view.filter(v -> v.role() == NodeRole.REPLICA).isPresent();
         boolean own = view.filter(v -> v.id().equals(mark.node())).isPresent();
         if (replica) {
-            return mark.kind() == SlotMark.Kind.NODE
-                    ? hear(mark, System.nanoTime())
+            return mark.kind() == SlotStateChange.Kind.NODE
+                    ? awaitGossip(mark, System.nanoTime())
                     : Future.succeededFuture(Outcome.failed("the node is a replica; slot states can be set only on a primary"));
         }
-        if (mark.kind() == SlotMark.Kind.IMPORTING) {
-            return raiseEpoch().compose(raised -> tell(mark, permit));
+        if (mark.kind() == SlotStateChange.Kind.IMPORTING) {
+            return raiseEpoch().compose(raised -> applyToPrimary(mark, permit));
         }
-        if (mark.kind() == SlotMark.Kind.NODE && own) {
-            return tell(mark, permit).compose(outcome -> announce(mark).map(told -> outcome));
+        if (mark.kind() == SlotStateChange.Kind.NODE && own) {
+            return applyToPrimary(mark, permit).compose(outcome -> announce(mark).map(refreshed -> outcome));
         }
-        return mark.kind() == SlotMark.Kind.STABLE && !own ? giveUp(mark, permit) : tell(mark, permit);
+        return mark.kind() == SlotStateChange.Kind.STABLE && !own ? clearIfEmpty(mark, permit) : applyToPrimary(mark, permit);
     }
 
     /**
      * Announces the node's slots to all other nodes. A node that takes slots without importing them does not announce
      * them by itself.
      */
-    private Future<List<NodeReply>> announce(SlotMark mark) {
+    private Future<List<NodeReply>> announce(SlotStateChange mark) {
         return node.clusterNodes()
-                .map(nodes -> SlotCommands.meetAll(nodes, mark.node()))
+                .map(nodes -> SlotRequests.meetAll(nodes, mark.node()))
                 .filter(requests -> !requests.isEmpty())
                 .map(node::run)
                 .orElse(Future.succeededFuture(List.of()));
@@ -100,48 +100,48 @@ public final class SetSlotsHandler implements OrderHandler<SlotOrder.SetSlots> {
         node.clusterNodes().ifPresent(nodes -> nodes.lines().stream()
                 .filter(line -> line.primary().equals(Optional.of(nodes.myself().id()))
                         && !line.host().isEmpty())
-                .forEach(line -> requests.add(SlotCommands.meet(line))));
+                .forEach(line -> requests.add(SlotRequests.meet(line))));
         return node.run(requests);
     }
 
-    private Future<Outcome> tell(SlotMark mark, Permit permit) {
-        long until = System.nanoTime() + LONGEST_WAIT_NANOS;
-        return node.refresh().compose(read -> say(untold(mark), until, permit)).compose(outcome -> node.refresh()
-                .map(told -> outcome.read()));
+    private Future<Outcome> applyToPrimary(SlotStateChange mark, Permit permit) {
+        long deadlineNanos = System.nanoTime() + TIMEOUT_NANOS;
+        return node.refresh().compose(read -> sendInBatches(missingRequests(mark), deadlineNanos, permit)).compose(outcome -> node.refresh()
+                .map(refreshed -> outcome.markFresh()));
     }
 
     /**
      * Sends the requests in batches until the deadline. The rest is sent when the command is repeated, unless a newer
      * command has arrived.
      */
-    private Future<Outcome> say(List<Saying> sayings, long until, Permit permit) {
-        if (sayings.isEmpty()) {
+    private Future<Outcome> sendInBatches(List<SlotRequest> slotRequests, long deadlineNanos, Permit permit) {
+        if (slotRequests.isEmpty()) {
             return Future.succeededFuture(Outcome.DONE);
         }
-        if (System.nanoTime() - until > 0) {
+        if (System.nanoTime() - deadlineNanos > 0) {
             return Future.succeededFuture(Outcome.failed("the node is slow to run CLUSTER SETSLOT; the remaining slots are set on the next attempt"));
         }
         Optional<Refusal> refusal = permit.refusal();
         if (refusal.isPresent()) {
             return Future.succeededFuture(Outcome.failed(refusal.get().text()));
         }
-        List<Saying> some = sayings.subList(0, Math.min(BATCH, sayings.size()));
-        return lanes.say(some).compose(replies -> {
-            Outcome outcome = outcome(some, replies);
+        List<SlotRequest> batch = slotRequests.subList(0, Math.min(BATCH_SIZE, slotRequests.size()));
+        return lanes.send(batch).compose(replies -> {
+            Outcome outcome = outcome(batch, replies);
             return outcome.text().isEmpty()
-                    ? say(sayings.subList(some.size(), sayings.size()), until, permit)
+                    ? sendInBatches(slotRequests.subList(batch.size(), slotRequests.size()), deadlineNanos, permit)
                     : Future.succeededFuture(outcome);
         });
     }
 
-    private static Outcome outcome(List<Saying> sayings, List<NodeReply> replies) {
+    private static Outcome outcome(List<SlotRequest> slotRequests, List<NodeReply> replies) {
         for (int i = 0; i < replies.size(); i++) {
             NodeReply reply = replies.get(i);
             if (reply.isError()) {
-                int slot = sayings.get(i).slot();
+                int slot = slotRequests.get(i).slot();
                 return Outcome.failed(
-                        reply.error().contains(HOLDS_KEYS)
-                                ? KeysLeft.say(slot)
+                        reply.error().contains(HOLDS_KEYS_ERROR)
+                                ? KeysLeft.message(slot)
                                 : "the node refused to set slot " + slot + ": " + reply.error());
             }
         }
@@ -152,7 +152,7 @@ public final class SetSlotsHandler implements OrderHandler<SlotOrder.SetSlots> {
      * Returns the requests for the slots that do not have the requested state yet, according to the latest
      * {@code CLUSTER NODES}.
      */
-    private List<Saying> untold(SlotMark mark) {
+    private List<SlotRequest> missingRequests(SlotStateChange mark) {
         List<OpenSlotGroup> marked =
                 node.clusterNodes().map(nodes -> nodes.myself().openSlots()).orElse(List.of());
         SlotSet open = OpenSlotGroup.all(marked);
@@ -160,7 +160,7 @@ public final class SetSlotsHandler implements OrderHandler<SlotOrder.SetSlots> {
                 .flatMap(nodes -> nodes.node(mark.node()))
                 .map(ClusterNodeLine::slots)
                 .orElse(SlotSet.empty());
-        SlotSet known =
+        SlotSet upToDate =
                 switch (mark.kind()) {
                     case NODE -> owned.minus(open);
                     case STABLE -> SlotSet.all().minus(open);
@@ -171,13 +171,13 @@ public final class SetSlotsHandler implements OrderHandler<SlotOrder.SetSlots> {
                                 .toList()));
                     case MIGRATING -> SlotSet.empty();
                 };
-        boolean onItsWay = mark.kind() == SlotMark.Kind.IMPORTING;
-        return mark.slots().minus(known).stream()
+        boolean importing = mark.kind() == SlotStateChange.Kind.IMPORTING;
+        return mark.slots().minus(upToDate).stream()
                 .boxed()
-                .flatMap(slot -> (onItsWay && owned.contains(slot)
-                                ? Stream.of(SlotCommands.mark(mark.kind(), slot, mark.node()))
-                                : SlotCommands.set(mark.kind(), slot, mark.node()).stream())
-                        .map(request -> new Saying(slot, request)))
+                .flatMap(slot -> (importing && owned.contains(slot)
+                                ? Stream.of(SlotRequests.setMigrationState(mark.kind(), slot, mark.node()))
+                                : SlotRequests.set(mark.kind(), slot, mark.node()).stream())
+                        .map(request -> new SlotRequest(slot, request)))
                 .toList();
     }
 
@@ -185,37 +185,37 @@ public final class SetSlotsHandler implements OrderHandler<SlotOrder.SetSlots> {
      * Clears the state of slots that the node does not own. Fails if the node holds a key in them, which a client may
      * have created during the migration.
      */
-    private Future<Outcome> giveUp(SlotMark mark, Permit permit) {
+    private Future<Outcome> clearIfEmpty(SlotStateChange mark, Permit permit) {
         int[] slots = mark.slots().stream().toArray();
-        List<Request> counts = SlotCommands.count(mark.slots());
+        List<Request> counts = SlotRequests.count(mark.slots());
         return new ServingNode(node).run(counts).compose(replies -> {
             for (int i = 0; i < slots.length; i++) {
                 if (replies.get(i).number() > 0) {
-                    return Future.succeededFuture(Outcome.failed(KeysLeft.say(slots[i])));
+                    return Future.succeededFuture(Outcome.failed(KeysLeft.message(slots[i])));
                 }
             }
             return OtherDatabases.count(node, mark.slots())
                     .compose(others -> others.keys() == 0
-                            ? tell(mark, permit)
+                            ? applyToPrimary(mark, permit)
                             : Future.succeededFuture(
-                                    Outcome.failed(KeysLeft.say(others.slots().first()))));
+                                    Outcome.failed(KeysLeft.message(others.slots().first()))));
         });
     }
 
-    private Future<Outcome> hear(SlotMark mark, long since) {
+    private Future<Outcome> awaitGossip(SlotStateChange mark, long startNanos) {
         return node.refresh().compose(read -> {
-            if (believes(mark)) {
-                return Future.succeededFuture(Outcome.DONE.read());
+            if (knowsOwner(mark)) {
+                return Future.succeededFuture(Outcome.DONE.markFresh());
             }
-            if (System.nanoTime() - since > LONGEST_WAIT_NANOS) {
+            if (System.nanoTime() - startNanos > TIMEOUT_NANOS) {
                 return Future.succeededFuture(
                         Outcome.failed("the replica has not yet learned that " + mark.node() + " owns the slots"));
             }
-            return vertx.timer(POLL_MILLIS).compose(tick -> hear(mark, since));
+            return vertx.timer(POLL_MILLIS).compose(tick -> awaitGossip(mark, startNanos));
         });
     }
 
-    private boolean believes(SlotMark mark) {
+    private boolean knowsOwner(SlotStateChange mark) {
         return node.clusterNodes()
                 .flatMap(nodes -> nodes.node(mark.node()))
                 .filter(line -> line.slots().containsAll(mark.slots()))

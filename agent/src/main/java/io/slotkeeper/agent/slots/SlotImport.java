@@ -13,9 +13,9 @@ import io.slotkeeper.agent.node.SideConnection;
 import io.slotkeeper.agent.order.Outcome;
 import io.slotkeeper.agent.order.Permit;
 import io.slotkeeper.bus.line.TimeLimit;
-import io.slotkeeper.core.protocol.MoveFigures;
-import io.slotkeeper.core.protocol.SlotMark;
-import io.slotkeeper.core.protocol.SlotOrder;
+import io.slotkeeper.core.protocol.MoveStats;
+import io.slotkeeper.core.protocol.SlotStateChange;
+import io.slotkeeper.core.protocol.SlotCommand;
 import io.slotkeeper.core.slot.SlotRange;
 import io.slotkeeper.core.slot.SlotSet;
 import io.vertx.core.Future;
@@ -39,22 +39,22 @@ import java.util.stream.IntStream;
  * <p>A server runs one task at a time, as either the source or the target. Other migrations wait.
  */
 final class SlotImport {
-    private static final Request TASKS = NodeRequests.of("CLUSTER", "MIGRATION", "STATUS", "ALL");
+    private static final Request LIST_TASKS = NodeRequests.of("CLUSTER", "MIGRATION", "STATUS", "ALL");
     private static final long POLL_MILLIS = 5;
-    private static final long UNASKED_MILLIS = 1000;
-    private static final long LONGEST_END_MILLIS = 800;
+    private static final long IDLE_CANCEL_MILLIS = 1000;
+    private static final long REMOTE_CANCEL_TIMEOUT_MILLIS = 800;
     /** The error that the source or the target returns while it is running another task. */
-    private static final String BUSY = "ASM task is already in progress";
+    private static final String BUSY_ERROR = "ASM task is already in progress";
 
     private final Vertx vertx;
     private final AgentOptions options;
     private final NodeWatch node;
     /** The number of commands that are still running. */
-    private int orders;
+    private int runningCommands;
 
-    private long unasked = -1;
-    /** Counts the calls of {@link #end}. A start that overlaps such a call is abandoned. */
-    private long ended;
+    private long idleTimer = -1;
+    /** Counts the calls of {@link #cancelImport}. A start that overlaps such a call is abandoned. */
+    private long cancelCount;
 
     SlotImport(Vertx vertx, AgentOptions options, NodeWatch node) {
         this.vertx = vertx;
@@ -67,7 +67,7 @@ final class SlotImport {
      * {@code SETSLOT} for its slots.
      */
     private record Task(String id, String operation, SlotSet slots, String state, String error) {
-        private static final Set<String> ENDS = Set.of("completed", "canceled");
+        private static final Set<String> FINAL_STATES = Set.of("completed", "canceled");
 
         static Task of(Map<String, String> fields) {
             return new Task(
@@ -79,14 +79,14 @@ final class SlotImport {
         }
 
         boolean isOpen() {
-            return !ENDS.contains(state);
+            return !FINAL_STATES.contains(state);
         }
 
         /**
          * Returns whether the task occupies the server. A source does not retry a failed task, so it is free for other
          * slots.
          */
-        boolean isUnderWay() {
+        boolean isActive() {
             return isOpen() && (isImport() || !hasFailed());
         }
 
@@ -94,8 +94,8 @@ final class SlotImport {
             return operation.equals("import");
         }
 
-        boolean concerns(SlotSet some) {
-            return slots.intersects(some);
+        boolean overlaps(SlotSet other) {
+            return slots.intersects(other);
         }
 
         boolean hasFailed() {
@@ -106,79 +106,79 @@ final class SlotImport {
     /**
      * A running command and its progress.
      *
-     * @param endedBefore the cancellation count when the command arrived
-     * @param begun whether the node has had a task for this command
+     * @param cancelCountAtStart the cancellation count when the command arrived
+     * @param started whether the node has had a task for this command
      */
-    private record Turn(SlotOrder.MigrateSlots order, Permit permit, long until, long endedBefore, boolean begun) {
-        Turn begin() {
-            return new Turn(order, permit, until, endedBefore, true);
+    private record Attempt(SlotCommand.MigrateSlots command, Permit permit, long deadlineNanos, long cancelCountAtStart, boolean started) {
+        Attempt begin() {
+            return new Attempt(command, permit, deadlineNanos, cancelCountAtStart, true);
         }
     }
 
     /** Starts the import as soon as the server is free, unless it is already running, and waits for it to end. */
-    Future<Outcome> migrate(SlotOrder.MigrateSlots order, Permit permit) {
-        orders++;
-        vertx.cancelTimer(unasked);
-        long until = System.nanoTime() + order.maxMillis() * 1_000_000;
-        return goOn(new Turn(order, permit, until, ended, false)).onComplete(answer -> answered());
+    Future<Outcome> migrate(SlotCommand.MigrateSlots command, Permit permit) {
+        runningCommands++;
+        vertx.cancelTimer(idleTimer);
+        long deadlineNanos = System.nanoTime() + command.maxMillis() * 1_000_000;
+        return poll(new Attempt(command, permit, deadlineNanos, cancelCount, false)).onComplete(answer -> onCommandDone());
     }
 
-    private void answered() {
-        if (--orders == 0) {
-            cancelUnlessAsked();
+    private void onCommandDone() {
+        if (--runningCommands == 0) {
+            scheduleIdleCancel();
         }
     }
 
-    private void cancelUnlessAsked() {
-        vertx.cancelTimer(unasked);
-        unasked = vertx.setTimer(
-                UNASKED_MILLIS, over -> cancel(node, Task::isImport).onFailure(busy -> {
-                    if (orders == 0) {
-                        cancelUnlessAsked();
+    private void scheduleIdleCancel() {
+        vertx.cancelTimer(idleTimer);
+        idleTimer = vertx.setTimer(
+                IDLE_CANCEL_MILLIS, over -> cancel(node, Task::isImport).onFailure(busy -> {
+                    if (runningCommands == 0) {
+                        scheduleIdleCancel();
                     }
                 }));
     }
 
-    private Future<Outcome> goOn(Turn turn) {
-        SlotSet slots = turn.order().slots();
+    private Future<Outcome> poll(Attempt attempt) {
+        SlotSet slots = attempt.command().slots();
         return tasks(node).compose(tasks -> {
             // The server lists the newest task first.
             Optional<Task> last =
-                    tasks.stream().filter(task -> task.concerns(slots)).findFirst();
+                    tasks.stream().filter(task -> task.overlaps(slots)).findFirst();
             String error = last.map(Task::error).orElse("");
-            if (last.filter(task -> task.isImport() && task.hasFailed()).isPresent() && !error.contains(BUSY)) {
+            if (last.filter(task -> task.isImport() && task.hasFailed()).isPresent() && !error.contains(BUSY_ERROR)) {
                 return Future.succeededFuture(Outcome.failed("the server-side slot import failed: " + error));
             }
-            if (tasks.stream().anyMatch(Task::isUnderWay)) {
-                return later(last.filter(Task::isUnderWay).isPresent() ? turn.begin() : turn);
+            if (tasks.stream().anyMatch(Task::isActive)) {
+                return pollLater(last.filter(Task::isActive).isPresent() ? attempt.begin() : attempt);
             }
             return node.refresh().compose(read -> {
                 if (owns(slots)) {
-                    return Future.succeededFuture(figures(0));
+                    return Future.succeededFuture(progress(0));
                 }
-                return turn.begun()
+                return attempt.started()
                         ? Future.succeededFuture(Outcome.failed("the server-side slot import ended, but the target does not own the slots: " + error))
-                        : begin(turn);
+                        : begin(attempt);
             });
         });
     }
 
-    private Future<Outcome> begin(Turn turn) {
-        return turn.permit()
-                .demanded()
-                .compose(permitted -> ended == turn.endedBefore()
-                        ? node.run(take(turn.order().slots()))
+    private Future<Outcome> begin(Attempt attempt) {
+        return attempt.permit()
+                .requireValid()
+                .compose(permitted -> cancelCount == attempt.cancelCountAtStart()
+                        ? node.run(importRequest(attempt.command().slots()))
                         : Future.succeededFuture(NodeReply.error("the migration was cancelled before it started")))
                 .compose(reply -> {
-                    if (reply.isError() && !reply.error().contains(BUSY)) {
+                    if (reply.isError() && !reply.error().contains(BUSY_ERROR)) {
                         return Future.succeededFuture(
                                 Outcome.failed("the target refused the server-side slot import: " + reply.error()));
                     }
-                    return later(reply.isError() ? turn : turn.begin());
+                    return pollLater(reply.isError() ? attempt : attempt.begin());
                 });
     }
 
-    private static Request take(SlotSet slots) {
+    private static Request importRequest(SlotSet slots) {
         List<String> words = new ArrayList<>(List.of("MIGRATION", "IMPORT"));
         for (SlotRange range : slots.ranges()) {
             words.add(Integer.toString(range.first()));
@@ -187,10 +187,10 @@ final class SlotImport {
         return NodeRequests.of("CLUSTER", words);
     }
 
-    private Future<Outcome> later(Turn turn) {
-        return System.nanoTime() - turn.until() > 0
-                ? Future.succeededFuture(figures(1))
-                : vertx.timer(POLL_MILLIS).compose(tick -> goOn(turn));
+    private Future<Outcome> pollLater(Attempt attempt) {
+        return System.nanoTime() - attempt.deadlineNanos() > 0
+                ? Future.succeededFuture(progress(1))
+                : vertx.timer(POLL_MILLIS).compose(tick -> poll(attempt));
     }
 
     private boolean owns(SlotSet slots) {
@@ -200,13 +200,13 @@ final class SlotImport {
     }
 
     /** Returns an outcome without a key count, because the source's agent counts the keys. */
-    private static Outcome figures(long left) {
-        return Outcome.DONE.with(new MoveFigures(0, 0, left, 0).toMap()).read();
+    private static Outcome progress(long left) {
+        return Outcome.DONE.withStats(new MoveStats(0, 0, left, 0).toMap()).markFresh();
     }
 
     /** Cancels the import of these slots, and prevents commands that have already arrived from starting it. */
-    Future<Void> end(SlotSet slots) {
-        ended++;
+    Future<Void> cancelImport(SlotSet slots) {
+        cancelCount++;
         return cancel(node, slots);
     }
 
@@ -214,8 +214,8 @@ final class SlotImport {
      * Cancels the import on the target, from the source's agent. Returns true if the target does not own the slots and
      * will not import them, and false otherwise or if it does not respond.
      */
-    Future<Boolean> endAtTarget(SlotOrder.SettleSlots order) {
-        Optional<ClusterNodeLine> line = node.clusterNodes().flatMap(nodes -> nodes.node(order.target()));
+    Future<Boolean> cancelAtTarget(SlotCommand.SettleSlots command) {
+        Optional<ClusterNodeLine> line = node.clusterNodes().flatMap(nodes -> nodes.node(command.target()));
         if (line.isEmpty()) {
             return Future.succeededFuture(false);
         }
@@ -223,9 +223,9 @@ final class SlotImport {
         SideConnection connection = new SideConnection(vertx, options, address);
         // A server starts no import while one of its slots is IMPORTING. The command fails if the target already owns
         // the slot.
-        Request mark = SlotCommands.mark(SlotMark.Kind.IMPORTING, order.slots().first(), order.source());
-        Future<NodeReply> marked = cancel(connection, order.slots()).compose(cancelled -> connection.run(mark));
-        return TimeLimit.within(vertx, LONGEST_END_MILLIS, marked)
+        Request mark = SlotRequests.setMigrationState(SlotStateChange.Kind.IMPORTING, command.slots().first(), command.source());
+        Future<NodeReply> marked = cancel(connection, command.slots()).compose(cancelled -> connection.run(mark));
+        return TimeLimit.within(vertx, REMOTE_CANCEL_TIMEOUT_MILLIS, marked)
                 .map(reply -> !reply.isError())
                 .otherwise(false)
                 .eventually(connection::close);
@@ -233,13 +233,13 @@ final class SlotImport {
 
     /** Cancels the tasks that involve any of the slots. Does nothing on a server without {@code CLUSTER MIGRATION}. */
     static Future<Void> cancel(NodeCommands server, SlotSet slots) {
-        return cancel(server, task -> task.concerns(slots));
+        return cancel(server, task -> task.overlaps(slots));
     }
 
-    private static Future<Void> cancel(NodeCommands server, Predicate<Task> which) {
+    private static Future<Void> cancel(NodeCommands server, Predicate<Task> filter) {
         return tasks(server).compose(tasks -> {
             List<Request> requests = tasks.stream()
-                    .filter(task -> task.isOpen() && which.test(task))
+                    .filter(task -> task.isOpen() && filter.test(task))
                     .map(task -> NodeRequests.of("CLUSTER", "MIGRATION", "CANCEL", "ID", task.id()))
                     .toList();
             return requests.isEmpty()
@@ -252,17 +252,17 @@ final class SlotImport {
      * Returns the state of a source's task that may have handed over some of the slots, or empty if there is none.
      * Failed tasks are cancelled first.
      */
-    static Future<Optional<String>> givenAway(NodeCommands source, SlotSet slots) {
-        return cancel(source, task -> task.hasFailed() && task.concerns(slots))
+    static Future<Optional<String>> exportState(NodeCommands source, SlotSet slots) {
+        return cancel(source, task -> task.hasFailed() && task.overlaps(slots))
                 .compose(cleared -> tasks(source))
                 .map(tasks -> tasks.stream()
-                        .filter(task -> task.isOpen() && task.concerns(slots))
+                        .filter(task -> task.isOpen() && task.overlaps(slots))
                         .findFirst()
                         .map(Task::state));
     }
 
     private static Future<List<Task>> tasks(NodeCommands server) {
-        return new ServingNode(server).run(TASKS).map(reply -> IntStream.range(0, reply.size())
+        return new ServingNode(server).run(LIST_TASKS).map(reply -> IntStream.range(0, reply.size())
                 .mapToObj(i -> Task.of(reply.element(i).fields()))
                 .toList());
     }

@@ -27,39 +27,39 @@ public final class SlotLanes {
      * The number of lanes in addition to the main connection. Doubling it would save only a quarter of the remaining
      * time.
      */
-    private static final int MORE_LANES = 23;
+    private static final int EXTRA_LANES = 23;
 
     /**
      * Up to this many requests use the main connection only. Opening a connection takes as long as setting a few slots.
      */
-    private static final int FEW = 2 * MORE_LANES;
+    private static final int PARALLEL_THRESHOLD = 2 * EXTRA_LANES;
 
     /** Idle lanes stay open for this long, which is enough for the next slot batch of a migration to reuse them. */
     private static final long KEEP_OPEN_MILLIS = 3000;
 
     /** Lanes are used only if this many client connections are free, so that they do not exhaust {@code maxclients}. */
-    private static final int SPARE_CLIENTS = 4 * MORE_LANES;
+    private static final int SPARE_CLIENTS = 4 * EXTRA_LANES;
 
-    private static final List<Request> QUESTIONS =
+    private static final List<Request> INFO_REQUESTS =
             List.of(NodeRequests.INFO_SERVER, NodeRequests.of("INFO", "clients"), NodeRequests.INFO_REPLICATION);
 
     private final Vertx vertx;
-    private final NodeCommands usual;
-    private final List<SideConnection> more;
+    private final NodeCommands mainConnection;
+    private final List<SideConnection> extraLanes;
     private int running;
-    private long closing = -1;
+    private long closeTimer = -1;
 
     /** A request and the slot that it refers to. */
-    record Saying(int slot, Request request) {}
+    record SlotRequest(int slot, Request request) {}
 
     /**
-     * @param usual the main connection to the node for slow commands
+     * @param mainConnection the main connection to the node for slow commands
      */
-    public SlotLanes(Vertx vertx, AgentOptions options, NodeCommands usual) {
+    public SlotLanes(Vertx vertx, AgentOptions options, NodeCommands mainConnection) {
         this.vertx = vertx;
-        this.usual = usual;
-        this.more = Stream.generate(() -> new SideConnection(vertx, options))
-                .limit(MORE_LANES)
+        this.mainConnection = mainConnection;
+        this.extraLanes = Stream.generate(() -> new SideConnection(vertx, options))
+                .limit(EXTRA_LANES)
                 .toList();
     }
 
@@ -67,67 +67,67 @@ public final class SlotLanes {
      * Sends the requests and returns one reply for each. The future completes or fails only when no request is in
      * flight any more.
      */
-    Future<List<NodeReply>> say(List<Saying> sayings) {
-        if (sayings.size() <= FEW) {
-            return usual.run(requests(sayings.stream()));
+    Future<List<NodeReply>> send(List<SlotRequest> slotRequests) {
+        if (slotRequests.size() <= PARALLEL_THRESHOLD) {
+            return mainConnection.run(requests(slotRequests.stream()));
         }
-        return usual.run(QUESTIONS).compose(replies -> areOfUse(replies) ? openAndSay(sayings) : sayInTurn(sayings));
+        return mainConnection.run(INFO_REQUESTS).compose(replies -> shouldUseLanes(replies) ? openAndSend(slotRequests) : sendSequentially(slotRequests));
     }
 
-    private static boolean areOfUse(List<NodeReply> replies) {
+    private static boolean shouldUseLanes(List<NodeReply> replies) {
         if (replies.stream().anyMatch(NodeReply::isError)) {
             return false;
         }
         InfoReply clients = InfoReply.parse(replies.get(1).text());
-        long taken = clients.number("connected_clients", 0) + clients.number("cluster_connections", 0);
-        return InfoReply.parse(replies.get(0).text()).offers(Capability.VALKEY_CLUSTER)
+        long usedConnections = clients.number("connected_clients", 0) + clients.number("cluster_connections", 0);
+        return InfoReply.parse(replies.get(0).text()).supports(Capability.VALKEY_CLUSTER)
                 && InfoReply.parse(replies.get(2).text()).onlineReplicas() > 0
-                && clients.number("maxclients", 0) - taken >= SPARE_CLIENTS;
+                && clients.number("maxclients", 0) - usedConnections >= SPARE_CLIENTS;
     }
 
     /**
      * Opens all lanes before it sends any request. Otherwise a server that saves to a slow disk between commands would
      * complete the last handshakes too late.
      */
-    private Future<List<NodeReply>> openAndSay(List<Saying> sayings) {
+    private Future<List<NodeReply>> openAndSend(List<SlotRequest> slotRequests) {
         running++;
-        vertx.cancelTimer(closing);
-        return Future.join(more.stream().map(SideConnection::prepare).toList())
-                .transform(opened -> opened.succeeded() ? sayAtOnce(sayings) : sayInTurn(sayings))
+        vertx.cancelTimer(closeTimer);
+        return Future.join(extraLanes.stream().map(SideConnection::prepare).toList())
+                .transform(opened -> opened.succeeded() ? sendInParallel(slotRequests) : sendSequentially(slotRequests))
                 .andThen(ended -> closeLater());
     }
 
-    private Future<List<NodeReply>> sayInTurn(List<Saying> sayings) {
-        return usual.run(requests(sayings.stream()));
+    private Future<List<NodeReply>> sendSequentially(List<SlotRequest> slotRequests) {
+        return mainConnection.run(requests(slotRequests.stream()));
     }
 
-    private Future<List<NodeReply>> sayAtOnce(List<Saying> sayings) {
-        List<Future<List<NodeReply>>> lanes = IntStream.rangeClosed(0, MORE_LANES)
-                .mapToObj(lane -> (lane < MORE_LANES ? more.get(lane) : usual)
-                        .run(requests(sayings.stream().filter(saying -> laneOf(saying) == lane))))
+    private Future<List<NodeReply>> sendInParallel(List<SlotRequest> slotRequests) {
+        List<Future<List<NodeReply>>> lanes = IntStream.rangeClosed(0, EXTRA_LANES)
+                .mapToObj(lane -> (lane < EXTRA_LANES ? extraLanes.get(lane) : mainConnection)
+                        .run(requests(slotRequests.stream().filter(slotRequest -> laneOf(slotRequest) == lane))))
                 .toList();
-        return Future.join(lanes).map(all -> inOrder(sayings, lanes));
+        return Future.join(lanes).map(all -> inOrder(slotRequests, lanes));
     }
 
-    private static int laneOf(Saying saying) {
-        return saying.slot() % (MORE_LANES + 1);
+    private static int laneOf(SlotRequest slotRequest) {
+        return slotRequest.slot() % (EXTRA_LANES + 1);
     }
 
-    private static List<Request> requests(Stream<Saying> sayings) {
-        return sayings.map(Saying::request).toList();
+    private static List<Request> requests(Stream<SlotRequest> slotRequests) {
+        return slotRequests.map(SlotRequest::request).toList();
     }
 
-    private static List<NodeReply> inOrder(List<Saying> sayings, List<Future<List<NodeReply>>> lanes) {
-        List<Iterator<NodeReply>> answers =
+    private static List<NodeReply> inOrder(List<SlotRequest> slotRequests, List<Future<List<NodeReply>>> lanes) {
+        List<Iterator<NodeReply>> laneReplies =
                 lanes.stream().map(lane -> lane.result().iterator()).toList();
         List<NodeReply> replies = new ArrayList<>();
-        sayings.forEach(saying -> replies.add(answers.get(laneOf(saying)).next()));
+        slotRequests.forEach(slotRequest -> replies.add(laneReplies.get(laneOf(slotRequest)).next()));
         return replies;
     }
 
     private void closeLater() {
         if (--running == 0) {
-            closing = vertx.setTimer(KEEP_OPEN_MILLIS, idle -> more.forEach(SideConnection::close));
+            closeTimer = vertx.setTimer(KEEP_OPEN_MILLIS, idle -> extraLanes.forEach(SideConnection::close));
         }
     }
 }

@@ -54,15 +54,15 @@ final class TraitsReader {
     }
 
     Future<MigrationTraits> read() {
-        Request known = Request.of("COMMAND").arg("INFO").arg(LIST_INDEXES);
-        COMMANDS.forEach(command -> known.arg(command.split(" ", 2)[0]));
-        return node.run(List.of(known, NodeRequests.of("INFO", "modules"), NodeRequests.INFO_KEYSPACE))
+        Request commandInfo = Request.of("COMMAND").arg("INFO").arg(LIST_INDEXES);
+        COMMANDS.forEach(command -> commandInfo.arg(command.split(" ", 2)[0]));
+        return node.run(List.of(commandInfo, NodeRequests.of("INFO", "modules"), NodeRequests.INFO_KEYSPACE))
                 .compose(replies -> listIndexes(replies.get(0))
                         .compose(listed -> denied().map(denied -> traits(replies, listed, denied))));
     }
 
-    private Future<NodeReply> listIndexes(NodeReply known) {
-        return isUnknown(known, 0)
+    private Future<NodeReply> listIndexes(NodeReply commandInfo) {
+        return isUnknown(commandInfo, 0)
                 ? Future.succeededFuture(NodeReply.error("ERR unknown command"))
                 : node.run(Request.of(LIST_INDEXES));
     }
@@ -90,8 +90,8 @@ final class TraitsReader {
      * Returns whether the server does not know the command at this index. Returns false if {@code COMMAND INFO} itself
      * was refused.
      */
-    private static boolean isUnknown(NodeReply known, int index) {
-        return known.size() > index && known.element(index).size() == 0;
+    private static boolean isUnknown(NodeReply commandInfo, int index) {
+        return commandInfo.size() > index && commandInfo.element(index).size() == 0;
     }
 
     /**

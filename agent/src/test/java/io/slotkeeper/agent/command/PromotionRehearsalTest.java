@@ -32,7 +32,7 @@ class PromotionRehearsalTest {
         AgentOptions options = AgentOptions.of("a1", RedisAddress.tcp("127.0.0.1", 1));
         // The driver is never started, so it connects to nothing and calls no listener.
         NodeDriver driver = new ClusterDriver(vertx, options, new NodeSettings(), null);
-        assertThat(new PromotionRehearsal(vertx, node, driver).play().succeeded())
+        assertThat(new PromotionWarmUp(vertx, node, driver).run().succeeded())
                 .isTrue();
         assertThat(node.commands).containsExactly("PING");
         vertx.close();
@@ -68,7 +68,7 @@ class PromotionRehearsalTest {
         }
 
         @Override
-        public Future<List<NodeReply>> runAndRead(List<Request> requests) {
+        public Future<List<NodeReply>> runAndRefresh(List<Request> requests) {
             requests.forEach(request -> commands.add(request.toString()));
             return run(requests);
         }

@@ -31,7 +31,7 @@ class ChangeScannerTest {
         }
 
         @Override
-        public void confirmationWanted() {
+        public void ackRequested() {
             heard.add("HOW FAR?");
         }
     });
@@ -41,7 +41,7 @@ class ChangeScannerTest {
         for (String command : commands) {
             out.command(command.split(" ", -1));
         }
-        return Dialogue.bufferOf(out);
+        return RawCommands.bufferOf(out);
     }
 
     @ParameterizedTest
@@ -51,53 +51,53 @@ class ChangeScannerTest {
                 .appendString("\n")
                 .appendBuffer(stream("PING", "INCR d"));
         for (int at = 0; at < all.length(); at += size) {
-            scanner.take(all.getBuffer(at, Math.min(all.length(), at + size)));
+            scanner.scan(all.getBuffer(at, Math.min(all.length(), at + size)));
         }
         assertThat(heard).containsExactly("a", "b", "c", "CREATE", "s", "g", "0", "", "d");
-        assertThat(scanner.taken()).isEqualTo(all.length());
+        assertThat(scanner.scannedBytes()).isEqualTo(all.length());
     }
 
     @Test
     void aLongValueIsNoKeyUnlessItStandsInFront() {
         String much = "x".repeat(70_000);
-        scanner.take(stream("MSET a " + much, "DEL " + much));
+        scanner.scan(stream("MSET a " + much, "DEL " + much));
         assertThat(heard).containsExactly("a", much);
     }
 
     @Test
     void tellsWhenAllKeysMayHaveChanged() {
-        scanner.take(stream("FLUSHALL ASYNC"));
+        scanner.scan(stream("FLUSHALL ASYNC"));
         assertThat(heard).containsExactly("ALL", "ASYNC");
         heard.clear();
-        scanner.take(stream("SELECT 1"));
+        scanner.scan(stream("SELECT 1"));
         assertThat(heard).containsExactly("ALL");
         heard.clear();
-        scanner.take(stream("cluster flushslot 7"));
+        scanner.scan(stream("cluster flushslot 7"));
         assertThat(heard).contains("ALL");
     }
 
     /** {@code rename-command} changes what the stream says, too. */
     @Test
     void theDeletionOfAllKeysIsKnownByAnyName() {
-        scanner.take(stream("wipe"));
+        scanner.scan(stream("wipe"));
         assertThat(heard).containsExactly("ALL");
         heard.clear();
-        scanner.take(stream("wipe async"));
+        scanner.scan(stream("wipe async"));
         assertThat(heard).containsExactly("ALL");
         heard.clear();
-        scanner.take(stream("DEL sync", "INCR sync", "PING", "MULTI", "EXEC"));
+        scanner.scan(stream("DEL sync", "INCR sync", "PING", "MULTI", "EXEC"));
         assertThat(heard).containsExactly("sync", "sync");
     }
 
     @Test
     void tellsWhenTheNodeWaitsForItsReplicas() {
-        scanner.take(stream("REPLCONF GETACK *"));
+        scanner.scan(stream("REPLCONF GETACK *"));
         assertThat(heard).contains("HOW FAR?");
     }
 
     @Test
     void refusesWhatIsNoStream() {
-        assertThatThrownBy(() -> scanner.take(Buffer.buffer("-ERR no\r\n")))
+        assertThatThrownBy(() -> scanner.scan(Buffer.buffer("-ERR no\r\n")))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("replication stream");
     }

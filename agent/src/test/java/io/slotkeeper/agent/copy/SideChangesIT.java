@@ -39,15 +39,15 @@ class SideChangesIT {
             NetClient sockets = vertx.createNetClient();
             NetSocket socket = get(sockets.connect(
                     redis.server(0).port(), redis.addresses().get(0).getHost()));
-            SideChanges changes = get(SideChanges.begin(
+            SideEffectTracker changes = get(SideEffectTracker.start(
                     socket,
                     Optional.empty(),
                     key -> heard.add(new String(key, StandardCharsets.UTF_8)),
-                    why -> heard.add("FAILED: " + why)));
+                    reason -> heard.add("FAILED: " + reason)));
             client.command("MSET", "{t}1", "x", "{t}2", "y");
             client.command("SET", "", "no name");
             client.command("EVAL", "redis.call('SET', KEYS[1], 1); redis.call('DEL', KEYS[2])", "2", "{t}3", "{t}1");
-            get(changes.settled());
+            get(changes.awaitDelivery());
             assertThat(heard).containsExactlyInAnyOrder("{t}1", "{t}2", "", "{t}3", "{t}1");
             // Vert.x closes a client that nobody refers to.
             get(sockets.close());
@@ -64,7 +64,7 @@ class SideChangesIT {
         NodeCommands node = requests -> Future.succeededFuture(
                 List.of(NodeReply.of(info.getBytes(StandardCharsets.US_ASCII)), NodeReply.error("NOPERM")));
 
-        assertThat(get(SideChanges.arePossible(node))).isEqualTo(possible);
+        assertThat(get(SideEffectTracker.isNeeded(node))).isEqualTo(possible);
     }
 
     private static <T> T get(Future<T> future) {

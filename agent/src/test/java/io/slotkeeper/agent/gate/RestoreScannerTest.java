@@ -89,7 +89,7 @@ class RestoreScannerTest {
         }
         List<RestoreCommand> found = new ArrayList<>();
         new RestoreScanner(found::add).scan(stream);
-        assertThat(found).singleElement().satisfies(command -> assertThat(command.print())
+        assertThat(found).singleElement().satisfies(command -> assertThat(command.fingerprint())
                 .isEqualTo(Fingerprint.of(PAYLOAD)));
     }
 

@@ -26,7 +26,7 @@ class ClosedPortTest {
         try (Socket bound = new Socket()) {
             bound.bind(new InetSocketAddress(LOOPBACK, 0));
             RedisAddress address = RedisAddress.tcp(HOST, bound.getLocalPort());
-            assertThat(Stream.generate(() -> ClosedPort.refusal(address)).limit(100))
+            assertThat(Stream.generate(() -> ClosedPort.probeRefusal(address)).limit(100))
                     .anyMatch(Optional::isPresent);
         }
     }
@@ -36,7 +36,7 @@ class ClosedPortTest {
         try (ServerSocket deaf = new ServerSocket()) {
             deaf.bind(new InetSocketAddress(LOOPBACK, 0), 1);
             RedisAddress address = RedisAddress.tcp(HOST, deaf.getLocalPort());
-            assertThat(Stream.generate(() -> ClosedPort.refusal(address)).limit(10))
+            assertThat(Stream.generate(() -> ClosedPort.probeRefusal(address)).limit(10))
                     .allMatch(Optional::isEmpty);
         }
     }
@@ -45,9 +45,9 @@ class ClosedPortTest {
     void saysNothingOfNamesAndUnixSockets() throws IOException {
         try (Socket bound = new Socket()) {
             bound.bind(new InetSocketAddress(LOOPBACK, 0));
-            assertThat(ClosedPort.refusal(RedisAddress.tcp("localhost", bound.getLocalPort())))
+            assertThat(ClosedPort.probeRefusal(RedisAddress.tcp("localhost", bound.getLocalPort())))
                     .isEmpty();
-            assertThat(ClosedPort.refusal(RedisAddress.parse("unix:/nonexistent")))
+            assertThat(ClosedPort.probeRefusal(RedisAddress.parse("unix:/nonexistent")))
                     .isEmpty();
         }
     }

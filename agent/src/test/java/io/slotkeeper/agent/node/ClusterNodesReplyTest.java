@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.slotkeeper.core.map.NodeId;
-import io.slotkeeper.core.protocol.LooseEnds;
+import io.slotkeeper.core.protocol.TopologyAnomalies;
 import io.slotkeeper.core.protocol.OpenSlotGroup;
 import io.slotkeeper.core.protocol.OpenSlotGroup.Direction;
 import io.slotkeeper.core.slot.SlotSet;
@@ -40,12 +40,12 @@ class ClusterNodesReplyTest {
         assertThat(source.myself().slots()).isEqualTo(SlotSet.parse("0-100,200"));
         assertThat(target.myself().slots().isEmpty()).isTrue();
         assertThat(source.digest()).isEqualTo(target.digest()).isNotZero();
-        assertThat(source.looseEnds().openSlots())
+        assertThat(source.anomalies().openSlots())
                 .containsExactly(new OpenSlotGroup(
                         Direction.MIGRATING,
                         new NodeId("b3cb537d7ebee78a79730ce2999ca5562da7e6c6"),
                         SlotSet.parse("5")));
-        assertThat(target.looseEnds().openSlots())
+        assertThat(target.anomalies().openSlots())
                 .containsExactly(new OpenSlotGroup(
                         Direction.IMPORTING,
                         new NodeId("29c44641dff39ede59ad1a1673b694364b86d6dc"),
@@ -66,13 +66,13 @@ class ClusterNodesReplyTest {
                 "master,fail? - 1795311045575 1795311048587 1 connected",
                 flags + " - " + pingSent + " 1795311048587 1 " + link);
 
-        assertThat(ClusterNodesReply.parse(reply).looseEnds().lostPeers())
+        assertThat(ClusterNodesReply.parse(reply).anomalies().disconnectedPeers())
                 .isEqualTo(lost ? List.of(new NodeId("193b3f140399b86e981003af75a21b70158940a1")) : List.of());
     }
 
     @Test
     void peerInHandshakeIsNotLost() {
-        assertThat(ClusterNodesReply.parse(HANDSHAKE_62).looseEnds()).isEqualTo(LooseEnds.NONE);
+        assertThat(ClusterNodesReply.parse(HANDSHAKE_62).anomalies()).isEqualTo(TopologyAnomalies.NONE);
     }
 
     /** Seen on Redis 7.0.15 after all nodes had come back with other addresses. */
@@ -87,7 +87,7 @@ class ClusterNodesReplyTest {
         ClusterNodesReply nodes = ClusterNodesReply.parse(REPLICA_62);
         InfoReply replication = InfoReply.parse(
                 "role:slave\nmaster_host:" + host + "\nmaster_port:" + port + "\nmaster_link_status:" + link + "\n");
-        assertThat(nodes.followed(replication))
+        assertThat(nodes.followedPrimary(replication))
                 .isEqualTo(follows ? nodes.myself().primary() : Optional.empty());
     }
 

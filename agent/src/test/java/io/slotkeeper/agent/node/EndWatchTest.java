@@ -2,7 +2,7 @@ package io.slotkeeper.agent.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.slotkeeper.agent.process.Life;
+import io.slotkeeper.agent.process.ProcessLiveness;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import java.util.ArrayList;
@@ -16,9 +16,9 @@ class EndWatchTest {
     private static final Vertx VERTX = Vertx.vertx();
     private static final long MILLIS = 1_000_000;
 
-    private final Promise<Life> look = Promise.promise();
-    private final List<Life> found = new ArrayList<>();
-    private final EndWatch watch = new EndWatch(VERTX, run -> look.future(), found::add);
+    private final Promise<ProcessLiveness> look = Promise.promise();
+    private final List<ProcessLiveness> found = new ArrayList<>();
+    private final ProcessExitWatch watch = new ProcessExitWatch(VERTX, run -> look.future(), found::add);
 
     @AfterAll
     static void close() {
@@ -27,63 +27,63 @@ class EndWatchTest {
 
     @BeforeEach
     void lookAtTheFirstRun() {
-        watch.greeted("first");
-        watch.look(0);
+        watch.onIdentified("first");
+        watch.checkProcess(0);
     }
 
     /** A successor may have begun since the look, however late its result is heard. */
     @Test
     void anEndingCountsFromTheBeginningOfTheLook() {
-        look.complete(Life.ENDING);
+        look.complete(ProcessLiveness.EXITING);
 
-        assertThat(found).containsExactly(Life.ENDING);
-        assertThat(watch.isEnding(399 * MILLIS)).isTrue();
-        assertThat(watch.isEnding(400 * MILLIS)).isFalse();
+        assertThat(found).containsExactly(ProcessLiveness.EXITING);
+        assertThat(watch.isExiting(399 * MILLIS)).isTrue();
+        assertThat(watch.isExiting(400 * MILLIS)).isFalse();
     }
 
     @Test
     void anotherLookRenewsIt() {
-        look.complete(Life.ENDING);
-        watch.look(300 * MILLIS);
+        look.complete(ProcessLiveness.EXITING);
+        watch.checkProcess(300 * MILLIS);
 
-        assertThat(watch.isEnding(699 * MILLIS)).isTrue();
+        assertThat(watch.isExiting(699 * MILLIS)).isTrue();
     }
 
     @Test
     void itOutlastsTheConnectionUntilThereIsAnother() {
-        look.complete(Life.ENDING);
+        look.complete(ProcessLiveness.EXITING);
 
-        watch.disconnected();
-        assertThat(watch.isEnding(MILLIS)).isTrue();
+        watch.onDisconnected();
+        assertThat(watch.isExiting(MILLIS)).isTrue();
 
-        watch.connected();
-        assertThat(watch.isEnding(MILLIS)).isFalse();
+        watch.onConnected();
+        assertThat(watch.isExiting(MILLIS)).isFalse();
     }
 
     @Test
     void aLateResultSaysNothingOfTheNextProcess() {
-        watch.disconnected();
-        watch.greeted("second");
-        look.complete(Life.ENDING);
+        watch.onDisconnected();
+        watch.onIdentified("second");
+        look.complete(ProcessLiveness.EXITING);
 
         assertThat(found).isEmpty();
-        assertThat(watch.isEnding(MILLIS)).isFalse();
+        assertThat(watch.isExiting(MILLIS)).isFalse();
     }
 
     /** Its address is free: only a new connection tells who is there. */
     @Test
     void aProcessThatHasEndedIsNotEnding() {
-        look.complete(Life.ENDED);
+        look.complete(ProcessLiveness.EXITED);
 
-        assertThat(found).containsExactly(Life.ENDED);
-        assertThat(watch.isEnding(MILLIS)).isFalse();
+        assertThat(found).containsExactly(ProcessLiveness.EXITED);
+        assertThat(watch.isExiting(MILLIS)).isFalse();
     }
 
     @Test
     void aProcessThatRunsIsNoNews() {
-        look.complete(Life.RUNNING);
+        look.complete(ProcessLiveness.RUNNING);
 
         assertThat(found).isEmpty();
-        assertThat(watch.isEnding(MILLIS)).isFalse();
+        assertThat(watch.isExiting(MILLIS)).isFalse();
     }
 }

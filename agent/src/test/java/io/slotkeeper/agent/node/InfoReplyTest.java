@@ -49,7 +49,7 @@ class InfoReplyTest {
                 .isTrue();
         assertThat(InfoReply.parse(late.formatted(26301, "wait_bgsave", 0)).hasReplicas())
                 .isTrue();
-        assertThat(InfoReply.parse(late.formatted(26301, "online", 9)).replicasInTime())
+        assertThat(InfoReply.parse(late.formatted(26301, "online", 9)).goodReplicas())
                 .isZero();
         assertThat(InfoReply.parse(late.formatted(0, "online", 0)).hasReplicas())
                 .as("an agent that copies slots")

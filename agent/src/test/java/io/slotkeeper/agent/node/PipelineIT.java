@@ -62,7 +62,7 @@ class PipelineIT {
     @Test
     void onlyTheListThatMayBeCutIsCut() throws TimeoutException {
         List<String> script = List.of("return {'ab', 'cd', 'ef'}", "0");
-        List<Request> lists = List.of(NodeRequests.of("EVAL", script).keeping(3), NodeRequests.of("EVAL", script));
+        List<Request> lists = List.of(NodeRequests.of("EVAL", script).truncateReplyAfter(3), NodeRequests.of("EVAL", script));
 
         List<NodeReply> replies = talk(node -> node.run(lists));
 
@@ -108,7 +108,7 @@ class PipelineIT {
     void anAnswerTooManyEndsTheConnectionAndNothingIsSentAfterwards() {
         assertThatThrownBy(() -> talk(node -> {
                     Promise<Void> ended = Promise.promise();
-                    node.onEnd(ended::complete);
+                    node.onClose(ended::complete);
                     node.run(NodeRequests.of("SUBSCRIBE", "one", "two"));
                     return ended.future().compose(over -> node.run(echo("late")));
                 }))

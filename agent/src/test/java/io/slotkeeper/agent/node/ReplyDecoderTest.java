@@ -51,7 +51,7 @@ class ReplyDecoderTest {
             Request request = Request.of("DEL");
             words.forEach(request::arg);
             RespWriter out =
-                    new RespWriter().begin(request.size()).raw(request.words().toArray());
+                    new RespWriter().arrayHeader(request.size()).raw(request.words().toArray());
 
             List<NodeReply> read = decode(out.toArray(), chunk);
 

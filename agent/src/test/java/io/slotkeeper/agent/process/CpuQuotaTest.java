@@ -19,7 +19,7 @@ class CpuQuotaTest {
         write("sys/fs/cgroup/pods/pod/cpu.max", "5000 100000");
         write("sys/fs/cgroup/pods/pod/agent/cpu.max", "max 100000");
 
-        assertThat(new CpuQuota(root).millis()).isEqualTo(50);
+        assertThat(new CpuQuota(root).millicores()).isEqualTo(50);
     }
 
     @Test
@@ -27,15 +27,15 @@ class CpuQuotaTest {
         write("proc/self/cgroup", "3:cpuset:/\n2:cpu,cpuacct:/docker/1f\n0::/");
         write("sys/fs/cgroup/cpu/cpu.cfs_quota_us", "10000");
         write("sys/fs/cgroup/cpu/cpu.cfs_period_us", "100000");
-        assertThat(new CpuQuota(root).millis()).isEqualTo(100);
+        assertThat(new CpuQuota(root).millicores()).isEqualTo(100);
 
         write("sys/fs/cgroup/cpu/cpu.cfs_quota_us", "-1");
-        assertThat(new CpuQuota(root).millis()).isZero();
+        assertThat(new CpuQuota(root).millicores()).isZero();
     }
 
     @Test
     void withoutControlGroupsThereIsNoLimit() {
-        assertThat(new CpuQuota(root).millis()).isZero();
+        assertThat(new CpuQuota(root).millicores()).isZero();
     }
 
     private void write(String file, String text) throws IOException {

@@ -5,8 +5,8 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.slotkeeper.agent.AgentTiming;
-import io.slotkeeper.agent.process.NodeProcess.Introduction;
-import io.slotkeeper.agent.process.NodeProcess.Look;
+import io.slotkeeper.agent.process.NodeProcess.ProcessInfo;
+import io.slotkeeper.agent.process.NodeProcess.LivenessCheck;
 import io.slotkeeper.local.FreePorts;
 import io.slotkeeper.local.RedisBinary;
 import io.slotkeeper.local.RedisServerOptions;
@@ -32,13 +32,13 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("quick")
 class ExitAlarmIT {
     private final Vertx vertx = Vertx.vertx();
-    private final List<Look> deaths = new CopyOnWriteArrayList<>();
+    private final List<LivenessCheck> deaths = new CopyOnWriteArrayList<>();
     private final NodeProcess process = new NodeProcess(vertx, AgentTiming.defaults(), deaths::add);
     private RedisServer server;
 
     @BeforeAll
     static void needsANewKernel() {
-        assumeTrue(ThreadExits.areToldHere(), "only Linux 6.9 and later tells of the exit of a thread");
+        assumeTrue(ThreadExits.isSupported(), "only Linux 6.9 and later tells of the exit of a thread");
     }
 
     @BeforeEach
@@ -57,7 +57,7 @@ class ExitAlarmIT {
     /** On a busy machine the alarm's thread may not be run in that time, so there are several attempts. */
     @Test
     void itComesWhileTheMemoryIsStillBeingFreed() {
-        assertThat(IntStream.range(0, 8).anyMatch(attempt -> killLarge("run" + attempt) == Life.ENDING))
+        assertThat(IntStream.range(0, 8).anyMatch(attempt -> killLarge("run" + attempt) == ProcessLiveness.EXITING))
                 .isTrue();
     }
 
@@ -70,7 +70,7 @@ class ExitAlarmIT {
             await().until(() -> !hasAlarm(pid));
         }
 
-        await().untilAsserted(() -> assertThat(deaths).extracting(Look::runId).containsExactly("first", "second"));
+        await().untilAsserted(() -> assertThat(deaths).extracting(LivenessCheck::runId).containsExactly("first", "second"));
         await().until(() -> watchedThreads() == 0);
     }
 
@@ -87,7 +87,7 @@ class ExitAlarmIT {
         assertThat(deaths).isEmpty();
     }
 
-    private Life killLarge(String run) {
+    private ProcessLiveness killLarge(String run) {
         deaths.clear();
         watch(run);
         Ballast ballast = Ballast.on(server.address(), 256);
@@ -96,12 +96,12 @@ class ExitAlarmIT {
             server.onExit().join();
         }
         await().until(() -> !deaths.isEmpty());
-        return deaths.get(0).life();
+        return deaths.get(0).liveness();
     }
 
     private long watch(String run) {
         long pid = server.start().awaitAnswering(Duration.ofSeconds(10)).pid();
-        process.introduced(new Introduction(run, pid, server.port(), 0));
+        process.identify(new ProcessInfo(run, pid, server.port(), 0));
         await().until(() -> hasAlarm(pid) && watchedThreads() == 2);
         return pid;
     }

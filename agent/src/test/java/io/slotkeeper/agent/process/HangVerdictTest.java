@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 
 /** Times are milliseconds; hang-after is 1000, busy-after 15000. */
 class HangVerdictTest {
-    private final HangVerdict verdict = new HangVerdict(1_000_000_000L, 15_000_000_000L);
+    private final HangDetector verdict = new HangDetector(1_000_000_000L, 15_000_000_000L);
     private long waitedMillis;
 
     @Test
@@ -63,23 +63,23 @@ class HangVerdictTest {
 
     private void sample(char state, long ticks, long millis) {
         verdict.sample(
-                Optional.of(new ProcessStat(state, Life.RUNNING, ticks, 1)),
+                Optional.of(new ProcessStat(state, ProcessLiveness.RUNNING, ticks, 1)),
                 waitedMillis * 1_000_000,
                 millis * 1_000_000);
     }
 
     @Test
     void anExcusedNodeIsHungOnlyWhenItIsStuck() {
-        assertThat(verdict.judge(20_000_000_000L, true, 0)).isEqualTo(ProcessState.BUSY);
+        assertThat(verdict.classify(20_000_000_000L, true, 0)).isEqualTo(ProcessState.BUSY);
         sample('R', 1, 0);
         sample('R', 500, 20_000);
-        assertThat(verdict.judge(20_000_000_000L, true, 20_000_000_000L)).isEqualTo(ProcessState.BUSY);
+        assertThat(verdict.classify(20_000_000_000L, true, 20_000_000_000L)).isEqualTo(ProcessState.BUSY);
         sample('T', 500, 20_000);
         sample('T', 500, 21_000);
-        assertThat(verdict.judge(21_000_000_000L, true, 21_000_000_000L)).isEqualTo(ProcessState.HUNG);
+        assertThat(verdict.classify(21_000_000_000L, true, 21_000_000_000L)).isEqualTo(ProcessState.HUNG);
     }
 
     private ProcessState judge(long silentMillis, long nowMillis) {
-        return verdict.judge(silentMillis * 1_000_000, false, nowMillis * 1_000_000);
+        return verdict.classify(silentMillis * 1_000_000, false, nowMillis * 1_000_000);
     }
 }

@@ -3,7 +3,7 @@ package io.slotkeeper.agent.process;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slotkeeper.agent.AgentTiming;
-import io.slotkeeper.agent.process.NodeProcess.Introduction;
+import io.slotkeeper.agent.process.NodeProcess.ProcessInfo;
 import io.slotkeeper.local.FreePorts;
 import io.slotkeeper.local.RedisBinary;
 import io.slotkeeper.local.RedisServerOptions;
@@ -34,7 +34,7 @@ class NodeProcessIT {
         try (RedisServer server = new RedisServer(RedisBinary.find(), RedisServerOptions.in(directory, port)).start()) {
             server.awaitAnswering(Duration.ofSeconds(10));
             NodeProcess process = new NodeProcess(vertx, AgentTiming.defaults(), dead -> {});
-            process.introduced(new Introduction("run1", server.pid(), port, 3600));
+            process.identify(new ProcessInfo("run1", server.pid(), port, 3600));
 
             Awaitility.await().until(process::canKill);
             process.close();
@@ -50,11 +50,11 @@ class NodeProcessIT {
         int port;
         try (ServerSocket socket = new ServerSocket(0)) {
             port = socket.getLocalPort();
-            assertThat(ListeningSockets.has(self, port)).isTrue();
-            assertThat(ListeningSockets.has(Path.of("/proc", Long.toString(parent().pid())), port))
+            assertThat(ListeningSockets.isListening(self, port)).isTrue();
+            assertThat(ListeningSockets.isListening(Path.of("/proc", Long.toString(parent().pid())), port))
                     .isFalse();
         }
-        assertThat(ListeningSockets.has(self, port)).isFalse();
+        assertThat(ListeningSockets.isListening(self, port)).isFalse();
     }
 
     private static ProcessHandle parent() {

@@ -11,7 +11,7 @@ class ProcessStatTest {
     void parsesTheLineOfTheKernelWhateverTheName() {
         String line = "4711 (redis) x (y) T 1 2 3 4 5 4194560 7 8 9 10 120 30 0 0 20 0 5 0 987654 1 2";
 
-        assertThat(ProcessStat.parse(line)).contains(new ProcessStat('T', Life.RUNNING, 150, 987_654));
+        assertThat(ProcessStat.parse(line)).contains(new ProcessStat('T', ProcessLiveness.RUNNING, 150, 987_654));
         assertThat(ProcessStat.parse("nonsense")).isEmpty();
         assertThat(ProcessStat.parse("1 (a) S 1 2")).isEmpty();
     }
@@ -28,10 +28,10 @@ class ProcessStatTest {
         "another thread frees the memory, Z, 0x40850c, 2, ENDING",
         "its parent has not looked,       Z, 0x40850c, 1, ENDED"
     })
-    void tellsHowFarTheEndIs(String what, char state, String flags, int threads, Life life) {
+    void tellsHowFarTheEndIs(String what, char state, String flags, int threads, ProcessLiveness life) {
         String line = "4711 (redis-server) " + state + " 1 2 3 4 5 " + Long.decode(flags) + " 7 8 9 10 120 30 0 0 20 0 "
                 + threads + " 0 987654";
 
-        assertThat(ProcessStat.parse(line).map(ProcessStat::life)).as(what).contains(life);
+        assertThat(ProcessStat.parse(line).map(ProcessStat::liveness)).as(what).contains(life);
     }
 }

@@ -18,6 +18,6 @@ class ThreadExitsTest {
         "Mac OS X, 15.1, aarch64, false"
     })
     void onlyNewLinuxTellsOfThreads(String system, String release, String architecture, boolean told) {
-        assertThat(ThreadExits.areTold(system, release, architecture)).isEqualTo(told);
+        assertThat(ThreadExits.isSupportedOn(system, release, architecture)).isEqualTo(told);
     }
 }

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.Test;
 
 class WaitingTimeTest {
-    private final WaitingTime time = new WaitingTime();
+    private final CpuWaitTime time = new CpuWaitTime();
 
     @Test
     void aWaitThatHasNotEndedCounts() {
@@ -31,6 +31,6 @@ class WaitingTimeTest {
     }
 
     private long update(String schedstat, boolean runnable, long now) {
-        return time.update(WaitingTime.Sample.parse(schedstat, runnable, now));
+        return time.update(CpuWaitTime.Sample.parse(schedstat, runnable, now));
     }
 }

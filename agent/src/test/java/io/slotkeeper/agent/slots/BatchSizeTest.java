@@ -11,7 +11,7 @@ class BatchSizeTest {
     private static long learned(LongUnaryOperator microsOfBytes) {
         BatchSize size = new BatchSize();
         for (int i = 0; i < 100; i++) {
-            size.took(size.bytes(), microsOfBytes.applyAsLong(size.bytes()), BOUND);
+            size.recordBatch(size.bytes(), microsOfBytes.applyAsLong(size.bytes()), BOUND);
         }
         return size.bytes();
     }
@@ -25,20 +25,20 @@ class BatchSizeTest {
     void batchesThatTakeTooLongGetSmaller() {
         long bytes = learned(b -> b / 10);
         assertThat(bytes / 10).isLessThanOrEqualTo(BOUND);
-        assertThat(bytes).isGreaterThan(BatchSize.LEAST_BYTES);
+        assertThat(bytes).isGreaterThan(BatchSize.MIN_BYTES);
     }
 
     @Test
     void aLongWayToTheTargetDoesNotMakeBatchesTiny() {
-        assertThat(learned(bytes -> 50_000)).isEqualTo(BatchSize.LEAST_BYTES);
+        assertThat(learned(bytes -> 50_000)).isEqualTo(BatchSize.MIN_BYTES);
     }
 
     @Test
     void aBatchThatWasFarFromFullSaysNothing() {
         BatchSize size = new BatchSize();
         long before = size.bytes();
-        size.took(before / 4, 1, BOUND);
-        size.took(before / 4, 10 * BOUND, BOUND);
+        size.recordBatch(before / 4, 1, BOUND);
+        size.recordBatch(before / 4, 10 * BOUND, BOUND);
         assertThat(size.bytes()).isEqualTo(before);
     }
 }

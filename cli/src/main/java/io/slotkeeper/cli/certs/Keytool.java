@@ -22,7 +22,7 @@ import java.util.stream.Stream;
  */
 final class Keytool implements AutoCloseable {
     private static final String TYPE = "PKCS12";
-    private static final String VARIABLE = "SLOTKEEPER_KEYTOOL_PASSWORD";
+    private static final String PASSWORD_VARIABLE = "SLOTKEEPER_KEYTOOL_PASSWORD";
     private static final int PASSWORD_BYTES = 16;
 
     private final Path directory = Files.createTempDirectory("slotkeeper-certs-");
@@ -53,22 +53,22 @@ final class Keytool implements AutoCloseable {
      *
      * @param subject the distinguished name, in RFC 2253 format
      * @param days the validity period
-     * @param more additional arguments for keytool
+     * @param extraArguments additional arguments for keytool
      */
-    Entry make(String alias, String subject, int days, String... more) throws IOException, GeneralSecurityException {
-        List<String> words = new ArrayList<>(List.of(
+    Entry generate(String alias, String subject, int days, String... extraArguments) throws IOException, GeneralSecurityException {
+        List<String> command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "keytool").toString(), "-genkeypair"));
-        words.addAll(List.of("-J-XX:TieredStopAtLevel=1", "-J-XX:+UseSerialGC"));
+        command.addAll(List.of("-J-XX:TieredStopAtLevel=1", "-J-XX:+UseSerialGC"));
         // A random 128-bit password gains nothing from key stretching.
         Stream.of("keyPbe", "certPbe", "mac")
-                .forEach(part -> words.add("-J-Dkeystore.pkcs12." + part + "IterationCount=1"));
-        words.addAll(List.of("-storetype", TYPE, "-keystore", store.toString(), "-storepass:env", VARIABLE));
-        words.addAll(List.of("-alias", alias, "-dname", subject, "-keyalg", "EC", "-groupname", "secp256r1"));
+                .forEach(part -> command.add("-J-Dkeystore.pkcs12." + part + "IterationCount=1"));
+        command.addAll(List.of("-storetype", TYPE, "-keystore", store.toString(), "-storepass:env", PASSWORD_VARIABLE));
+        command.addAll(List.of("-alias", alias, "-dname", subject, "-keyalg", "EC", "-groupname", "secp256r1"));
         // Backdate the certificate to tolerate clock skew between hosts.
-        words.addAll(List.of("-startdate", "-1H", "-validity", Integer.toString(days)));
-        words.addAll(List.of(more));
-        ProcessBuilder builder = new ProcessBuilder(words).redirectErrorStream(true);
-        builder.environment().put(VARIABLE, password);
+        command.addAll(List.of("-startdate", "-1H", "-validity", Integer.toString(days)));
+        command.addAll(List.of(extraArguments));
+        ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
+        builder.environment().put(PASSWORD_VARIABLE, password);
         Process process = builder.start();
         String output = new String(process.getInputStream().readAllBytes(), Charset.defaultCharset());
         if (process.onExit().join().exitValue() != 0) {

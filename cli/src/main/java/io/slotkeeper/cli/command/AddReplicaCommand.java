@@ -31,7 +31,7 @@ public final class AddReplicaCommand extends OperationCommand {
     }
 
     @Override
-    void complete(Map<String, Object> request) {
+    void addFields(Map<String, Object> request) {
         if (shard != null) {
             request.put("shard", shard);
         }

@@ -19,7 +19,7 @@ public final class AddShardCommand extends SlotOperationCommand {
     List<String> nodes = List.of();
 
     @Mixin
-    SpreadOptions spread = new SpreadOptions();
+    SlotPlacementOptions spread = new SlotPlacementOptions();
 
     @Override
     String kind() {
@@ -27,8 +27,8 @@ public final class AddShardCommand extends SlotOperationCommand {
     }
 
     @Override
-    public void describe(Map<String, Object> request) {
-        spread.describe(request);
+    public void addSlotFields(Map<String, Object> request) {
+        spread.addTo(request);
         if (!nodes.isEmpty()) {
             request.put("nodes", nodes);
         }

@@ -9,7 +9,7 @@ import picocli.CommandLine.Command;
         description =
                 "Takes over a running Redis Cluster without a restart or data migration. Checks the"
                         + " cluster, then disables its built-in failover.")
-public final class AdoptCommand extends CustodyCommand {
+public final class AdoptCommand extends ManagementModeCommand {
     public AdoptCommand() {
         super("adopt", Set.of("active", "degraded"));
     }

@@ -2,7 +2,7 @@ package io.slotkeeper.cli.command;
 
 import io.slotkeeper.bus.access.ClusterFiles;
 import io.slotkeeper.bus.access.ClusterRole;
-import io.slotkeeper.cli.certs.Authority;
+import io.slotkeeper.cli.certs.CertificateAuthority;
 import io.slotkeeper.cli.config.CountConverter;
 import io.slotkeeper.commandline.Terminal;
 import java.nio.file.Path;
@@ -88,9 +88,9 @@ public final class CertsCommand implements Callable<Integer> {
                 addresses.stream()
                         .filter(address -> !ADDRESS.matcher(address).matches())
                         .findFirst()
-                        .ifPresent(wrong -> {
+                        .ifPresent(invalid -> {
                             throw new TypeConversionException(
-                                    "'" + wrong + "' is neither a host name nor an IP address");
+                                    "'" + invalid + "' is neither a host name nor an IP address");
                         });
                 return new Member(name, addresses);
             }
@@ -112,22 +112,22 @@ public final class CertsCommand implements Callable<Integer> {
                 .map(Member::name)
                 .filter(name -> !names.add(name))
                 .findFirst()
-                .ifPresent(twice -> {
+                .ifPresent(duplicate -> {
                     throw new ParameterException(
                             spec.commandLine(),
-                            "The certificate name " + twice + " is used twice. Give each certificate a unique name.");
+                            "The certificate name " + duplicate + " is used twice. Give each certificate a unique name.");
                 });
         Terminal terminal = Terminal.of(spec);
-        try (Authority authority = Authority.in(dir)) {
+        try (CertificateAuthority authority = CertificateAuthority.open(dir)) {
             coordinators.forEach(each -> issue(authority, each, ClusterRole.COORDINATOR, terminal));
             agents.forEach(each -> issue(authority, each, ClusterRole.AGENT, terminal));
         }
         return 0;
     }
 
-    private void issue(Authority authority, Member member, ClusterRole role, Terminal terminal) {
+    private void issue(CertificateAuthority authority, Member member, ClusterRole role, Terminal terminal) {
         ClusterFiles files = authority.issue(member.name(), role, member.addresses(), days);
-        terminal.line("--cluster-ca-file " + files.authority() + " --cluster-cert-file " + files.certificate()
+        terminal.line("--cluster-ca-file " + files.ca() + " --cluster-cert-file " + files.certificate()
                 + " --cluster-key-file " + files.key());
     }
 }

@@ -16,10 +16,10 @@ import picocli.CommandLine.Spec;
 /** Base class of commands that send a request to a coordinator and print the response. */
 abstract class ClientCommand implements Callable<Integer> {
     /** Added to request timeouts, because a leader election can delay a request by this long. */
-    static final Duration ANSWER_SLACK = Duration.ofSeconds(15);
+    static final Duration ELECTION_ALLOWANCE = Duration.ofSeconds(15);
 
-    private static final Duration SHORTEST = Duration.ofMillis(100);
-    private static final Duration LONGEST = Duration.ofSeconds(60);
+    private static final Duration MIN_PAUSE = Duration.ofMillis(100);
+    private static final Duration MAX_PAUSE = Duration.ofSeconds(60);
     private static final long POLL_MILLIS = 200;
 
     @Spec
@@ -44,14 +44,14 @@ abstract class ClientCommand implements Callable<Integer> {
     abstract void run(CoordinatorClient client, Terminal terminal);
 
     /** Prints the warnings of a response to standard error, so that they do not mix with the result. */
-    static void warn(Terminal terminal, JsonNode answer) {
+    static void printWarnings(Terminal terminal, JsonNode answer) {
         Json.elements(answer.path("warnings"))
                 .forEach(warning -> terminal.message("Warning: " + Json.text(warning.path("text"))));
     }
 
     /** Checks that the duration of a node hang or write pause is 100 ms to 60 s, and returns it in milliseconds. */
-    final long millis(String flag, Duration value) {
-        if (value.compareTo(SHORTEST) < 0 || value.compareTo(LONGEST) > 0) {
+    final long checkedMillis(String flag, Duration value) {
+        if (value.compareTo(MIN_PAUSE) < 0 || value.compareTo(MAX_PAUSE) > 0) {
             throw new ParameterException(
                     spec.commandLine(), flag + " is " + value.toMillis() + " ms; it must be 100ms to 60s.");
         }
@@ -59,12 +59,12 @@ abstract class ClientCommand implements Callable<Integer> {
     }
 
     /** Sleeps for one polling interval. */
-    static void pause(String ifInterrupted) {
+    static void sleepBeforePoll(String interruptMessage) {
         try {
             Thread.sleep(POLL_MILLIS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new CommandFailure(ExitCode.INTERRUPTED, ifInterrupted, e);
+            throw new CommandFailure(ExitCode.INTERRUPTED, interruptMessage, e);
         }
     }
 }

@@ -56,12 +56,12 @@ final class ClientOptions {
                     return url;
                 }
             } catch (IllegalArgumentException e) {
-                throw new TypeConversionException(explain(value) + " (" + e.getMessage() + ")");
+                throw new TypeConversionException(errorMessage(value) + " (" + e.getMessage() + ")");
             }
-            throw new TypeConversionException(explain(value));
+            throw new TypeConversionException(errorMessage(value));
         }
 
-        private static String explain(String value) {
+        private static String errorMessage(String value) {
             return "'" + value + "' is not a coordinator URL: use http://HOST:PORT";
         }
     }

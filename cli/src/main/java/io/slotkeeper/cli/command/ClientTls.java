@@ -17,15 +17,15 @@ public final class ClientTls {
      * Creates a client context from PEM files.
      *
      * @param flag the flag that enabled TLS, for the error message
-     * @param authorities the CA certificates, or null for Java's trust store
+     * @param caFile the CA certificates, or null for Java's trust store
      * @param certificate the client certificate, or null for none
      * @param key the private key of the client certificate
      */
-    public static SSLContext context(String flag, Path authorities, Path certificate, Path key) {
+    public static SSLContext context(String flag, Path caFile, Path certificate, Path key) {
         try {
             SslContextBuilder client = SslContextBuilder.forClient().sslProvider(SslProvider.JDK);
-            if (authorities != null) {
-                client.trustManager(authorities.toFile());
+            if (caFile != null) {
+                client.trustManager(caFile.toFile());
             }
             if (certificate != null) {
                 client.keyManager(certificate.toFile(), key.toFile());

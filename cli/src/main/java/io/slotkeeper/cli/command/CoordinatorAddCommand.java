@@ -16,7 +16,7 @@ import picocli.CommandLine.Parameters;
                 "Adds a coordinator to the running Raft group, or updates the address of a coordinator that has moved.")
 public final class CoordinatorAddCommand extends ClientCommand {
     /** Leaves time for the new coordinator to catch up with the Raft log. */
-    static final Duration DEADLINE = Duration.ofSeconds(45);
+    static final Duration TIMEOUT = Duration.ofSeconds(45);
 
     @Parameters(
             paramLabel = "ID=HOST:PORT",
@@ -25,17 +25,17 @@ public final class CoordinatorAddCommand extends ClientCommand {
 
     @Override
     void run(CoordinatorClient client, Terminal terminal) {
-        int sign = coordinator.indexOf('=');
-        if (sign < 1) {
+        int separator = coordinator.indexOf('=');
+        if (separator < 1) {
             throw new ParameterException(
                     spec.commandLine(), "'" + coordinator + "' is not a valid coordinator: use ID=HOST:PORT.");
         }
-        String id = coordinator.substring(0, sign).strip();
-        String address = coordinator.substring(sign + 1).strip();
+        String id = coordinator.substring(0, separator).strip();
+        String address = coordinator.substring(separator + 1).strip();
         String request = Json.write(Map.of("id", id, "address", address));
         output.print(
                 terminal,
-                () -> client.post("/v1/coordinators", request, DEADLINE),
+                () -> client.post("/v1/coordinators", request, TIMEOUT),
                 (to, answer) -> to.line(Json.text(answer.path("text"))));
     }
 }

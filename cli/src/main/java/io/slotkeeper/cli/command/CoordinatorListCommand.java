@@ -21,10 +21,10 @@ public final class CoordinatorListCommand extends ClientCommand {
     private static void print(Terminal terminal, JsonNode answer) {
         Table table = new Table("COORDINATOR", "ADDRESS", "ROLE");
         Json.elements(answer.path("coordinators"))
-                .forEach(one -> table.row(
-                        Cell.of(Json.text(one.path("id"))),
-                        Cell.of(Json.text(one.path("address"))),
-                        Cell.of(role(one))));
+                .forEach(coordinator -> table.row(
+                        Cell.of(Json.text(coordinator.path("id"))),
+                        Cell.of(Json.text(coordinator.path("address"))),
+                        Cell.of(role(coordinator))));
         terminal.block(table.render(terminal.ansi()));
     }
 

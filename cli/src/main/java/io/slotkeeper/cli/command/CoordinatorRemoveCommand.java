@@ -20,7 +20,7 @@ public final class CoordinatorRemoveCommand extends ClientCommand {
         output.print(
                 terminal,
                 () -> client.delete(
-                        "/v1/coordinators/" + RestPaths.segment(coordinator), CoordinatorAddCommand.DEADLINE),
+                        "/v1/coordinators/" + RestPaths.segment(coordinator), CoordinatorAddCommand.TIMEOUT),
                 (to, answer) -> to.line(Json.text(answer.path("text"))));
     }
 }

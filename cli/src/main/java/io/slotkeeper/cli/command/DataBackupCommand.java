@@ -9,7 +9,7 @@ import io.slotkeeper.commandline.Terminal;
 import io.slotkeeper.transfer.backup.ArchiveTarget;
 import io.slotkeeper.transfer.backup.Backup;
 import io.slotkeeper.transfer.backup.BackupContents;
-import io.slotkeeper.transfer.backup.BackupShelf;
+import io.slotkeeper.transfer.backup.BackupSeries;
 import io.slotkeeper.transfer.backup.BackupTarget;
 import io.slotkeeper.transfer.backup.FolderTarget;
 import io.slotkeeper.transfer.backup.Manifest;
@@ -93,7 +93,7 @@ public final class DataBackupCommand extends ClientCommand {
                 Folder folder = storage.folder(to);
                 save(backup, FolderTarget.open(folder), folder.toString(), terminal);
             } else {
-                saveAndPrune(backup, new BackupShelf(storage.folder(to)), terminal);
+                saveAndPrune(backup, new BackupSeries(storage.folder(to)), terminal);
             }
         } catch (NotDirectoryException | FileAlreadyExistsException e) {
             throw new CommandFailure(ExitCode.USAGE, e.getFile() + " is a file, not a directory.", e);
@@ -105,10 +105,10 @@ public final class DataBackupCommand extends ClientCommand {
         }
     }
 
-    private void saveAndPrune(Backup backup, BackupShelf shelf, Terminal terminal) throws IOException {
+    private void saveAndPrune(Backup backup, BackupSeries shelf, Terminal terminal) throws IOException {
         shelf.removeAbandoned();
         Instant start = Instant.now();
-        Folder folder = shelf.place(start);
+        Folder folder = shelf.folderFor(start);
         BackupContents contents = save(backup, FolderTarget.open(folder), folder.toString(), terminal);
         if (!contents.incompleteDataWarnings().isEmpty()) {
             terminal.message("No older backup was deleted, because this one may lack data.");
@@ -128,7 +128,7 @@ public final class DataBackupCommand extends ClientCommand {
             throws IOException {
         Backup.Result result;
         try (target) {
-            result = output.ask(terminal, () -> backup.run(target));
+            result = output.call(terminal, () -> backup.run(target));
         }
         Manifest manifest = result.manifest();
         BackupContents contents = result.contents();

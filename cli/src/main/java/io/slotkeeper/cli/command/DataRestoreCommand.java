@@ -118,7 +118,7 @@ public final class DataRestoreCommand extends ClientCommand {
         NodeAccess access = tls.access(login);
         input.read(
                 environment,
-                source -> report(terminal, source, output.ask(terminal, () -> {
+                source -> report(terminal, source, output.call(terminal, () -> {
                     Optional<SlotSet> chosenSlots = Stream.concat(
                                     listedSlots.stream(),
                                     shards.stream().map(id -> slotsOf(id.strip(), client, source, terminal)))

@@ -20,7 +20,7 @@ abstract class DeclareCommand extends ClientCommand {
     final void declare(CoordinatorClient client, Terminal terminal, Map<String, Object> request) {
         output.print(
                 terminal,
-                () -> client.post(PATH, Json.write(request), ANSWER_SLACK),
+                () -> client.post(PATH, Json.write(request), ELECTION_ALLOWANCE),
                 (screen, answer) -> screen.line(Json.text(answer.path("text"))));
     }
 }

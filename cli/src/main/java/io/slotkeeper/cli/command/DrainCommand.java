@@ -49,11 +49,11 @@ public final class DrainCommand extends MaintenanceCommand {
                     spec.commandLine(),
                     "--undo and --dry-run cannot be combined. Use only one of them.");
         }
-        return undo ? Map.of("undo", true) : Map.of("timeoutMillis", millis("--timeout", timeout), "dryRun", dryRun);
+        return undo ? Map.of("undo", true) : Map.of("timeoutMillis", checkedMillis("--timeout", timeout), "dryRun", dryRun);
     }
 
     @Override
-    Duration deadline() {
+    Duration executionTimeout() {
         return timeout;
     }
 }

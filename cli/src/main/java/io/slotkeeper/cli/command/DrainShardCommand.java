@@ -14,7 +14,7 @@ public final class DrainShardCommand extends SlotOperationCommand {
     String shard;
 
     @Mixin
-    SpreadOptions spread = new SpreadOptions();
+    SlotPlacementOptions spread = new SlotPlacementOptions();
 
     @Override
     String kind() {
@@ -22,8 +22,8 @@ public final class DrainShardCommand extends SlotOperationCommand {
     }
 
     @Override
-    public void describe(Map<String, Object> request) {
-        spread.describe(request);
+    public void addSlotFields(Map<String, Object> request) {
+        spread.addTo(request);
         request.put("shard", shard);
     }
 }

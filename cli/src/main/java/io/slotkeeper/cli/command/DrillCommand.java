@@ -38,7 +38,7 @@ import picocli.CommandLine.Parameters;
                         + " data loss of each. Coordinators and agents must run with --allow-drills, as they do"
                         + " in a quickstart.")
 public final class DrillCommand extends ClientCommand {
-    private static final List<DrilledFault> USUAL = List.of(
+    private static final List<DrilledFault> DEFAULT_FAULTS = List.of(
             DrilledFault.CRASH_PRIMARY,
             DrilledFault.HANG_PRIMARY,
             DrilledFault.CRASH_REPLICA,
@@ -103,8 +103,8 @@ public final class DrillCommand extends ClientCommand {
                 client,
                 new DrillSettings(
                         faults.isEmpty()
-                                ? USUAL
-                                : faults.stream().map(this::fault).toList(),
+                                ? DEFAULT_FAULTS
+                                : faults.stream().map(this::parseFault).toList(),
                         Optional.ofNullable(shard),
                         hangFor,
                         Optional.ofNullable(bound),
@@ -112,10 +112,10 @@ public final class DrillCommand extends ClientCommand {
                 login.access());
         try {
             drill.check();
-            tellPlan(drill, terminal);
+            printPlan(drill, terminal);
             if (!dryRun) {
                 confirm(terminal);
-                tell(drill.run(terminal::message), terminal);
+                printReport(drill.run(terminal::message), terminal);
             }
         } catch (ProblemException e) {
             throw new CommandFailure(e.exitCode(), e.getMessage(), e);
@@ -126,7 +126,7 @@ public final class DrillCommand extends ClientCommand {
      * Parses a fault name by hand. If a converter rejected the first name, picocli would report an unmatched argument
      * without the reason.
      */
-    private DrilledFault fault(String label) {
+    private DrilledFault parseFault(String label) {
         return DrilledFault.of(label)
                 .orElseThrow(() -> new ParameterException(
                         spec.commandLine(),
@@ -138,13 +138,13 @@ public final class DrillCommand extends ClientCommand {
     }
 
     private void checkRanges() {
-        millis("--hang-for", hangFor);
+        checkedMillis("--hang-for", hangFor);
         if (bound != null && bound.isZero()) {
             throw new ParameterException(spec.commandLine(), "--bound is 0; it must be at least 1ms.");
         }
     }
 
-    private void tellPlan(Drill drill, Terminal terminal) {
+    private void printPlan(Drill drill, Terminal terminal) {
         if (output.json()) {
             if (dryRun) {
                 terminal.line(Json.write(Map.of("plan", drill.planJson())));
@@ -153,7 +153,7 @@ public final class DrillCommand extends ClientCommand {
         }
         terminal.line(dryRun ? "Would inject these faults, in this order:" : "Will inject these faults, in this order:");
         terminal.block(drill.plan().render(terminal.ansi()));
-        terminal.line(drill.writers());
+        terminal.line(drill.describeWriteLoad());
     }
 
     private void confirm(Terminal terminal) {
@@ -167,7 +167,7 @@ public final class DrillCommand extends ClientCommand {
                         + " faults, or --dry-run to only list them.");
         }
         terminal.message("These faults affect a running cluster. Type yes to continue:");
-        if (!"yes".equals(answer().strip())) {
+        if (!"yes".equals(readConfirmation().strip())) {
             throw new CommandFailure(ExitCode.FAILED, "Nothing was done.");
         }
     }
@@ -185,7 +185,7 @@ public final class DrillCommand extends ClientCommand {
         }
     }
 
-    private static String answer() {
+    private static String readConfirmation() {
         try {
             String line = new BufferedReader(new InputStreamReader(System.in, Charset.defaultCharset())).readLine();
             return line == null ? "" : line;
@@ -194,7 +194,7 @@ public final class DrillCommand extends ClientCommand {
         }
     }
 
-    private void tell(DrillReport report, Terminal terminal) {
+    private void printReport(DrillReport report, Terminal terminal) {
         if (output.json()) {
             Map<String, Object> json = new LinkedHashMap<>(report.json());
             terminal.line(Json.write(json));

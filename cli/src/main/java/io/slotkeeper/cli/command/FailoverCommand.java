@@ -23,12 +23,12 @@ public final class FailoverCommand extends PromotionCommand {
     }
 
     @Override
-    Duration deadline() {
+    Duration executionTimeout() {
         return Duration.ofSeconds(5);
     }
 
     @Override
-    void complete(Map<String, Object> request) {
+    void addFields(Map<String, Object> request) {
         // A failover has no timeout: it pauses no writes, so there is nothing to roll back.
         if (dryRun) {
             request.put("dryRun", true);

@@ -20,7 +20,7 @@ public final class ForgetCommand extends OperationCommand {
     }
 
     @Override
-    void complete(Map<String, Object> request) {
+    void addFields(Map<String, Object> request) {
         request.put("nodes", nodes);
     }
 }

@@ -29,7 +29,7 @@ public final class FunctionsSetCommand extends DeclareCommand {
     Map<String, Object> request() {
         try {
             String code = SavedText.decode(Files.readAllBytes(file));
-            String name = LibraryLoader.named(List.of(code.getBytes(StandardCharsets.UTF_8))).keySet().stream()
+            String name = LibraryLoader.byName(List.of(code.getBytes(StandardCharsets.UTF_8))).keySet().stream()
                     .findFirst()
                     .orElse("");
             if (name.isEmpty()) {

@@ -23,39 +23,39 @@ public final class HistoryView {
     private HistoryView() {}
 
     static void print(Terminal terminal, JsonNode answer) {
-        Table table = table(answer, HistoryView::sentence);
+        Table table = table(answer, HistoryView::textWithStats);
         terminal.block(table.isEmpty() ? "The history is empty.\n" : table.render(terminal.ansi()));
     }
 
     /** Returns a compact table, in which a promotion shows its phase durations instead of its text. */
     public static Table brief(JsonNode answer) {
         return table(answer, entry -> {
-            String figures = Figures.of(entry.path("figures"));
-            return figures.contains("promote") ? figures : Json.text(entry.path("text"));
+            String stats = EventStats.format(entry.path("figures"));
+            return stats.contains("promote") ? stats : Json.text(entry.path("text"));
         });
     }
 
-    private static Table table(JsonNode answer, Function<JsonNode, String> what) {
+    private static Table table(JsonNode answer, Function<JsonNode, String> describeEvent) {
         Table table = new Table("TIME", "VER>", "SHARD", "REASON", "WHAT");
-        DateTimeFormatter time = isAllOfToday(answer) ? TIME : DAY_AND_TIME;
+        DateTimeFormatter time = isAllFromToday(answer) ? TIME : DAY_AND_TIME;
         Json.elements(answer.path("history"))
                 .forEach(entry -> table.row(
                         Cell.of(time.format(instant(entry)), Style.FAINT),
                         Cell.of(Json.text(entry.path("version"))),
                         Cell.of(Json.text(entry.path("shard"))),
                         Cell.of(Json.text(entry.path("code")), style(entry)),
-                        Cell.of(what.apply(entry))));
+                        Cell.of(describeEvent.apply(entry))));
         return table;
     }
 
     /** Returns the event's text, followed by its stats. */
-    static String sentence(JsonNode entry) {
-        String figures = Figures.of(entry.path("figures"));
+    static String textWithStats(JsonNode entry) {
+        String stats = EventStats.format(entry.path("figures"));
         String text = Json.text(entry.path("text"));
-        return figures.isEmpty() ? text : text + " (" + figures + ")";
+        return stats.isEmpty() ? text : text + " (" + stats + ")";
     }
 
-    private static boolean isAllOfToday(JsonNode answer) {
+    private static boolean isAllFromToday(JsonNode answer) {
         LocalDate today = LocalDate.now(ZONE);
         return Json.elements(answer.path("history"))
                 .allMatch(entry -> LocalDate.ofInstant(instant(entry), ZONE).equals(today));

@@ -110,14 +110,14 @@ public final class ImportCommand extends ClientCommand {
         ImportOptions options = new ImportOptions(
                 source,
                 sourceOptions.access(source.tls()),
-                match == null ? chosen() : chosen().matching(match),
+                match == null ? selectedDatabases() : selectedDatabases().matching(match),
                 Optional.ofNullable(sourceOptions.sentinelName),
                 sourceOptions.managed(),
                 directory,
                 terminal::message);
         Import running = new Import(options, target(client));
         Optional<String> compared =
-                verify && !cutOver && !resume ? output.ask(terminal, running::compareOnly) : Optional.empty();
+                verify && !cutOver && !resume ? output.call(terminal, running::compareOnly) : Optional.empty();
         if (compared.isPresent()) {
             terminal.line(output.json() ? Json.write(Map.of("verified", compared.get())) : compared.get());
             return;
@@ -127,7 +127,7 @@ public final class ImportCommand extends ClientCommand {
         } else {
             CutOverPrompt.onStandardInput(terminal::message).start(running::cutOver);
         }
-        print(terminal, output.ask(terminal, () -> running.run(new ImportPlan(resume, acceptDataLoss, verify))));
+        print(terminal, output.call(terminal, () -> running.run(new ImportPlan(resume, acceptDataLoss, verify))));
     }
 
     private void print(Terminal terminal, Import.Result result) {
@@ -159,7 +159,7 @@ public final class ImportCommand extends ClientCommand {
         }
     }
 
-    private Databases chosen() {
+    private Databases selectedDatabases() {
         try {
             return Databases.parse(
                     databases.isEmpty()

@@ -20,7 +20,7 @@ abstract class MaintenanceCommand extends ClientCommand {
     abstract Map<String, Object> request();
 
     /** Returns how long the coordinator may take to carry out the request. */
-    Duration deadline() {
+    Duration executionTimeout() {
         return Duration.ZERO;
     }
 
@@ -28,7 +28,7 @@ abstract class MaintenanceCommand extends ClientCommand {
     final void run(CoordinatorClient client, Terminal terminal) {
         output.print(
                 terminal,
-                () -> client.post(path(), Json.write(request()), deadline().plus(ANSWER_SLACK)),
+                () -> client.post(path(), Json.write(request()), executionTimeout().plus(ELECTION_ALLOWANCE)),
                 MaintenanceCommand::printSentence);
     }
 

@@ -23,7 +23,7 @@ public final class MoveCommand extends SlotOperationCommand {
     }
 
     @Override
-    public void describe(Map<String, Object> request) {
+    public void addSlotFields(Map<String, Object> request) {
         request.put("slots", slots);
         request.put("shard", to);
     }

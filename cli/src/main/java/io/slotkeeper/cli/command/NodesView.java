@@ -30,7 +30,7 @@ public final class NodesView {
                         role(node),
                         process(node),
                         Cell.of(Units.bytes(node.path("lagBytes").asLong(-1))),
-                        heard(node),
+                        heartbeatAge(node),
                         membership(node),
                         Cell.of(Json.text(node.path("note")), Style.WARNING)));
         return table;
@@ -52,7 +52,7 @@ public final class NodesView {
         return Cell.of(state, state.equals("left") ? Style.BAD : Style.PLAIN);
     }
 
-    private static Cell heard(JsonNode node) {
+    private static Cell heartbeatAge(JsonNode node) {
         String age = Units.millis(node.path("reportAgeMillis").asLong(-1));
         return Cell.of(age, node.path("agentAlive").asBoolean(true) ? Style.PLAIN : Style.BAD);
     }

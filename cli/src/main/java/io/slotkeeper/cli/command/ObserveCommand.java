@@ -9,7 +9,7 @@ import picocli.CommandLine.Command;
         description =
                 "Monitors a running Redis Cluster without changing it. Publishes its slot map and"
                         + " reports what Slotkeeper would do.")
-public final class ObserveCommand extends CustodyCommand {
+public final class ObserveCommand extends ManagementModeCommand {
     public ObserveCommand() {
         super("observe", Set.of("observing"));
     }

@@ -17,8 +17,8 @@ abstract class OperationCommand extends ClientCommand {
     /** The refusal for a node whose agent has just started and has not registered it yet. */
     private static final String NOT_REGISTERED = "NODE_NOT_REGISTERED";
 
-    private static final Duration REGISTRATION = Duration.ofSeconds(15);
-    private static final Duration PAUSE = Duration.ofMillis(300);
+    private static final Duration REGISTRATION_TIMEOUT = Duration.ofSeconds(15);
+    private static final Duration RETRY_INTERVAL = Duration.ofMillis(300);
 
     @Option(names = "--dry-run", fallbackValue = "true", description = "Only shows what would be done.")
     boolean dryRun;
@@ -33,39 +33,39 @@ abstract class OperationCommand extends ClientCommand {
     abstract String kind();
 
     /** Adds the command's own fields to the request. */
-    abstract void complete(Map<String, Object> request);
+    abstract void addFields(Map<String, Object> request);
 
     /** Returns one request per operation that the command starts, in execution order. */
     List<Map<String, Object>> requests() {
         Map<String, Object> request = new LinkedHashMap<>();
         request.put("kind", kind());
-        complete(request);
+        addFields(request);
         return List.of(request);
     }
 
     @Override
     final void run(CoordinatorClient client, Terminal terminal) {
         // Start all operations before following any, so that they all run even if this command exits.
-        List<String> begun = new ArrayList<>();
+        List<String> started = new ArrayList<>();
         for (Map<String, Object> request : requests()) {
             if (dryRun) {
                 request.put("dryRun", true);
             }
-            begun.add(output.ask(terminal, () -> begin(client, Json.write(request))));
-            warn(terminal, Json.parse(begun.get(begun.size() - 1)));
+            started.add(output.call(terminal, () -> start(client, Json.write(request))));
+            printWarnings(terminal, Json.parse(started.get(started.size() - 1)));
         }
-        for (String answer : dryRun ? List.of(OperationView.joined(begun)) : begun) {
-            output.print(terminal, () -> ended(client, terminal, answer), OperationView::print);
+        for (String answer : dryRun ? List.of(OperationView.mergePlans(started)) : started) {
+            output.print(terminal, () -> followIfRunning(client, terminal, answer), OperationView::print);
         }
     }
 
-    private String ended(CoordinatorClient client, Terminal terminal, String answer) {
-        boolean over = dryRun || detach || OperationView.isNothingToDo(answer);
-        return over ? answer : new OperationFollower(client, terminal, output).follow(answer);
+    private String followIfRunning(CoordinatorClient client, Terminal terminal, String answer) {
+        boolean skipFollowing = dryRun || detach || OperationView.isNothingToDo(answer);
+        return skipFollowing ? answer : new OperationFollower(client, terminal, output).follow(answer);
     }
 
-    private String begin(CoordinatorClient client, String request) {
-        long deadline = System.nanoTime() + REGISTRATION.toNanos();
+    private String start(CoordinatorClient client, String request) {
+        long deadline = System.nanoTime() + REGISTRATION_TIMEOUT.toNanos();
         while (true) {
             try {
                 return post(client, request);
@@ -74,14 +74,14 @@ abstract class OperationCommand extends ClientCommand {
                     throw e;
                 }
                 // The agent registers its node on its own, so retry the request.
-                LockSupport.parkNanos(PAUSE.toNanos());
+                LockSupport.parkNanos(RETRY_INTERVAL.toNanos());
             }
         }
     }
 
     private String post(CoordinatorClient client, String request) {
         try {
-            return client.post("/v1/operations", request, ANSWER_SLACK);
+            return client.post("/v1/operations", request, ELECTION_ALLOWANCE);
         } catch (ProblemException e) {
             if (!e.code().equals(OperationView.NOTHING_TO_DO)) {
                 throw e;

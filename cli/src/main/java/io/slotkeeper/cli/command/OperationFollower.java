@@ -19,72 +19,72 @@ final class OperationFollower {
     /**
      * How long to retry while no coordinator responds. It is longer than a coordinator restart or a leader election.
      */
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration RETRY_TIMEOUT = Duration.ofSeconds(30);
 
     private final CoordinatorClient client;
     private final Terminal terminal;
     private final OutputOptions output;
-    private final Duration patience;
+    private final Duration retryTimeout;
 
     OperationFollower(CoordinatorClient client, Terminal terminal, OutputOptions output) {
-        this(client, terminal, output, PATIENCE);
+        this(client, terminal, output, RETRY_TIMEOUT);
     }
 
     /** Creates a follower that retries for the given time while no coordinator responds. */
-    OperationFollower(CoordinatorClient client, Terminal terminal, OutputOptions output, Duration patience) {
+    OperationFollower(CoordinatorClient client, Terminal terminal, OutputOptions output, Duration retryTimeout) {
         this.client = client;
         this.terminal = terminal;
         this.output = output;
-        this.patience = patience;
+        this.retryTimeout = retryTimeout;
     }
 
     /**
      * Blocks until the operation is done.
      *
-     * @param known the operation's JSON, as a coordinator returned it
+     * @param operationJson the operation's JSON, as a coordinator returned it
      * @return the JSON of the completed operation
      * @throws CommandFailure if the operation is aborted, paused or incomplete, if no coordinator reports its state, or
      *     on Ctrl-C
      */
-    String follow(String known) {
-        JsonNode operation = Json.parse(known);
+    String follow(String operationJson) {
+        JsonNode operation = Json.parse(operationJson);
         String id = Json.text(operation.path("id"));
         // The thread is almost always sleeping or waiting for a response, and an interrupt ends both immediately.
-        Object before = Signals.register("INT", Thread.currentThread()::interrupt);
+        Object previousHandler = Signals.register("INT", Thread.currentThread()::interrupt);
         try (OperationProgress progress = new OperationProgress(terminal, !output.json(), new ScreenWidth())) {
             if (!operation.hasNonNull("endedAt")) {
                 progress.message("Operation " + id + ": " + Json.text(operation.path("text"))
                         + " Ctrl-C only stops watching; `slotkeeper operations " + id + " --abort` aborts the operation.");
             }
-            return awaitEnd(id, progress);
+            return awaitCompletion(id, progress);
         } catch (CommandFailure e) {
             throw e.exitCode() == ExitCode.INTERRUPTED
-                    ? new CommandFailure(ExitCode.INTERRUPTED, "Stopped watching. " + goesOn(id), e)
+                    ? new CommandFailure(ExitCode.INTERRUPTED, "Stopped watching. " + stillRunningMessage(id), e)
                     : e;
         } finally {
-            Signals.unregister("INT", before);
+            Signals.unregister("INT", previousHandler);
         }
     }
 
-    private String awaitEnd(String id, OperationProgress progress) {
+    private String awaitCompletion(String id, OperationProgress progress) {
         while (true) {
-            String now = look(id, progress);
-            JsonNode operation = Json.parse(now);
+            String latest = fetch(id, progress);
+            JsonNode operation = Json.parse(latest);
             progress.show(operation);
             String state = Json.text(operation.path("state"));
             boolean failed = Shortfall.isFailure(Json.text(operation.path("code")));
             if (state.equals("done") && !failed) {
-                return now;
+                return latest;
             }
             if (state.equals("done") || state.equals("aborted") || state.equals("paused")) {
                 progress.close();
-                output.show(terminal, now, OperationView::print);
+                output.show(terminal, latest, OperationView::print);
                 throw new CommandFailure(
                         ExitCode.FAILED,
                         "Operation " + id + " is " + OperationView.state(operation) + ": "
                                 + Json.text(operation.path("reason")));
             }
-            ClientCommand.pause("Interrupted.");
+            ClientCommand.sleepBeforePoll("Interrupted.");
         }
     }
 
@@ -92,7 +92,7 @@ final class OperationFollower {
      * Fetches the operation. It retries after any failure, because a coordinator that has just started may not know the
      * operation yet.
      */
-    private String look(String id, OperationProgress progress) {
+    private String fetch(String id, OperationProgress progress) {
         OptionalLong failedAt = OptionalLong.empty();
         while (true) {
             try {
@@ -103,16 +103,16 @@ final class OperationFollower {
                 }
                 if (failedAt.isEmpty()) {
                     failedAt = OptionalLong.of(System.nanoTime());
-                    progress.message("No coordinator reports the state of operation " + id + "; retrying for " + patience.toSeconds() + " s.");
-                } else if (System.nanoTime() - failedAt.getAsLong() > patience.toNanos()) {
-                    throw new CommandFailure(e.exitCode(), goesOn(id) + " " + e.getMessage(), e);
+                    progress.message("No coordinator reports the state of operation " + id + "; retrying for " + retryTimeout.toSeconds() + " s.");
+                } else if (System.nanoTime() - failedAt.getAsLong() > retryTimeout.toNanos()) {
+                    throw new CommandFailure(e.exitCode(), stillRunningMessage(id) + " " + e.getMessage(), e);
                 }
             }
-            ClientCommand.pause("Interrupted.");
+            ClientCommand.sleepBeforePoll("Interrupted.");
         }
     }
 
-    private static String goesOn(String id) {
+    private static String stillRunningMessage(String id) {
         return "Operation " + id + " continues in the background. Run `slotkeeper operations " + id + " --follow` to watch it again.";
     }
 }

@@ -11,55 +11,55 @@ import java.util.function.IntSupplier;
  * the operation is waiting for something.
  */
 final class OperationProgress implements AutoCloseable {
-    private static final int LONGEST_BAR = 30;
-    private static final int SHORTEST_BAR = 10;
+    private static final int MAX_BAR_WIDTH = 30;
+    private static final int MIN_BAR_WIDTH = 10;
     /** The width of the bar's brackets and the space after them. */
-    private static final int FRAME = 3;
+    private static final int BAR_FRAME_WIDTH = 3;
     /**
      * How many consecutive polls must return a waiting reason before it is printed. Brief waits between nodes are
      * normal.
      */
-    private static final int LASTING = 3;
+    private static final int MIN_POLLS_TO_REPORT = 3;
 
     private final Terminal terminal;
-    private final boolean barWanted;
+    private final boolean barEnabled;
     private final IntSupplier columns;
     private boolean barShown;
-    private String seen = "";
-    private int timesSeen;
-    private String told = "";
+    private String lastReason = "";
+    private int timesRepeated;
+    private String printedReason = "";
 
     /**
      * Creates the display without printing anything.
      *
-     * @param barWanted whether to draw a bar if the output is a terminal
+     * @param barEnabled whether to draw a bar if the output is a terminal
      * @param columns supplies the terminal width before each redraw
      */
-    OperationProgress(Terminal terminal, boolean barWanted, IntSupplier columns) {
+    OperationProgress(Terminal terminal, boolean barEnabled, IntSupplier columns) {
         this.terminal = terminal;
-        this.barWanted = barWanted && terminal.ansi().enabled();
+        this.barEnabled = barEnabled && terminal.ansi().enabled();
         this.columns = columns;
     }
 
     /** Updates the display with the operation's current state. */
     void show(JsonNode operation) {
         if (!operation.hasNonNull("endedAt")) {
-            tellWhy(OperationView.why(operation));
+            printPersistentReason(OperationView.statusReason(operation));
         }
         JsonNode progress = operation.path("progress");
-        if (barWanted && progress.path("slots").asInt() > 0) {
+        if (barEnabled && progress.path("slots").asInt() > 0) {
             // Some terminals wrap as soon as the last column is written.
             terminal.block("\r" + line(progress, columns.getAsInt() - 1) + "\u001b[K");
             barShown = true;
         }
     }
 
-    private void tellWhy(String why) {
-        timesSeen = why.equals(seen) ? timesSeen + 1 : 1;
-        seen = why;
-        if (timesSeen == LASTING && !why.isEmpty() && !why.equals(told)) {
-            told = why;
-            message(why);
+    private void printPersistentReason(String reason) {
+        timesRepeated = reason.equals(lastReason) ? timesRepeated + 1 : 1;
+        lastReason = reason;
+        if (timesRepeated == MIN_POLLS_TO_REPORT && !reason.isEmpty() && !reason.equals(printedReason)) {
+            printedReason = reason;
+            message(reason);
         }
     }
 
@@ -74,12 +74,12 @@ final class OperationProgress implements AutoCloseable {
 
     /** Returns the bar followed by as many stats as fit. The bar shrinks to make room for them. */
     private static String line(JsonNode progress, int width) {
-        List<String> figures = new ArrayList<>(OperationView.figures(progress));
-        while (figures.size() > 1 && String.join(", ", figures).length() + FRAME + SHORTEST_BAR > width) {
-            figures.remove(figures.size() - 1);
+        List<String> stats = new ArrayList<>(OperationView.progressStats(progress));
+        while (stats.size() > 1 && String.join(", ", stats).length() + BAR_FRAME_WIDTH + MIN_BAR_WIDTH > width) {
+            stats.remove(stats.size() - 1);
         }
-        String text = String.join(", ", figures);
-        int bar = Math.max(0, Math.min(LONGEST_BAR, width - FRAME - text.length()));
+        String text = String.join(", ", stats);
+        int bar = Math.max(0, Math.min(MAX_BAR_WIDTH, width - BAR_FRAME_WIDTH - text.length()));
         int settled = progress.path("slotsDone").asInt()
                 + progress.path("slotsSkipped").asInt();
         int filled = bar * settled / progress.path("slots").asInt();

@@ -25,7 +25,7 @@ final class OperationView {
     }
 
     /** Merges the dry-run plans of several operations into one. */
-    static String joined(List<String> plans) {
+    static String mergePlans(List<String> plans) {
         if (plans.size() == 1) {
             return plans.get(0);
         }
@@ -52,7 +52,7 @@ final class OperationView {
         } else {
             printState(terminal, answer);
         }
-        Table moves = answer.path("dryRun").asBoolean() ? weighed(answer) : moves(answer);
+        Table moves = answer.path("dryRun").asBoolean() ? movesWithSizes(answer) : moves(answer);
         terminal.block(moves.isEmpty() ? "" : moves.render(terminal.ansi()));
         Json.elements(answer.path("problems"))
                 .forEach(problem -> terminal.line(terminal.paint(Style.WARNING, Json.text(problem.path("text")))));
@@ -75,7 +75,7 @@ final class OperationView {
         String reason = state.equals("queued") && !waitingFor.isEmpty() ? "" : Json.text(operation.path("reason"));
         terminal.line(terminal.paint(
                 style(state),
-                "Operation " + Json.text(operation.path("id")) + " is " + state + ": " + done(operation)
+                "Operation " + Json.text(operation.path("id")) + " is " + state + ": " + progressSummary(operation)
                         + (reason.isEmpty() ? "." : "; " + reason)));
         if (!waitingFor.isEmpty()) {
             terminal.line("Waiting: " + waitingFor);
@@ -83,7 +83,7 @@ final class OperationView {
     }
 
     /** Returns why an unfinished operation is waiting or is in its current state; empty if no reason is given. */
-    static String why(JsonNode operation) {
+    static String statusReason(JsonNode operation) {
         String name = "Operation " + Json.text(operation.path("id"));
         String waitingFor = sentence(operation.path("waitingFor"));
         String reason = sentence(operation.path("reason"));
@@ -114,7 +114,7 @@ final class OperationView {
      * Returns the planned migrations with key counts and sizes, so that the operator sees big keys before they block a
      * node.
      */
-    private static Table weighed(JsonNode answer) {
+    private static Table movesWithSizes(JsonNode answer) {
         Table moves = new Table("FROM", "TO", "COUNT>", "KEYS>", "MEMORY>", "LARGEST KEY>", "BIG KEYS IN", "SLOTS");
         Json.elements(answer.path("moves"))
                 .forEach(move -> moves.row(
@@ -129,20 +129,20 @@ final class OperationView {
         return moves;
     }
 
-    private static String done(JsonNode operation) {
+    private static String progressSummary(JsonNode operation) {
         JsonNode progress = operation.path("progress");
         if (progress.path("slots").asInt() == 0) {
             return Json.text(operation.path("text")).replaceAll("\\.$", "");
         }
         return operation.hasNonNull("endedAt")
                 ? slots(progress) + ", " + Json.text(progress.path("keys")) + " keys moved"
-                : String.join(", ", figures(progress));
+                : String.join(", ", progressStats(progress));
     }
 
     /**
      * Returns the progress stats of a slot migration, most important first. Stats that are not known yet are left out.
      */
-    static List<String> figures(JsonNode progress) {
+    static List<String> progressStats(JsonNode progress) {
         long left = progress.path("etaMillis").asLong(0);
         long keys = progress.path("keys").asLong();
         long allKeys = progress.path("keysTotal").asLong();
@@ -154,7 +154,7 @@ final class OperationView {
                         allKeys > keys ? keys + " of " + allKeys + " keys" : keys + " keys",
                         rate > 0 ? rate + " keys/s" : "",
                         bytes > 0 ? Units.bytes(bytes) + " moved" : "")
-                .filter(figure -> !figure.isEmpty())
+                .filter(stat -> !stat.isEmpty())
                 .toList();
     }
 

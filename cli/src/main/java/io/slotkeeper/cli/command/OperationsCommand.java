@@ -57,32 +57,32 @@ public final class OperationsCommand extends ClientCommand {
         if (id == null) {
             output.print(terminal, () -> client.get("/v1/operations"), OperationView::printAll);
         } else {
-            output.print(terminal, () -> answer(client, terminal), OperationView::print);
+            output.print(terminal, () -> sendRequest(client, terminal), OperationView::print);
         }
     }
 
-    private String answer(CoordinatorClient client, Terminal terminal) {
+    private String sendRequest(CoordinatorClient client, Terminal terminal) {
         String path = "/v1/operations/" + id;
         if (action == null) {
             return client.get(path);
         }
-        if (isAsked("--follow", action.follow)) {
+        if (isRequested("--follow", action.follow)) {
             return new OperationFollower(client, terminal, output).follow(client.get(path));
         }
-        if (isAsked("--abort", action.abort)) {
-            return client.delete(path, ANSWER_SLACK);
+        if (isRequested("--abort", action.abort)) {
+            return client.delete(path, ELECTION_ALLOWANCE);
         }
-        if (isAsked("--throttle", action.throttle != null)) {
-            return client.post(path + "/throttle", Json.write(Map.of("keysPerSecond", action.throttle)), ANSWER_SLACK);
+        if (isRequested("--throttle", action.throttle != null)) {
+            return client.post(path + "/throttle", Json.write(Map.of("keysPerSecond", action.throttle)), ELECTION_ALLOWANCE);
         }
-        return client.post(path + (isAsked("--pause", action.pause) ? "/pause" : "/resume"), "{}", ANSWER_SLACK);
+        return client.post(path + (isRequested("--pause", action.pause) ? "/pause" : "/resume"), "{}", ELECTION_ALLOWANCE);
     }
 
     /**
      * Returns whether an action applies. An action on the command line overrides one from the environment, such as a
      * throttle that is meant for {@code move}.
      */
-    private boolean isAsked(String flag, boolean set) {
+    private boolean isRequested(String flag, boolean set) {
         ParseResult given = spec.commandLine().getParseResult();
         boolean anyGiven = given.matchedOptions().stream().anyMatch(option -> option.group() != null);
         return set && (!anyGiven || given.hasMatchedOption(flag));

@@ -36,16 +36,16 @@ public final class OutputOptions {
      * Sends a request and prints the response in the selected format. With JSON output, a problem document is printed
      * too.
      */
-    void print(Terminal terminal, Supplier<String> answer, BiConsumer<Terminal, JsonNode> human) {
-        show(terminal, ask(terminal, answer), human);
+    void print(Terminal terminal, Supplier<String> request, BiConsumer<Terminal, JsonNode> human) {
+        show(terminal, call(terminal, request), human);
     }
 
     /**
      * Sends a request and returns the response without printing it. With JSON output, a problem document is printed.
      */
-    <T> T ask(Terminal terminal, Supplier<T> answer) {
+    <T> T call(Terminal terminal, Supplier<T> request) {
         try {
-            return answer.get();
+            return request.get();
         } catch (ProblemException e) {
             if (json()) {
                 terminal.line(e.body().stripTrailing());

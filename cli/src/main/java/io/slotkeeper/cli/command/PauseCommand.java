@@ -15,7 +15,7 @@ import picocli.CommandLine.ParameterException;
                 "Pauses automatic failovers and repairs for maintenance. Leases are still renewed, and"
                         + " manual failover, switchover and drain still work.")
 public final class PauseCommand extends MaintenanceCommand {
-    private static final Duration SHORTEST = Duration.ofSeconds(1);
+    private static final Duration MIN_DURATION = Duration.ofSeconds(1);
 
     @Option(names = "--shard", paramLabel = "SHARD", description = "Shard to pause. Default: all shards.")
     String shard;
@@ -26,7 +26,7 @@ public final class PauseCommand extends MaintenanceCommand {
             defaultValue = "10m",
             converter = DurationConverter.class,
             description = "Duration of the pause, 1s to 24h. Default: ${DEFAULT-VALUE}.")
-    Duration length;
+    Duration duration;
 
     @Option(names = "--reason", paramLabel = "TEXT", description = "One line of text to show in the status.")
     String reason;
@@ -38,12 +38,12 @@ public final class PauseCommand extends MaintenanceCommand {
 
     @Override
     Map<String, Object> request() {
-        if (length.compareTo(SHORTEST) < 0) {
+        if (duration.compareTo(MIN_DURATION) < 0) {
             throw new ParameterException(
-                    spec.commandLine(), "--for is " + length.toMillis() + " ms; it must be 1s to 24h.");
+                    spec.commandLine(), "--for is " + duration.toMillis() + " ms; it must be 1s to 24h.");
         }
         Map<String, Object> request = new LinkedHashMap<>();
-        request.put("forMillis", length.toMillis());
+        request.put("forMillis", duration.toMillis());
         if (shard != null) {
             request.put("shard", shard);
         }

@@ -31,10 +31,10 @@ abstract class PromotionCommand extends ClientCommand {
     }
 
     /** Returns how long the coordinator may take to carry out the request. */
-    abstract Duration deadline();
+    abstract Duration executionTimeout();
 
     /** Adds the command's own fields to the request. */
-    abstract void complete(Map<String, Object> request);
+    abstract void addFields(Map<String, Object> request);
 
     @Override
     final void run(CoordinatorClient client, Terminal terminal) {
@@ -42,16 +42,16 @@ abstract class PromotionCommand extends ClientCommand {
         if (to != null) {
             request.put("to", to);
         }
-        complete(request);
+        addFields(request);
         String path = "/v1/shards/" + RestPaths.segment(shard) + "/" + kind;
         output.print(
                 terminal,
-                () -> client.post(path, Json.write(request), deadline().plus(ANSWER_SLACK)),
+                () -> client.post(path, Json.write(request), executionTimeout().plus(ELECTION_ALLOWANCE)),
                 this::printResult);
     }
 
     private void printResult(Terminal terminal, JsonNode result) {
-        warn(terminal, result);
+        printWarnings(terminal, result);
         JsonNode primary = result.path("primary");
         if (result.path("dryRun").asBoolean()) {
             terminal.line(String.format(

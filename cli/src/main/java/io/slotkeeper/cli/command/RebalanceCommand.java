@@ -10,7 +10,7 @@ import picocli.CommandLine.Mixin;
         description = "Rebalances the slots across all shards by weight, online and with the fewest migrations.")
 public final class RebalanceCommand extends SlotOperationCommand {
     @Mixin
-    SpreadOptions spread = new SpreadOptions();
+    SlotPlacementOptions spread = new SlotPlacementOptions();
 
     @Override
     String kind() {
@@ -18,7 +18,7 @@ public final class RebalanceCommand extends SlotOperationCommand {
     }
 
     @Override
-    public void describe(Map<String, Object> request) {
-        spread.describe(request);
+    public void addSlotFields(Map<String, Object> request) {
+        spread.addTo(request);
     }
 }

@@ -9,7 +9,7 @@ import picocli.CommandLine.Command;
         description =
                 "Stops managing the cluster and only observes it. Restores the nodes' original settings"
                         + " and built-in failover.")
-public final class ReleaseCommand extends CustodyCommand {
+public final class ReleaseCommand extends ManagementModeCommand {
     public ReleaseCommand() {
         super("release", Set.of("observing"));
     }

@@ -21,7 +21,7 @@ public final class RemoveShardCommand extends SlotOperationCommand {
     List<String> shards;
 
     @Mixin
-    SpreadOptions spread = new SpreadOptions();
+    SlotPlacementOptions spread = new SlotPlacementOptions();
 
     @Override
     String kind() {
@@ -35,20 +35,20 @@ public final class RemoveShardCommand extends SlotOperationCommand {
         for (int i = 0; i < leaving.size(); i++) {
             Map<String, Object> request = new LinkedHashMap<>();
             request.put("kind", kind());
-            complete(request);
+            addFields(request);
             request.put("shard", leaving.get(i));
             // When this operation runs, the earlier shards are already removed, and their IDs would be rejected as
             // unknown.
-            Set<String> closed = new LinkedHashSet<>(dryRun ? leaving : leaving.subList(i + 1, leaving.size()));
-            closed.remove(leaving.get(i));
-            spread.describe(request, closed);
+            Set<String> excluded = new LinkedHashSet<>(dryRun ? leaving : leaving.subList(i + 1, leaving.size()));
+            excluded.remove(leaving.get(i));
+            spread.addTo(request, excluded);
             requests.add(request);
         }
         return requests;
     }
 
     @Override
-    public void describe(Map<String, Object> request) {
-        spread.describe(request);
+    public void addSlotFields(Map<String, Object> request) {
+        spread.addTo(request);
     }
 }

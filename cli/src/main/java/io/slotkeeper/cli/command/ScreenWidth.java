@@ -12,27 +12,27 @@ import org.jline.terminal.spi.SystemStream;
  */
 final class ScreenWidth implements IntSupplier {
     /** Used when the terminal does not report its width. */
-    private static final int USUAL = 80;
+    private static final int DEFAULT_COLUMNS = 80;
 
-    private static final long VALID_NANOS = TimeUnit.SECONDS.toNanos(5);
+    private static final long CACHE_NANOS = TimeUnit.SECONDS.toNanos(5);
 
     private int columns;
-    private long askedNanos;
+    private long queriedNanos;
 
     @Override
     public int getAsInt() {
-        if (columns == 0 || System.nanoTime() - askedNanos > VALID_NANOS) {
-            columns = ask();
-            askedNanos = System.nanoTime();
+        if (columns == 0 || System.nanoTime() - queriedNanos > CACHE_NANOS) {
+            columns = queryWidth();
+            queriedNanos = System.nanoTime();
         }
         return columns;
     }
 
-    private static int ask() {
+    private static int queryWidth() {
         return TerminalBuilder.builder().getProviders(null, new IllegalStateException("no terminal")).stream()
                 .mapToInt(provider -> provider.systemStreamWidth(SystemStream.Output))
                 .filter(width -> width > 0)
                 .findFirst()
-                .orElse(USUAL);
+                .orElse(DEFAULT_COLUMNS);
     }
 }

@@ -39,15 +39,15 @@ abstract class SlotOperationCommand extends OperationCommand {
     int bigKeyBytes;
 
     /** Adds the command's own fields to the request, apart from those for throttling and big keys. */
-    abstract void describe(Map<String, Object> request);
+    abstract void addSlotFields(Map<String, Object> request);
 
     @Override
-    final void complete(Map<String, Object> request) {
+    final void addFields(Map<String, Object> request) {
         if (fullSpeed && throttle > 0) {
             throw new ParameterException(
                     spec.commandLine(), "--full-speed and --throttle cannot be combined. Use only one of them.");
         }
-        describe(request);
+        addSlotFields(request);
         request.put("keysPerSecond", fullSpeed ? MoveSettings.FULL_SPEED : throttle);
         request.put("bigKeys", bigKeys);
         request.put("bigKeyBytes", bigKeyBytes);

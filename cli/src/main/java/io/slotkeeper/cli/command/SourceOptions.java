@@ -11,7 +11,7 @@ import picocli.CommandLine.Option;
 
 /** The flags for connecting to the source of an import. */
 final class SourceOptions {
-    private static final String VARIABLE = "SLOTKEEPER_SOURCE_PASSWORD";
+    private static final String PASSWORD_VARIABLE = "SLOTKEEPER_SOURCE_PASSWORD";
 
     @Option(names = "--source-user", paramLabel = "USER", description = "ACL user on the source. Default: the default user.")
     String sourceUser;
@@ -19,7 +19,7 @@ final class SourceOptions {
     @Option(
             names = "--source-password-file",
             paramLabel = "FILE",
-            description = "File with the source's password. Default: " + VARIABLE + ", if set.")
+            description = "File with the source's password. Default: " + PASSWORD_VARIABLE + ", if set.")
     Path sourcePasswordFile;
 
     @Option(
@@ -51,7 +51,7 @@ final class SourceOptions {
             names = "--source-keyspace-events",
             fallbackValue = "true",
             description = "Confirms that notify-keyspace-events is KA on a source that blocks PSYNC and CONFIG.")
-    boolean sourceNotifies;
+    boolean sourceKeyspaceEvents;
 
     @Option(
             names = "--writers-stopped",
@@ -61,7 +61,7 @@ final class SourceOptions {
 
     NodeAccess access(boolean encrypted) {
         Optional<String> password =
-                SecretFile.read("password", "--source-password-file", sourcePasswordFile, System.getenv(VARIABLE));
+                SecretFile.read("password", "--source-password-file", sourcePasswordFile, System.getenv(PASSWORD_VARIABLE));
         Optional<SSLContext> context = encrypted
                 ? Optional.of(ClientTls.context("rediss://", sourceCaFile, sourceCertFile, sourceKeyFile))
                 : Optional.empty();
@@ -72,6 +72,6 @@ final class SourceOptions {
     }
 
     ImportOptions.Managed managed() {
-        return new ImportOptions.Managed(sourceNotifies, writersStopped);
+        return new ImportOptions.Managed(sourceKeyspaceEvents, writersStopped);
     }
 }

@@ -14,11 +14,11 @@ public final class StatusView {
     private StatusView() {}
 
     static void print(Terminal terminal, JsonNode status) {
-        terminal.block(head(terminal, status, Table.MAX_WIDTH) + shards(status).render(terminal.ansi()));
+        terminal.block(summary(terminal, status, Table.MAX_WIDTH) + shards(status).render(terminal.ansi()));
     }
 
     /** Returns the cluster summary: two or more lines, each ending with a line break. */
-    public static String head(Terminal terminal, JsonNode status, int columns) {
+    public static String summary(Terminal terminal, JsonNode status, int columns) {
         Style style = status.path("ready").asBoolean() ? Style.GOOD : Style.WARNING;
         return terminal.paint(style, Json.text(status.path("phase"))) + "  version "
                 + Json.text(status.path("version")) + "  leader "

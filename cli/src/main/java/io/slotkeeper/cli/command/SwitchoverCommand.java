@@ -26,12 +26,12 @@ public final class SwitchoverCommand extends PromotionCommand {
     }
 
     @Override
-    Duration deadline() {
+    Duration executionTimeout() {
         return timeout;
     }
 
     @Override
-    void complete(Map<String, Object> request) {
-        request.put("timeoutMillis", millis("--timeout", timeout));
+    void addFields(Map<String, Object> request) {
+        request.put("timeoutMillis", checkedMillis("--timeout", timeout));
     }
 }

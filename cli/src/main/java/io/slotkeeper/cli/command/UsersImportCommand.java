@@ -50,7 +50,7 @@ public final class UsersImportCommand extends ClientCommand {
         if (parsed.users().isEmpty()) {
             throw new CommandFailure(ExitCode.FAILED, source() + " defines no user. Nothing was changed.");
         }
-        List<AclFile.User> users = output.ask(terminal, () -> check(client, terminal, parsed.users()));
+        List<AclFile.User> users = output.call(terminal, () -> check(client, terminal, parsed.users()));
         if (!dryRun) {
             declare(client, terminal, users);
         }
@@ -96,7 +96,7 @@ public final class UsersImportCommand extends ClientCommand {
         List<String> problems = new ArrayList<>();
         for (AclFile.User user : users) {
             try {
-                client.post(CHECK_PATH, request(user), ANSWER_SLACK);
+                client.post(CHECK_PATH, request(user), ELECTION_ALLOWANCE);
                 accepted.add(user);
             } catch (ProblemException e) {
                 switch (e.code()) {
@@ -143,7 +143,7 @@ public final class UsersImportCommand extends ClientCommand {
             AclFile.User user = users.get(done);
             try {
                 String answer =
-                        output.ask(terminal, () -> client.post(DeclareCommand.PATH, request(user), ANSWER_SLACK));
+                        output.call(terminal, () -> client.post(DeclareCommand.PATH, request(user), ELECTION_ALLOWANCE));
                 if (!output.json()) {
                     terminal.line(Json.text(Json.parse(answer).path("text")));
                 }

@@ -60,11 +60,11 @@ public final class UsersSetCommand extends DeclareCommand {
             throw new ParameterException(spec.commandLine(), "--overlap needs --password-file.");
         }
         Optional<String> password = SecretFile.read("password", "--password-file", passwordFile, null);
-        String words = (rules == null ? "" : rules.strip())
+        String combinedRules = (rules == null ? "" : rules.strip())
                 + password.map(text -> " #" + AclFile.hash(text)).orElse("");
         Map<String, Object> request = new LinkedHashMap<>();
         request.put("user", name);
-        request.put("rules", words.strip());
+        request.put("rules", combinedRules.strip());
         return request;
     }
 
@@ -72,16 +72,16 @@ public final class UsersSetCommand extends DeclareCommand {
     void run(CoordinatorClient client, Terminal terminal) {
         Map<String, Object> request = request();
         if (!overlap.isZero()) {
-            Map<String, Object> both = new LinkedHashMap<>(request);
-            both.put("keepPasswords", true);
-            output.ask(terminal, () -> client.post(PATH, Json.write(both), ANSWER_SLACK));
+            Map<String, Object> withOldPasswords = new LinkedHashMap<>(request);
+            withOldPasswords.put("keepPasswords", true);
+            output.call(terminal, () -> client.post(PATH, Json.write(withOldPasswords), ELECTION_ALLOWANCE));
             terminal.message("Both passwords are valid for " + overlap.toSeconds() + " s. If this command is interrupted, run it again without --overlap to revoke the old password.");
-            sleep();
+            waitForOverlap();
         }
         declare(client, terminal, request);
     }
 
-    private void sleep() {
+    private void waitForOverlap() {
         try {
             // Both passwords stay valid during this wait.
             TimeUnit.MILLISECONDS.sleep(overlap.toMillis());

@@ -2,7 +2,7 @@ package io.slotkeeper.cli.command;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.slotkeeper.admin.CoordinatorClient;
-import io.slotkeeper.admin.FollowedSlots;
+import io.slotkeeper.admin.SlotMapFollower;
 import io.slotkeeper.commandline.Terminal;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -29,7 +29,7 @@ public final class WatchCommand extends ClientCommand {
             throw new ParameterException(
                     spec.commandLine(), "--since is " + since + "; it must be a version (0 or higher), or -1 for a snapshot.");
         }
-        FollowedSlots stream = new FollowedSlots(client, since, terminal::message);
+        SlotMapFollower stream = new SlotMapFollower(client, since, terminal::message);
         stream.follow((frame, text) -> print(terminal, frame, text), () -> terminal.out()
                 .checkError());
     }

@@ -28,9 +28,9 @@ public record ConfigFile(Map<String, Entry> entries) {
      * One setting.
      *
      * @param value the value as written; list elements are joined by commas
-     * @param place the location, as {@code file:line}
+     * @param location the location, as {@code file:line}
      */
-    public record Entry(String value, String place) {}
+    public record Entry(String value, String location) {}
 
     /** Returns an empty configuration, for a command that has no file. */
     public static ConfigFile none() {
@@ -95,13 +95,13 @@ public record ConfigFile(Map<String, Entry> entries) {
                     return none();
                 }
                 if (first != JsonToken.START_OBJECT) {
-                    throw at(line(parser), "expected one \"name: value\" per line");
+                    throw errorAt(line(parser), "expected one \"name: value\" per line");
                 }
                 while (parser.nextToken() == JsonToken.FIELD_NAME) {
                     readEntry(parser);
                 }
                 if (parser.nextToken() != null) {
-                    throw at(line(parser), "a second YAML document begins here. The file must contain only one");
+                    throw errorAt(line(parser), "a second YAML document begins here. The file must contain only one");
                 }
             }
             return new ConfigFile(entries);
@@ -112,7 +112,7 @@ public record ConfigFile(Map<String, Entry> entries) {
             int line = line(parser);
             Integer earlier = lines.put(key, line);
             if (earlier != null) {
-                throw at(line, "setting \"" + key + "\" is already set in line " + earlier + ". Remove one of them");
+                throw errorAt(line, "setting \"" + key + "\" is already set in line " + earlier + ". Remove one of them");
             }
             JsonToken token = parser.nextToken();
             String value = token == JsonToken.START_ARRAY ? list(parser, key) : scalar(parser, key, token);
@@ -129,10 +129,10 @@ public record ConfigFile(Map<String, Entry> entries) {
 
         private String scalar(JsonParser parser, String key, JsonToken token) throws IOException {
             if (isNull(parser, token)) {
-                throw at(line(parser), "setting \"" + key + "\" has no value. Add a value, or remove the line");
+                throw errorAt(line(parser), "setting \"" + key + "\" has no value. Add a value, or remove the line");
             }
             if (!token.isScalarValue()) {
-                throw at(
+                throw errorAt(
                         line(parser),
                         "setting \"" + key + "\" must be a string, number, boolean or list of those, not a "
                                 + (token == JsonToken.START_OBJECT ? "mapping" : "nested list"));
@@ -153,7 +153,7 @@ public record ConfigFile(Map<String, Entry> entries) {
             return parser.currentTokenLocation().getLineNr();
         }
 
-        private ConfigException at(int line, String text) {
+        private ConfigException errorAt(int line, String text) {
             return new ConfigException(file + ":" + line + ": " + text + ".");
         }
     }

@@ -42,7 +42,7 @@ public final class ConfiguredDefaults implements IDefaultValueProvider {
         for (String key : keys) {
             ConfigFile.Entry entry = file.entries().get(key);
             if (entry != null) {
-                origins.put(option.longestName(), entry.place() + ", key \"" + key + "\"");
+                origins.put(option.longestName(), entry.location() + ", key \"" + key + "\"");
                 return SettingText.normalize(option, entry.value());
             }
         }
@@ -66,18 +66,18 @@ public final class ConfiguredDefaults implements IDefaultValueProvider {
         file.entries().forEach((key, entry) -> {
             String current = SettingNames.currentKey(key);
             if (!known.contains(current)) {
-                throw new ConfigException(entry.place() + ": \"" + key + "\" is not a setting of `"
-                        + command.qualifiedName() + "`. " + remedy(key, known));
+                throw new ConfigException(entry.location() + ": \"" + key + "\" is not a setting of `"
+                        + command.qualifiedName() + "`. " + suggestion(key, known));
             }
             if (!current.equals(key) && file.entries().containsKey(current)) {
-                throw new ConfigException(entry.place() + ": \"" + key + "\" is the former name of \"" + current
+                throw new ConfigException(entry.location() + ": \"" + key + "\" is the former name of \"" + current
                         + "\", which is also set. Remove one of them.");
             }
         });
     }
 
     /** Counts the keys in the file that are not settings of the command. */
-    public long unknownKeys(CommandSpec command) {
+    public long countUnknownKeys(CommandSpec command) {
         Set<String> known = SettingNames.keys(command);
         return file.entries().keySet().stream()
                 .filter(key -> !known.contains(SettingNames.currentKey(key)))
@@ -91,7 +91,7 @@ public final class ConfiguredDefaults implements IDefaultValueProvider {
                 .toList();
     }
 
-    private static String remedy(String key, Set<String> known) {
+    private static String suggestion(String key, Set<String> known) {
         return NearestName.to(key, known)
                 .map(name -> "Did you mean \"" + name + "\"?")
                 .orElse("Known settings: " + String.join(", ", known) + ".");

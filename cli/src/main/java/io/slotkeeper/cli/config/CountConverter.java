@@ -5,26 +5,26 @@ import picocli.CommandLine.TypeConversionException;
 
 /** Parses an integer within a range. The error message names the range. */
 public class CountConverter implements ITypeConverter<Integer> {
-    private final String what;
-    private final int lowest;
-    private final int highest;
+    private final String expected;
+    private final int min;
+    private final int max;
 
     /**
      * Creates a converter.
      *
-     * @param what the expected value for the error message, for example {@code a number of shards}
+     * @param expected the expected value for the error message, for example {@code a number of shards}
      */
-    protected CountConverter(String what, int lowest, int highest) {
-        this.what = what;
-        this.lowest = lowest;
-        this.highest = highest;
+    protected CountConverter(String expected, int min, int max) {
+        this.expected = expected;
+        this.min = min;
+        this.max = max;
     }
 
     @Override
     public Integer convert(String value) {
         boolean number = value.matches("-?\\d{1,9}");
-        if (!number || Integer.parseInt(value) < lowest || Integer.parseInt(value) > highest) {
-            throw new TypeConversionException("'" + value + "' is not " + what + ": use " + lowest + " to " + highest);
+        if (!number || Integer.parseInt(value) < min || Integer.parseInt(value) > max) {
+            throw new TypeConversionException("'" + value + "' is not " + expected + ": use " + min + " to " + max);
         }
         return Integer.valueOf(value);
     }
@@ -70,9 +70,9 @@ public class CountConverter implements ITypeConverter<Integer> {
     }
 
     /** 1 to 1024. */
-    public static final class WindowSlots extends CountConverter {
+    public static final class BatchSlots extends CountConverter {
         /** For picocli. */
-        public WindowSlots() {
+        public BatchSlots() {
             super("a number of slots per batch", 1, 1024);
         }
     }

@@ -12,13 +12,13 @@ final class NearestName {
     static Optional<String> to(String given, Collection<String> known) {
         int limit = Math.max(2, given.length() / 3);
         return known.stream()
-                .filter(name -> edits(given, name) <= limit)
-                .min(Comparator.comparingInt((String name) -> edits(given, name))
+                .filter(name -> editDistance(given, name) <= limit)
+                .min(Comparator.comparingInt((String name) -> editDistance(given, name))
                         .thenComparing(name -> name));
     }
 
     /** Returns the Levenshtein distance: the number of single-character insertions, deletions and replacements. */
-    static int edits(String from, String to) {
+    static int editDistance(String from, String to) {
         int[] row = new int[to.length() + 1];
         for (int j = 0; j < row.length; j++) {
             row[j] = j;

@@ -12,13 +12,13 @@ import picocli.CommandLine.Model.OptionSpec;
  * {@code SLOTKEEPER_HTTP_PORT}.
  */
 final class SettingNames {
-    private static final Set<String> NO_SETTINGS = Set.of("--help", "--version", "--config");
+    private static final Set<String> COMMAND_LINE_ONLY = Set.of("--help", "--version", "--config");
 
     private SettingNames() {}
 
     /** Returns whether the flag can also be set in the configuration file and the environment. */
     static boolean isSetting(OptionSpec option) {
-        return !NO_SETTINGS.contains(option.longestName());
+        return !COMMAND_LINE_ONLY.contains(option.longestName());
     }
 
     /** Returns the flag's key in a configuration file. */

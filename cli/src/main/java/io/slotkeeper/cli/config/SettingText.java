@@ -11,20 +11,20 @@ import picocli.CommandLine.Model.OptionSpec;
 final class SettingText {
     private static final Pattern QUOTED =
             Pattern.compile("[\u201C\u201D\u201E](.*)[\u201C\u201D]|[\u2018\u2019\u201A](.*)[\u2018\u2019]");
-    private static final Pattern BETWEEN = Pattern.compile("[,;\\s]+");
+    private static final Pattern SEPARATOR = Pattern.compile("[,;\\s]+");
 
     private SettingText() {}
 
     static String normalize(OptionSpec option, String value) {
         String text = unquoted(value.strip());
         if (option.splitRegex() != null && !option.splitRegex().isEmpty()) {
-            return BETWEEN.splitAsStream(text)
+            return SEPARATOR.splitAsStream(text)
                     .map(SettingText::unquoted)
                     .filter(element -> !element.isEmpty())
                     .reduce((all, next) -> all + "," + next)
                     .orElse("");
         }
-        return isTruthValue(option) ? truthValue(text) : text;
+        return isBoolean(option) ? normalizeBoolean(text) : text;
     }
 
     private static String unquoted(String text) {
@@ -35,11 +35,11 @@ final class SettingText {
         return (quoted.group(1) == null ? quoted.group(2) : quoted.group(1)).strip();
     }
 
-    private static boolean isTruthValue(OptionSpec option) {
+    private static boolean isBoolean(OptionSpec option) {
         return option.type() == boolean.class || option.type() == Boolean.class;
     }
 
-    private static String truthValue(String text) {
+    private static String normalizeBoolean(String text) {
         return switch (text.toLowerCase(Locale.ROOT)) {
             case "true", "yes", "on", "y", "1" -> "true";
             case "false", "no", "off", "n", "0" -> "false";

@@ -34,21 +34,21 @@ public final class Drill {
      * @throws CommandFailure listing every obstacle
      */
     public void check() {
-        Optional<String> complaint = cluster.complaint();
-        if (complaint.isPresent()) {
-            throw DrillCluster.refused("A drill needs a healthy cluster, but " + stripped(complaint.get()) + ". Fix that first; see `slotkeeper status`.");
+        Optional<String> problem = cluster.healthProblem();
+        if (problem.isPresent()) {
+            throw DrillCluster.refused("A drill needs a healthy cluster, but " + withoutFullStop(problem.get()) + ". Fix that first; see `slotkeeper status`.");
         }
         DrillTarget target = target();
         List<String> refusals = new ArrayList<>();
         for (DrilledFault fault : settings.faults()) {
             try {
-                if (fault == DrilledFault.KILL_LEADER && cluster.coordinators() < 2) {
+                if (fault == DrilledFault.KILL_LEADER && cluster.coordinatorCount() < 2) {
                     refusals.add(fault.label() + ": the drill needs another coordinator to query after the leader is killed; list all"
                         + " coordinators in --coordinator");
                 }
                 cluster.request(fault, target, settings.hangFor(), true);
             } catch (ProblemException e) {
-                refusals.add(fault.label() + ": " + stripped(e.getMessage()));
+                refusals.add(fault.label() + ": " + withoutFullStop(e.getMessage()));
             }
         }
         if (!refusals.isEmpty()) {
@@ -66,19 +66,19 @@ public final class Drill {
         DrillTarget target = target();
         Table table = new Table("FAULT", "TARGET", "WHAT", "FOR>", "BOUND>");
         for (DrilledFault fault : settings.faults()) {
-            List<String> words = DrillRun.words(fault, target);
+            List<String> columns = DrillRun.planColumns(fault, target);
             table.row(
-                    Cell.of(words.get(0)),
-                    Cell.of(words.get(1)),
-                    Cell.of(words.get(2)),
-                    Cell.of(fault.lasts() ? settings.hangFor().toMillis() + " ms" : "-"),
+                    Cell.of(columns.get(0)),
+                    Cell.of(columns.get(1)),
+                    Cell.of(columns.get(2)),
+                    Cell.of(fault.hasDuration() ? settings.hangFor().toMillis() + " ms" : "-"),
                     Cell.of(settings.boundOf(fault).toMillis() + " ms"));
         }
         return table;
     }
 
     /** Describes the write load, for the plan. */
-    public String writers() {
+    public String describeWriteLoad() {
         DrillTarget target = target();
         return "During the drill, two writers set keys " + DrillRun.PREFIX + "* in slots " + target.slots().get(0) + " to " + target.slots().get(target.slots().size() - 1) + " of shard " + target.shard() + ", each about once per millisecond. The keys are deleted afterwards, or expire after " + DrillRun.EXPIRY.toMinutes() + " minutes. The current primary is looked up before each fault.";
     }
@@ -96,7 +96,7 @@ public final class Drill {
         for (DrilledFault fault : settings.faults()) {
             progress.accept(fault.label() + ": " + fault.text() + " ...");
             try {
-                outcomes.add(run.make(fault));
+                outcomes.add(run.inject(fault));
             } catch (CommandFailure e) {
                 return new DrillReport(outcomes, Optional.of(e));
             }
@@ -113,13 +113,13 @@ public final class Drill {
         DrillTarget target = target();
         List<Map<String, Object>> plan = new ArrayList<>();
         for (DrilledFault fault : settings.faults()) {
-            List<String> words = DrillRun.words(fault, target);
+            List<String> columns = DrillRun.planColumns(fault, target);
             Map<String, Object> step = new LinkedHashMap<>();
-            step.put("fault", words.get(0));
-            step.put("target", words.get(1));
-            step.put("text", words.get(2));
+            step.put("fault", columns.get(0));
+            step.put("target", columns.get(1));
+            step.put("text", columns.get(2));
             step.put("boundMillis", settings.boundOf(fault).toMillis());
-            if (fault.lasts()) {
+            if (fault.hasDuration()) {
                 step.put("forMillis", settings.hangFor().toMillis());
             }
             plan.add(step);
@@ -127,7 +127,7 @@ public final class Drill {
         return plan;
     }
 
-    private static String stripped(String sentence) {
+    private static String withoutFullStop(String sentence) {
         return sentence.endsWith(".") ? sentence.substring(0, sentence.length() - 1) : sentence;
     }
 }

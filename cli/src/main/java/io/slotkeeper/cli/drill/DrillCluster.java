@@ -15,15 +15,15 @@ import java.util.concurrent.locks.LockSupport;
 
 /** The cluster under a drill, accessed through the coordinators' REST API. Methods block. */
 final class DrillCluster {
-    private static final Duration ANSWER = Duration.ofSeconds(15);
+    private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(15);
     private static final long POLL_NANOS = 50_000_000;
 
     private final CoordinatorClient client;
-    private final List<CoordinatorClient> each;
+    private final List<CoordinatorClient> perCoordinator;
 
     DrillCluster(CoordinatorClient client) {
         this.client = client;
-        this.each = client.each();
+        this.perCoordinator = client.perCoordinator();
     }
 
     JsonNode status() {
@@ -31,28 +31,28 @@ final class DrillCluster {
     }
 
     /** Returns the number of coordinators given with {@code --coordinator}. */
-    int coordinators() {
-        return each.size();
+    int coordinatorCount() {
+        return perCoordinator.size();
     }
 
     /**
      * Returns the first health problem, if any. Every listed coordinator must respond, and all must agree on the
      * leader.
      */
-    Optional<String> complaint() {
+    Optional<String> healthProblem() {
         try {
             String leader = "";
-            for (CoordinatorClient coordinator : each) {
+            for (CoordinatorClient coordinator : perCoordinator) {
                 JsonNode status = Json.parse(coordinator.get("/v1/status"));
-                Optional<String> complaint = Health.complaint(status);
-                if (complaint.isPresent()) {
-                    return complaint;
+                Optional<String> healthProblem = Health.firstProblem(status);
+                if (healthProblem.isPresent()) {
+                    return healthProblem;
                 }
-                String named = Json.text(status.path("leader"));
-                if (!leader.isEmpty() && !leader.equals(named)) {
+                String reportedLeader = Json.text(status.path("leader"));
+                if (!leader.isEmpty() && !leader.equals(reportedLeader)) {
                     return Optional.of("the coordinators do not agree on their leader");
                 }
-                leader = named;
+                leader = reportedLeader;
             }
             return Optional.empty();
         } catch (CommandFailure e) {
@@ -67,12 +67,12 @@ final class DrillCluster {
      */
     Optional<String> awaitHealthy(Duration timeout) {
         long deadline = System.nanoTime() + timeout.toNanos();
-        Optional<String> complaint = complaint();
-        while (complaint.isPresent() && System.nanoTime() - deadline < 0) {
+        Optional<String> healthProblem = healthProblem();
+        while (healthProblem.isPresent() && System.nanoTime() - deadline < 0) {
             LockSupport.parkNanos(POLL_NANOS);
-            complaint = complaint();
+            healthProblem = healthProblem();
         }
-        return complaint;
+        return healthProblem;
     }
 
     /**
@@ -83,23 +83,23 @@ final class DrillCluster {
      */
     String request(DrilledFault fault, DrillTarget target, Duration hangFor, boolean dryRun) {
         Map<String, Object> body = new LinkedHashMap<>();
-        body.put("fault", fault.wire());
+        body.put("fault", fault.apiName());
         switch (fault.role()) {
             case PRIMARY -> body.put("node", target.primaryAgent());
             case REPLICA -> body.put("node", target.replicaAgent());
             case SHARD -> body.put("shard", target.shard());
             case LEADER -> {}
         }
-        if (fault.lasts()) {
+        if (fault.hasDuration()) {
             body.put("forMillis", hangFor.toMillis());
         }
         body.put("dryRun", dryRun);
         return Json.text(
-                Json.parse(client.post("/v1/drills", Json.write(body), ANSWER)).path("text"));
+                Json.parse(client.post("/v1/drills", Json.write(body), REQUEST_TIMEOUT)).path("text"));
     }
 
     /** Returns the sequence number of the newest history event. */
-    long newestEntry() {
+    long latestHistorySequence() {
         return Json.elements(Json.parse(client.get("/v1/history?limit=1")).path("history"))
                 .mapToLong(entry -> entry.path("sequence").asLong())
                 .max()
@@ -113,8 +113,8 @@ final class DrillCluster {
         String cause = "";
         Optional<Long> loss = Optional.empty();
         for (JsonNode entry : history) {
-            boolean ours = Json.text(entry.path("shard")).equals(shard);
-            if (ours && Json.text(entry.path("event")).equals("PRIMARY_ACTIVATED")) {
+            boolean sameShard = Json.text(entry.path("shard")).equals(shard);
+            if (sameShard && Json.text(entry.path("event")).equals("PRIMARY_ACTIVATED")) {
                 cause = Json.text(entry.path("code"));
                 loss = Optional.of(entry.at("/figures/estimatedLossBytes").asLong());
             }

@@ -27,7 +27,7 @@ public record DrillReport(List<DrillOutcome> outcomes, Optional<CommandFailure> 
     /** Returns why the first failing fault failed its check, or empty if all injected faults passed. */
     public Optional<String> failure() {
         return outcomes.stream()
-                .flatMap(outcome -> outcome.failure().map(why -> outcome.fault().label() + ": " + why).stream())
+                .flatMap(outcome -> outcome.failure().map(reason -> outcome.fault().label() + ": " + reason).stream())
                 .findFirst();
     }
 
@@ -40,7 +40,7 @@ public record DrillReport(List<DrillOutcome> outcomes, Optional<CommandFailure> 
                     Cell.of(outcome.fault().label()),
                     Cell.of(outcome.target()),
                     Cell.of(
-                            String.format(Locale.ROOT, "%.1f ms", outcome.heldUpMillis()),
+                            String.format(Locale.ROOT, "%.1f ms", outcome.outageMillis()),
                             outcome.failure().isPresent() ? Style.BAD : Style.GOOD),
                     Cell.of(outcome.boundMillis() + " ms"),
                     Cell.of(outcome.reported().cause()),
@@ -69,7 +69,7 @@ public record DrillReport(List<DrillOutcome> outcomes, Optional<CommandFailure> 
         Map<String, Object> json = new LinkedHashMap<>();
         json.put("drills", outcomes.stream().map(DrillOutcome::json).toList());
         json.put("ok", failure().isEmpty() && stopped.isEmpty());
-        failure().or(() -> stopped.map(CommandFailure::getMessage)).ifPresent(why -> json.put("failure", why));
+        failure().or(() -> stopped.map(CommandFailure::getMessage)).ifPresent(reason -> json.put("failure", reason));
         return json;
     }
 }

@@ -33,12 +33,12 @@ final class DrillRun {
     private static final Duration CALL_TIMEOUT = Duration.ofSeconds(5);
     private static final Duration PAUSE = Duration.ofMillis(1);
 
-    private static final int WARM_WRITES = 1000;
-    private static final Duration WARM_WITHIN = Duration.ofSeconds(30);
+    private static final int WARM_UP_WRITES = 1000;
+    private static final Duration WARM_UP_TIMEOUT = Duration.ofSeconds(30);
     /** The timeout of {@code WAIT}. It must be shorter than the call timeout. */
-    private static final Duration REPLICATED_WITHIN = Duration.ofMillis(1500);
+    private static final Duration REPLICATION_TIMEOUT = Duration.ofMillis(1500);
     /** Long enough for the effects of a fault to appear in the status. */
-    private static final Duration WATCHED = Duration.ofSeconds(2);
+    private static final Duration MIN_OBSERVATION_TIME = Duration.ofSeconds(2);
 
     private final DrillCluster cluster;
     private final DrillSettings settings;
@@ -56,21 +56,21 @@ final class DrillRun {
      * @throws io.slotkeeper.commandline.CommandFailure if the fault is refused, no replica takes over, or the cluster
      *     stays unhealthy
      */
-    DrillOutcome make(DrilledFault fault) {
+    DrillOutcome inject(DrilledFault fault) {
         DrillTarget target = DrillTarget.of(cluster.status(), settings.shard().orElse(""));
-        long entry = cluster.newestEntry();
+        long historySequence = cluster.latestHistorySequence();
         try (RedisSession redis = new RedisSession(access, CALL_TIMEOUT);
                 DrillLoad load = new DrillLoad(target, access)) {
-            warm(load, target);
+            warmUp(load, target);
             awaitReplicas(redis, target);
-            long begun = System.nanoTime();
+            long faultNanos = System.nanoTime();
             cluster.request(fault, target, settings.hangFor(), false);
             if (fault.promotes()) {
-                awaitAnother(load, target, begun, fault);
+                awaitNewPrimary(load, target, faultNanos, fault);
             }
-            awaitOver(fault, begun);
-            Optional<String> complaint = cluster.awaitHealthy(settings.settle());
-            long healthyMillis = (System.nanoTime() - begun) / 1_000_000;
+            awaitFaultEnd(fault, faultNanos);
+            Optional<String> problem = cluster.awaitHealthy(settings.settle());
+            long recoveryMillis = (System.nanoTime() - faultNanos) / 1_000_000;
             load.stop();
             List<NodeAddress> nodes = Stream.concat(
                             target.nodes().stream(), load.acks().stream().map(Ack::node))
@@ -79,11 +79,11 @@ final class DrillRun {
             WrittenKeys keys = new WrittenKeys(redis, nodes, load.acks());
             long lost = keys.countLost();
             keys.remove();
-            if (complaint.isPresent()) {
-                throw DrillCluster.refused("After " + fault.label() + " the cluster did not become healthy within " + settings.settle().toSeconds() + " s: " + complaint.get() + ". The remaining faults were skipped. Check that your service manager restarts killed"
+            if (problem.isPresent()) {
+                throw DrillCluster.refused("After " + fault.label() + " the cluster did not become healthy within " + settings.settle().toSeconds() + " s: " + problem.get() + ". The remaining faults were skipped. Check that your service manager restarts killed"
                         + " processes.");
             }
-            return outcome(fault, target, load, begun, lost, entry, healthyMillis);
+            return outcome(fault, target, load, faultNanos, lost, historySequence, recoveryMillis);
         }
     }
 
@@ -91,26 +91,26 @@ final class DrillRun {
             DrilledFault fault,
             DrillTarget target,
             DrillLoad load,
-            long begun,
+            long faultNanos,
             long lost,
-            long entry,
-            long healthyMillis) {
-        long held = fault.promotes()
-                ? AcceptedWrites.nanosToAnother(load.acks(), target.primary(), begun)
-                : AcceptedWrites.longestGap(load.acks(), begun);
+            long historySequence,
+            long recoveryMillis) {
+        long outageNanos = fault.promotes()
+                ? WriteOutage.nanosUntilNewPrimary(load.acks(), target.primary(), faultNanos)
+                : WriteOutage.longestGap(load.acks(), faultNanos);
         return new DrillOutcome(
                 fault,
                 nameOf(fault, target),
-                held / 1e6,
+                outageNanos / 1e6,
                 settings.boundOf(fault).toMillis(),
                 load.errors(),
                 new DrillOutcome.Writes(load.acks().size(), lost),
-                cluster.promotion(target.shard(), entry),
-                healthyMillis);
+                cluster.promotion(target.shard(), historySequence),
+                recoveryMillis);
     }
 
-    private static void warm(DrillLoad load, DrillTarget target) {
-        if (!load.awaitWrites(WARM_WRITES, WARM_WITHIN)) {
+    private static void warmUp(DrillLoad load, DrillTarget target) {
+        if (!load.awaitWrites(WARM_UP_WRITES, WARM_UP_TIMEOUT)) {
             throw DrillCluster.refused("Cannot write to shard " + target.shard() + " (" + load.errors() + " at " + target.nodes() + "), so no fault was injected. Check that its nodes are reachable from this machine, and"
                         + " check --redis-user and --redis-password-file.");
         }
@@ -126,11 +126,11 @@ final class DrillRun {
         try {
             redis.call(target.primary(), "SET", key, "1", "PX", Long.toString(EXPIRY.toMillis()));
             String reached = redis.call(
-                    target.primary(), "WAIT", Integer.toString(replicas), Long.toString(REPLICATED_WITHIN.toMillis()));
+                    target.primary(), "WAIT", Integer.toString(replicas), Long.toString(REPLICATION_TIMEOUT.toMillis()));
             redis.call(target.primary(), "DEL", key);
             if (Long.parseLong(reached) < replicas) {
                 throw DrillCluster.refused("Only " + reached + " of " + replicas + " replicas of shard "
-                        + target.shard() + " received a write within " + REPLICATED_WITHIN.toMillis()
+                        + target.shard() + " received a write within " + REPLICATION_TIMEOUT.toMillis()
                         + " ms, so no fault was injected. See `slotkeeper status`.");
             }
         } catch (RedisCallException e) {
@@ -139,10 +139,10 @@ final class DrillRun {
         }
     }
 
-    private void awaitAnother(DrillLoad load, DrillTarget target, long begun, DrilledFault fault) {
+    private void awaitNewPrimary(DrillLoad load, DrillTarget target, long faultNanos, DrilledFault fault) {
         Duration limit =
-                settings.boundOf(fault).multipliedBy(2).plus(settings.hangFor()).plus(WATCHED);
-        if (!load.awaitOtherNode(target.primary(), begun, limit)) {
+                settings.boundOf(fault).multipliedBy(2).plus(settings.hangFor()).plus(MIN_OBSERVATION_TIME);
+        if (!load.awaitOtherNode(target.primary(), faultNanos, limit)) {
             throw DrillCluster.refused("After " + fault.label() + " of " + target.primary() + " no other node of shard "
                     + target.shard() + " accepted a write within " + limit.toSeconds() + " s; failed attempts: "
                     + load.errors() + ". See `slotkeeper history`.");
@@ -150,9 +150,9 @@ final class DrillRun {
     }
 
     /** Waits until a hang has ended, and at least long enough for any fault to appear in the status. */
-    private void awaitOver(DrilledFault fault, long begun) {
-        long lasts = fault.lasts() ? settings.hangFor().plus(PAUSE).toNanos() : 0;
-        long until = begun + Math.max(lasts, WATCHED.toNanos());
+    private void awaitFaultEnd(DrilledFault fault, long faultNanos) {
+        long durationNanos = fault.hasDuration() ? settings.hangFor().plus(PAUSE).toNanos() : 0;
+        long until = faultNanos + Math.max(durationNanos, MIN_OBSERVATION_TIME.toNanos());
         while (System.nanoTime() - until < 0) {
             LockSupport.parkNanos(until - System.nanoTime());
         }
@@ -168,7 +168,7 @@ final class DrillRun {
     }
 
     /** Returns the fault's name, target and description, for the plan. */
-    static List<String> words(DrilledFault fault, DrillTarget target) {
+    static List<String> planColumns(DrilledFault fault, DrillTarget target) {
         return List.of(fault.label(), nameOf(fault, target), fault.text());
     }
 }

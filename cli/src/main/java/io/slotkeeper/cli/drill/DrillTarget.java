@@ -26,21 +26,21 @@ record DrillTarget(
         String replicaAgent,
         List<NodeAddress> nodes,
         List<Integer> slots) {
-    private static final int SLOTS = 8;
+    private static final int SLOT_COUNT = 8;
 
     /**
      * Finds the shard in the response of {@code GET /v1/status}.
      *
-     * @param wanted the shard ID; empty for the first shard
+     * @param shardId the shard ID; empty for the first shard
      * @throws CommandFailure if the shard does not exist or has no replica
      */
-    static DrillTarget of(JsonNode status, String wanted) {
+    static DrillTarget of(JsonNode status, String shardId) {
         JsonNode shard = Json.elements(status.path("shards"))
-                .filter(each -> wanted.isEmpty() || Json.text(each.path("id")).equals(wanted))
+                .filter(each -> shardId.isEmpty() || Json.text(each.path("id")).equals(shardId))
                 .findFirst()
                 .orElseThrow(() -> new CommandFailure(
                         ExitCode.FAILED,
-                        "There is no shard '" + wanted + "'. The shards are "
+                        "There is no shard '" + shardId + "'. The shards are "
                                 + Json.elements(status.path("shards"))
                                         .map(each -> Json.text(each.path("id")))
                                         .collect(Collectors.joining(", "))
@@ -76,7 +76,7 @@ record DrillTarget(
                 .flatMap(range -> java.util.stream.IntStream.rangeClosed(
                                 range.path(0).asInt(), range.path(1).asInt())
                         .boxed())
-                .limit(SLOTS)
+                .limit(SLOT_COUNT)
                 .toList();
     }
 }

@@ -26,13 +26,13 @@ public enum DrilledFault {
         LEADER
     }
 
-    private final String wire;
+    private final String apiName;
     private final Role role;
     private final String text;
     private final Duration bound;
 
-    DrilledFault(String wire, Role role, String text, Duration bound) {
-        this.wire = wire;
+    DrilledFault(String apiName, Role role, String text, Duration bound) {
+        this.apiName = apiName;
         this.role = role;
         this.text = text;
         this.bound = bound;
@@ -51,8 +51,8 @@ public enum DrilledFault {
     }
 
     /** Returns the name in the REST API. */
-    String wire() {
-        return wire;
+    String apiName() {
+        return apiName;
     }
 
     Role role() {
@@ -75,12 +75,12 @@ public enum DrilledFault {
     }
 
     /** Returns whether the fault may lose acknowledged writes, because Redis replicates asynchronously. */
-    boolean mayLose() {
+    boolean mayLoseWrites() {
         return this == CRASH_PRIMARY || this == HANG_PRIMARY;
     }
 
     /** Returns whether the fault lasts for {@code --hang-for}. */
-    boolean lasts() {
-        return wire.equals("hang");
+    boolean hasDuration() {
+        return apiName.equals("hang");
     }
 }

@@ -28,10 +28,10 @@ final class WrittenKeys {
     WrittenKeys(RedisSession redis, List<NodeAddress> nodes, List<Ack> acks) {
         this.redis = redis;
         this.nodes = nodes;
-        for (List<Ack> ofSlot :
+        for (List<Ack> slotAcks :
                 acks.stream().collect(Collectors.groupingBy(Ack::slot)).values()) {
-            for (int from = 0; from < ofSlot.size(); from += BATCH) {
-                batches.add(ofSlot.subList(from, Math.min(ofSlot.size(), from + BATCH)));
+            for (int from = 0; from < slotAcks.size(); from += BATCH) {
+                batches.add(slotAcks.subList(from, Math.min(slotAcks.size(), from + BATCH)));
             }
         }
     }
@@ -39,7 +39,7 @@ final class WrittenKeys {
     /** Counts the keys that are missing, have another value or cannot be read. */
     long countLost() {
         return batches.stream()
-                .mapToLong(batch -> atOwner("GET", batch)
+                .mapToLong(batch -> runOnOwner("GET", batch)
                         .map(values -> IntStream.range(0, batch.size())
                                 .filter(i -> !values.get(i).equals(batch.get(i).value()))
                                 .count())
@@ -49,11 +49,11 @@ final class WrittenKeys {
 
     /** Deletes the keys. Keys that cannot be deleted expire through their TTL. */
     void remove() {
-        batches.forEach(batch -> atOwner("DEL", batch));
+        batches.forEach(batch -> runOnOwner("DEL", batch));
     }
 
     /** Tries each node until the slot's primary executes the commands. The other nodes reply with a redirection. */
-    private Optional<List<String>> atOwner(String command, List<Ack> batch) {
+    private Optional<List<String>> runOnOwner(String command, List<Ack> batch) {
         List<List<String>> commands =
                 batch.stream().map(ack -> List.of(command, ack.key())).toList();
         for (NodeAddress node : nodes) {

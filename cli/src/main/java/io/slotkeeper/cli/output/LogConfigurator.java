@@ -24,7 +24,7 @@ public final class LogConfigurator extends ContextAwareBase implements Configura
             // Slotkeeper logs departed members itself. Hazelcast would log hundreds of lines for each.
             Map.entry("com.hazelcast", Level.ERROR),
             // Hazelcast logs under the name of this subclass.
-            Map.entry("io.slotkeeper.bus.PatientJoiner", Level.ERROR),
+            Map.entry("io.slotkeeper.bus.BackoffJoiner", Level.ERROR),
             Map.entry("io.vertx.core.eventbus.impl.clustered", Level.ERROR),
             // Operations that fail when a member dies during a join are retried, and Slotkeeper logs the outcome.
             Map.entry("com.hazelcast.internal.cluster.impl.operations", Level.OFF),
@@ -41,7 +41,7 @@ public final class LogConfigurator extends ContextAwareBase implements Configura
 
     @Override
     public ExecutionStatus configure(LoggerContext logs) {
-        if (hasOther()) {
+        if (hasUserConfiguration()) {
             return ExecutionStatus.INVOKE_NEXT_IF_ANY;
         }
         ConsoleAppender<ILoggingEvent> console = new ConsoleAppender<>();
@@ -55,7 +55,7 @@ public final class LogConfigurator extends ContextAwareBase implements Configura
         return ExecutionStatus.DO_NOT_INVOKE_NEXT_IF_ANY;
     }
 
-    private static boolean hasOther() {
+    private static boolean hasUserConfiguration() {
         ClassLoader classes = LogConfigurator.class.getClassLoader();
         return System.getProperty("logback.configurationFile") != null
                 || Stream.of("logback-test.xml", "logback.xml").anyMatch(file -> classes.getResource(file) != null);

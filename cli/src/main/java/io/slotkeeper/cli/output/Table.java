@@ -17,7 +17,7 @@ public final class Table {
     public static final int MAX_WIDTH = 100;
 
     private static final int GAP = 2;
-    private static final int NARROWEST = 6;
+    private static final int MIN_COLUMN_WIDTH = 6;
 
     private final List<String> headings;
     private final List<List<Cell>> rows = new ArrayList<>();
@@ -140,11 +140,11 @@ public final class Table {
      * Repeatedly removes one character from the widest column, so that the other columns stay unwrapped as long as
      * possible.
      */
-    private static void narrow(int[] widths, int[] least, int columns) {
+    private static void narrow(int[] widths, int[] minWidths, int columns) {
         while (Arrays.stream(widths).sum() + GAP * (widths.length - 1) > columns) {
             int widest = -1;
             for (int i = 0; i < widths.length; i++) {
-                if (widths[i] > Math.max(NARROWEST, least[i]) && (widest < 0 || widths[i] >= widths[widest])) {
+                if (widths[i] > Math.max(MIN_COLUMN_WIDTH, minWidths[i]) && (widest < 0 || widths[i] >= widths[widest])) {
                     widest = i;
                 }
             }

@@ -22,7 +22,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /** The agents of this process. They share one Hazelcast member, which is named after the first agent. */
-final class AgentGroup implements RunningPart {
+final class AgentGroup implements RunningServer {
     private final Optional<ClusterIdentity> identity;
     private final List<AgentOptions> options;
     private final BusOptions busOptions;
@@ -50,11 +50,11 @@ final class AgentGroup implements RunningPart {
     }
 
     /** Starts the agents, which discover the coordinators on their own. */
-    Starting start() {
+    StartingServer start() {
         identity.ifPresent(ClusterIdentity::watch);
-        return Starting.of(HazelcastBus.start(busOptions)
+        return StartingServer.of(HazelcastBus.start(busOptions)
                 .compose(this::startOn)
-                .<RunningPart>map(this)
+                .<RunningServer>map(this)
                 .toCompletionStage()
                 .toCompletableFuture());
     }
@@ -76,7 +76,7 @@ final class AgentGroup implements RunningPart {
     private Future<Void> startOn(ClusterBus joined) {
         bus = joined;
         for (AgentOptions each : options) {
-            Agent agent = new Agent(joined.vertx(), joined.lines(), each);
+            Agent agent = new Agent(joined.vertx(), joined.transport(), each);
             agent.dismissed()
                     .onSuccess(dismissal -> ended.complete("Agent " + each.name() + " was dismissed by the leader: "
                             + dismissal.text() + " [" + dismissal.code() + "]"));
@@ -84,16 +84,16 @@ final class AgentGroup implements RunningPart {
         }
         return Future.all(agents.stream().map(Agent::start).toList())
                 .<Void>mapEmpty()
-                .recover(failure -> stopAfter(joined, failure));
+                .recover(failure -> closeAndFail(joined, failure));
     }
 
-    private static Future<Void> stopAfter(ClusterBus joined, Throwable failure) {
+    private static Future<Void> closeAndFail(ClusterBus joined, Throwable failure) {
         return joined.close().transform(closed -> Future.failedFuture(failure));
     }
 
     private AgentOptions options(AgentSettings settings) {
         AgentTiming timing = AgentTiming.defaults()
-                .withHangs(settings.hangs().after(), settings.hangs().busyAfter());
+                .withHangTimeouts(settings.hangTimeouts().after(), settings.hangTimeouts().busyAfter());
         return new AgentOptions(
                 settings.name(),
                 RedisAddress.parse(settings.node().redis()),
@@ -106,15 +106,15 @@ final class AgentGroup implements RunningPart {
                 new AgentEndpoints(
                         settings.membership().host(),
                         settings.ports().http(),
-                        settings.ports().endorsements(),
-                        settings.ports().imports(),
+                        settings.ports().peerLease(),
+                        settings.ports().migration(),
                         settings.access(),
                         identity),
                 settings.drills());
     }
 
     private static Optional<Credentials> credentials(RedisAccess access) {
-        return access.password().map(present -> new Credentials(access.user(), Secret.from(access::presentPassword)));
+        return access.password().map(present -> new Credentials(access.user(), Secret.from(access::currentPassword)));
     }
 
     private static Address outside(String text) {

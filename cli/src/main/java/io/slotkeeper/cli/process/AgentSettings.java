@@ -16,7 +16,7 @@ import java.util.Optional;
  * @param zone the failure domain; empty if unknown
  * @param ports the ports that the agent listens on
  * @param access the tokens and TLS settings of the metrics endpoint
- * @param hangs the timeouts for unanswered probes
+ * @param hangTimeouts the timeouts for unanswered probes
  * @param drills which faults the agent may inject
  */
 public record AgentSettings(
@@ -26,18 +26,18 @@ public record AgentSettings(
         String zone,
         Ports ports,
         AccessOptions access,
-        Hangs hangs,
+        HangTimeouts hangTimeouts,
         DrillPermission drills) {
     /**
      * The ports that an agent listens on.
      *
      * @param http health and metrics; 0 to disable
-     * @param endorsements peer lease requests from the shard's other agents; 0 for any free port
-     * @param imports keys sent by {@code MIGRATE}; 0 for any free port
+     * @param peerLease peer lease requests from the shard's other agents; 0 for any free port
+     * @param migration keys sent by {@code MIGRATE}; 0 for any free port
      */
-    public record Ports(int http, int endorsements, int imports) {
+    public record Ports(int http, int peerLease, int migration) {
         /** The defaults of the flags. */
-        public static final Ports USUAL = new Ports(0, 0, 0);
+        public static final Ports DEFAULTS = new Ports(0, 0, 0);
     }
 
     /**
@@ -46,9 +46,9 @@ public record AgentSettings(
      * @param after the time without a reply after which the node is reported as unresponsive
      * @param busyAfter the time without a reply after which the node counts as hung, even if its process is busy
      */
-    public record Hangs(Duration after, Duration busyAfter) {
+    public record HangTimeouts(Duration after, Duration busyAfter) {
         /** The defaults of the flags. */
-        public static final Hangs USUAL = new Hangs(Duration.ofSeconds(1), Duration.ofSeconds(15));
+        public static final HangTimeouts DEFAULTS = new HangTimeouts(Duration.ofSeconds(1), Duration.ofSeconds(15));
     }
 
     /**

@@ -23,8 +23,8 @@ import java.util.Map;
  * @param peers the Raft address of every coordinator by ID, including this one
  * @param dataDir the directory for the Raft log and snapshots
  * @param replacement when this coordinator replaces one with the same ID whose data directory is lost
- * @param keepWayBack whether to write only records that the previous release can read
- * @param wanted the cluster to form, and its policies
+ * @param allowRollback whether to write only records that the previous release can read
+ * @param cluster the cluster to form, and its policies
  * @param drills which faults the coordinator and its agents may inject
  * @param access the tokens and TLS settings of the REST API, the stream and the bridge
  * @param topology the port for Redis Cluster and Sentinel clients
@@ -37,8 +37,8 @@ public record CoordinatorSettings(
         Map<String, String> peers,
         Path dataDir,
         Replacement replacement,
-        boolean keepWayBack,
-        Wanted wanted,
+        boolean allowRollback,
+        ClusterSpec cluster,
         DrillPermission drills,
         AccessOptions access,
         TopologyOptions topology,
@@ -66,20 +66,20 @@ public record CoordinatorSettings(
      * @param grouping how nodes are grouped into shards
      * @param adopt whether to wait for a running cluster to be observed or adopted, instead of forming one
      * @param failoverMinInterval the minimum time between two failovers of one shard
-     * @param silence the policy for unreachable primaries
-     * @param loss the policy for shards whose nodes are all down
-     * @param nodes the policies for nodes and slots that differ from the slot map
+     * @param fencing the policy for unreachable primaries
+     * @param shardLoss the policy for shards whose nodes are all down
+     * @param drift the policies for nodes and slots that differ from the slot map
      * @param migration the limits for slot migrations
      */
-    public record Wanted(
+    public record ClusterSpec(
             int shards,
             int replicas,
             Grouping grouping,
             boolean adopt,
             Duration failoverMinInterval,
-            Silence silence,
-            Loss loss,
-            Differences nodes,
+            FencingSettings fencing,
+            ShardLossSettings shardLoss,
+            DriftSettings drift,
             MigrationOptions migration) {}
 
     /**
@@ -88,9 +88,9 @@ public record CoordinatorSettings(
      * @param foreignChange the policy for changes made outside Slotkeeper
      * @param spares the policy for nodes that belong to no shard
      */
-    public record Differences(ForeignChangePolicy foreignChange, SparePolicy spares) {
+    public record DriftSettings(ForeignChangePolicy foreignChange, SparePolicy spares) {
         /** The defaults of the flags. */
-        public static final Differences USUAL = new Differences(ForeignChangePolicy.REVERT, SparePolicy.WAIT);
+        public static final DriftSettings DEFAULTS = new DriftSettings(ForeignChangePolicy.REVERT, SparePolicy.WAIT);
     }
 
     /**
@@ -99,9 +99,9 @@ public record CoordinatorSettings(
      * @param reassign whether their slots are reassigned to the other shards
      * @param after how long the nodes must be down first
      */
-    public record Loss(boolean reassign, Duration after) {
+    public record ShardLossSettings(boolean reassign, Duration after) {
         /** The defaults of the flags. */
-        public static final Loss USUAL = new Loss(false, Duration.ofMinutes(1));
+        public static final ShardLossSettings DEFAULTS = new ShardLossSettings(false, Duration.ofMinutes(1));
     }
 
     /**
@@ -111,10 +111,10 @@ public record CoordinatorSettings(
      * @param promotePartitioned whether to fail over a primary that a replica's agent can still reach
      * @param writeSafety what fences an isolated primary
      */
-    public record Silence(Duration lease, boolean promotePartitioned, WriteSafety writeSafety) {
+    public record FencingSettings(Duration lease, boolean promotePartitioned, WriteSafety writeSafety) {
         /** Returns the flags' defaults, with the given write safety. */
-        public static Silence usual(WriteSafety writeSafety) {
-            return new Silence(Duration.ofSeconds(1), false, writeSafety);
+        public static FencingSettings defaults(WriteSafety writeSafety) {
+            return new FencingSettings(Duration.ofSeconds(1), false, writeSafety);
         }
     }
 }

@@ -22,50 +22,50 @@ public final class DefaultLauncher implements ProcessLauncher {
     private static final String WARM_UP_ROUNDS = "slotkeeper.warm-up-rounds";
 
     @Override
-    public Starting startCoordinator(CoordinatorSettings settings) {
+    public StartingServer startCoordinator(CoordinatorSettings settings) {
         try {
             Coordinator.Start start = Coordinator.starting(options(settings));
-            CompletableFuture<RunningPart> server = start.future()
-                    .map(DefaultLauncher::part)
+            CompletableFuture<RunningServer> server = start.future()
+                    .map(DefaultLauncher::asRunningServer)
                     .toCompletionStage()
                     .toCompletableFuture();
-            return new Starting(server, start.giveUp());
+            return new StartingServer(server, start.cancel());
         } catch (IllegalArgumentException e) {
-            return refused(e);
+            return usageFailure(e);
         }
     }
 
     @Override
-    public Starting startAgent(AgentSettings settings) {
+    public StartingServer startAgent(AgentSettings settings) {
         return startAgents(List.of(settings));
     }
 
     @Override
-    public Starting startAgents(List<AgentSettings> settings) {
+    public StartingServer startAgents(List<AgentSettings> settings) {
         try {
             return new AgentGroup(settings).start();
         } catch (IllegalArgumentException e) {
-            return refused(e);
+            return usageFailure(e);
         }
     }
 
     static CoordinatorOptions options(CoordinatorSettings settings) {
-        CoordinatorSettings.Wanted wanted = settings.wanted();
-        ControlOptions usual = ControlOptions.of(new ClusterSettings(wanted.shards(), wanted.replicas()));
-        ControlOptions control = usual.withFailover(usual.failover()
-                        .withMinIntervalMillis(wanted.failoverMinInterval().toMillis())
-                        .withPromotePartitioned(wanted.silence().promotePartitioned()))
-                .withWarmUpRounds(Integer.getInteger(WARM_UP_ROUNDS, usual.warmUpRounds()))
-                .withAdopt(wanted.adopt())
+        CoordinatorSettings.ClusterSpec cluster = settings.cluster();
+        ControlOptions defaults = ControlOptions.of(new ClusterSettings(cluster.shards(), cluster.replicas()));
+        ControlOptions control = defaults.withFailover(defaults.failover()
+                        .withMinIntervalMillis(cluster.failoverMinInterval().toMillis())
+                        .withPromotePartitioned(cluster.fencing().promotePartitioned()))
+                .withWarmUpRounds(Integer.getInteger(WARM_UP_ROUNDS, defaults.warmUpRounds()))
+                .withAdopt(cluster.adopt())
                 .withPolicies(new Policies(
-                        wanted.silence().writeSafety(),
+                        cluster.fencing().writeSafety(),
                         new ShardLoss(
-                                wanted.loss().reassign(), wanted.loss().after().toMillis()),
-                        wanted.nodes().foreignChange(),
-                        wanted.nodes().spares(),
-                        wanted.grouping()))
-                .withMigration(wanted.migration())
-                .withLeases(LeaseTiming.ofLease(wanted.silence().lease().toMillis()));
+                                cluster.shardLoss().reassign(), cluster.shardLoss().after().toMillis()),
+                        cluster.drift().foreignChange(),
+                        cluster.drift().spares(),
+                        cluster.grouping()))
+                .withMigration(cluster.migration())
+                .withLeases(LeaseTiming.ofLease(cluster.fencing().lease().toMillis()));
         return new CoordinatorOptions(
                 settings.id(),
                 settings.membership().host(),
@@ -78,7 +78,7 @@ public final class DefaultLauncher implements ProcessLauncher {
                 settings.ports().eventBus(),
                 "",
                 settings.replacement(),
-                settings.keepWayBack(),
+                settings.allowRollback(),
                 settings.drills(),
                 settings.access(),
                 settings.membership().identity(ClusterRole.COORDINATOR),
@@ -87,8 +87,8 @@ public final class DefaultLauncher implements ProcessLauncher {
                 control);
     }
 
-    private static RunningPart part(Coordinator coordinator) {
-        return new RunningPart() {
+    private static RunningServer asRunningServer(Coordinator coordinator) {
+        return new RunningServer() {
             @Override
             public CompletableFuture<Void> stop() {
                 return coordinator.stop().toCompletionStage().toCompletableFuture();
@@ -96,17 +96,17 @@ public final class DefaultLauncher implements ProcessLauncher {
 
             @Override
             public CompletableFuture<String> ended() {
-                return coordinator.ended().toCompletableFuture();
+                return coordinator.failed().toCompletableFuture();
             }
 
             @Override
             public CompletableFuture<String> dismissed() {
-                return coordinator.dismissed().toCompletionStage().toCompletableFuture();
+                return coordinator.removed().toCompletionStage().toCompletableFuture();
             }
         };
     }
 
-    private static Starting refused(IllegalArgumentException e) {
-        return Starting.of(CompletableFuture.failedFuture(new CommandFailure(ExitCode.USAGE, e.getMessage(), e)));
+    private static StartingServer usageFailure(IllegalArgumentException e) {
+        return StartingServer.of(CompletableFuture.failedFuture(new CommandFailure(ExitCode.USAGE, e.getMessage(), e)));
     }
 }

@@ -58,9 +58,9 @@ public final class PemFiles {
     }
 
     /** Throws a usage error with the given message if the condition is false. */
-    static void require(boolean met, String rule) {
-        if (!met) {
-            throw new CommandFailure(ExitCode.USAGE, rule);
+    static void require(boolean condition, String message) {
+        if (!condition) {
+            throw new CommandFailure(ExitCode.USAGE, message);
         }
     }
 }

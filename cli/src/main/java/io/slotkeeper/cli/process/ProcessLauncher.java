@@ -8,16 +8,16 @@ import java.util.List;
  */
 public interface ProcessLauncher {
     /** Starts a coordinator. The start completes when the coordinator serves requests. */
-    Starting startCoordinator(CoordinatorSettings settings);
+    StartingServer startCoordinator(CoordinatorSettings settings);
 
     /**
      * Starts an agent. The start completes when the agent guards its node; the agent then keeps looking for the
      * coordinators until it finds them.
      */
-    Starting startAgent(AgentSettings settings);
+    StartingServer startAgent(AgentSettings settings);
 
     /**
      * Starts the agents of a quickstart, which may share one Hazelcast member. If one agent fails to start, all fail.
      */
-    Starting startAgents(List<AgentSettings> settings);
+    StartingServer startAgents(List<AgentSettings> settings);
 }

@@ -14,50 +14,50 @@ import org.slf4j.LoggerFactory;
 /** Reads the zone from a file that another process writes, possibly shortly after this process has started. */
 public final class ZoneFile {
     private static final Logger LOG = LoggerFactory.getLogger(ZoneFile.class);
-    private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+    private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
     private final Path file;
-    private final Duration patience;
-    private volatile boolean givenUp;
-    private volatile Runnable giveUpStarted = () -> {};
+    private final Duration timeout;
+    private volatile boolean cancelled;
+    private volatile Runnable cancelStart = () -> {};
 
-    private ZoneFile(Path file, Duration patience) {
+    private ZoneFile(Path file, Duration timeout) {
         this.file = file;
-        this.patience = patience;
+        this.timeout = timeout;
     }
 
     /**
      * Waits on a separate thread until the file is not empty, then starts the server.
      *
-     * @param patience the timeout. After it, or if the server is stopped earlier, the server starts without a zone
+     * @param timeout the timeout. After it, or if the server is stopped earlier, the server starts without a zone
      * @param start starts the server with the zone, which is empty if unknown
      */
-    public static Starting waitFor(Path file, Duration patience, Function<String, Starting> start) {
-        ZoneFile waiting = new ZoneFile(file, patience);
-        CompletableFuture<Starting> begun = new CompletableFuture<>();
+    public static StartingServer waitFor(Path file, Duration timeout, Function<String, StartingServer> start) {
+        ZoneFile waiting = new ZoneFile(file, timeout);
+        CompletableFuture<StartingServer> started = new CompletableFuture<>();
         Thread thread = new Thread(
                 () -> {
-                    Starting starting = start.apply(waiting.read());
-                    waiting.giveUpStarted = starting.giveUp();
-                    if (waiting.givenUp) {
-                        starting.giveUp().run();
+                    StartingServer starting = start.apply(waiting.read());
+                    waiting.cancelStart = starting.cancelWait();
+                    if (waiting.cancelled) {
+                        starting.cancelWait().run();
                     }
-                    begun.complete(starting);
+                    started.complete(starting);
                 },
                 "zone-file");
-        thread.setUncaughtExceptionHandler((failed, failure) -> begun.completeExceptionally(failure));
+        thread.setUncaughtExceptionHandler((failed, failure) -> started.completeExceptionally(failure));
         thread.start();
-        return new Starting(begun.thenCompose(Starting::part), waiting::giveUp);
+        return new StartingServer(started.thenCompose(StartingServer::server), waiting::cancel);
     }
 
-    private void giveUp() {
-        givenUp = true;
-        giveUpStarted.run();
+    private void cancel() {
+        cancelled = true;
+        cancelStart.run();
     }
 
     private String read() {
-        long end = System.nanoTime() + patience.toNanos();
-        while (!givenUp && System.nanoTime() < end) {
+        long end = System.nanoTime() + timeout.toNanos();
+        while (!cancelled && System.nanoTime() < end) {
             try {
                 String zone = Files.readString(file).strip();
                 if (!zone.isEmpty()) {
@@ -66,7 +66,7 @@ public final class ZoneFile {
             } catch (IOException e) {
                 LOG.debug("{} cannot be read yet", file, e);
             }
-            LockSupport.parkNanos(PAUSE_NANOS);
+            LockSupport.parkNanos(POLL_NANOS);
         }
         LOG.warn("Zone file {} is missing or empty, so this node starts without a zone.", file);
         return "";

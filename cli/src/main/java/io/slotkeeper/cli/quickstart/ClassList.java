@@ -25,7 +25,7 @@ record ClassList(List<String> lines) {
      * and its clients, which set up TLS, bind JSON to objects and write YAML. A coordinator reads YAML at most once,
      * and loads the stream's classes only when the stream has a subscriber.
      */
-    private static final Pattern OF_NO_COORDINATOR =
+    private static final Pattern UNUSED_BY_COORDINATORS =
             Pattern.compile("(@lambda-proxy )?io/slotkeeper/cli/AllCommands.*|(@lambda-proxy )?("
                     + "io/slotkeeper/(agent|client|admin|local|transfer|cli/(command(?!/StandardOptions)|drill|quickstart))"
                     + "|java/net/http|jdk/internal/net/http|io/vertx/core/internal/pool"
@@ -45,9 +45,9 @@ record ClassList(List<String> lines) {
      * Returns the start of a command line for a JVM with this JVM's options, which lists its loaded classes in the
      * file.
      */
-    static List<String> listingJvm(Path file) {
+    static List<String> recordingJvmCommand(Path file) {
         return Stream.concat(
-                        Stream.of(ClassArchive.java(), OPTION + file),
+                        Stream.of(CdsArchive.java(), OPTION + file),
                         options().filter(option -> !option.startsWith(OPTION)))
                 .toList();
     }
@@ -57,8 +57,8 @@ record ClassList(List<String> lines) {
     }
 
     /** Returns the classes that this JVM has loaded so far. Call it only once, because it deletes the list file. */
-    static ClassList takeOwn() {
-        return take(options()
+    static ClassList consumeOwn() {
+        return consume(options()
                 .filter(option -> option.startsWith(OPTION))
                 .map(option -> Path.of(option.substring(OPTION.length())))
                 .reduce((earlier, later) -> later)
@@ -67,7 +67,7 @@ record ClassList(List<String> lines) {
     }
 
     /** Reads a list, and deletes its file. */
-    static ClassList take(Path file) {
+    static ClassList consume(Path file) {
         try {
             ClassList list = new ClassList(Files.readAllLines(file));
             Files.delete(file);
@@ -89,9 +89,9 @@ record ClassList(List<String> lines) {
     }
 
     /** Returns the classes of a CDS training run that a coordinator may load. */
-    ClassList ofCoordinators() {
+    ClassList forCoordinators() {
         return new ClassList(lines.stream()
-                .filter(OF_NO_COORDINATOR.asMatchPredicate().negate())
+                .filter(UNUSED_BY_COORDINATORS.asMatchPredicate().negate())
                 .toList());
     }
 }

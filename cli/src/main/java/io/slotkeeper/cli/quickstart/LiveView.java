@@ -27,26 +27,26 @@ import org.slf4j.LoggerFactory;
 final class LiveView {
     private static final Logger LOG = LoggerFactory.getLogger(LiveView.class);
     private static final long REFRESH_MILLIS = 500;
-    private static final int HISTORY = 8;
+    private static final int HISTORY_EVENTS = 8;
     /** Wide enough to keep every event on one line. The screen shows the beginning of that line. */
     private static final int HISTORY_WIDTH = 1000;
     /** Two empty lines between the sections, plus the cursor's line. */
-    private static final int SEPARATORS = 3;
+    private static final int RESERVED_LINES = 3;
 
     private final CoordinatorClient client;
-    private final Narrator narrator;
+    private final QuickstartConsole console;
     private final org.jline.terminal.Terminal screen;
     private final Display display;
 
-    private LiveView(CoordinatorClient client, Narrator narrator, org.jline.terminal.Terminal screen) {
+    private LiveView(CoordinatorClient client, QuickstartConsole console, org.jline.terminal.Terminal screen) {
         this.client = client;
-        this.narrator = narrator;
+        this.console = console;
         this.screen = screen;
         this.display = new Display(screen, false);
     }
 
     /** Redraws the view until the stop signal arrives. Returns false immediately if the output is not a terminal. */
-    static boolean open(CoordinatorClient client, Narrator narrator, StopSignal signal) {
+    static boolean open(CoordinatorClient client, QuickstartConsole console, StopSignal signal) {
         try (org.jline.terminal.Terminal screen = TerminalBuilder.builder()
                 .system(true)
                 .systemOutput(TerminalBuilder.SystemOutput.SysOut)
@@ -56,14 +56,14 @@ final class LiveView {
             if (screen.getType().startsWith(org.jline.terminal.Terminal.TYPE_DUMB)) {
                 return false;
             }
-            narrator.live(true);
-            new LiveView(client, narrator, screen).drawUntil(signal);
+            console.live(true);
+            new LiveView(client, console, screen).drawUntil(signal);
             return true;
         } catch (IOException e) {
             LOG.warn("Cannot show the live view on this terminal", e);
             return false;
         } finally {
-            narrator.live(false);
+            console.live(false);
         }
     }
 
@@ -73,7 +73,7 @@ final class LiveView {
             Size size = screen.getSize();
             if (size.getColumns() > 0 && size.getRows() > 0) {
                 if (!size.equals(last)) {
-                    startAgain();
+                    clear();
                     last = size;
                 }
                 display.resize(size);
@@ -85,7 +85,7 @@ final class LiveView {
     }
 
     /** Clears the view after a resize, because the terminal has moved the old content. */
-    private void startAgain() {
+    private void clear() {
         display.reset();
         screen.puts(InfoCmp.Capability.carriage_return);
         screen.puts(InfoCmp.Capability.clr_eos);
@@ -105,22 +105,22 @@ final class LiveView {
         List<String> history = new ArrayList<>();
         try {
             addCluster(lines, size.getColumns());
-            JsonNode entries = Json.parse(client.get("/v1/history?limit=" + HISTORY));
+            JsonNode entries = Json.parse(client.get("/v1/history?limit=" + HISTORY_EVENTS));
             history.addAll(rows(HistoryView.brief(entries), HISTORY_WIDTH));
         } catch (CommandFailure e) {
             lines.add(e.getMessage());
         }
-        List<String> told = narrator.recent();
-        int room = size.getRows() - lines.size() - told.size() - SEPARATORS;
+        List<String> messages = console.recent();
+        int room = size.getRows() - lines.size() - messages.size() - RESERVED_LINES;
         // The history needs room for at least the heading and one event.
         if (history.size() > 1 && room > 1) {
             lines.add("");
             lines.add(history.get(0));
             lines.addAll(history.subList(Math.max(1, history.size() - room + 1), history.size()));
         }
-        if (!told.isEmpty()) {
+        if (!messages.isEmpty()) {
             lines.add("");
-            lines.addAll(told);
+            lines.addAll(messages);
         }
         return lines;
     }
@@ -128,14 +128,14 @@ final class LiveView {
     private void addCluster(List<String> lines, int columns) {
         JsonNode status = Json.parse(client.get("/v1/status"));
         int width = Math.min(columns, Table.MAX_WIDTH);
-        StatusView.head(narrator.terminal(), status, width).lines().forEach(lines::add);
+        StatusView.summary(console.terminal(), status, width).lines().forEach(lines::add);
         lines.addAll(rows(StatusView.shards(status), width));
         lines.add("");
         lines.addAll(rows(NodesView.table(Json.parse(client.get("/v1/nodes"))), width));
     }
 
     private List<String> rows(Table table, int width) {
-        return table.render(narrator.terminal().ansi(), width).lines().toList();
+        return table.render(console.terminal().ansi(), width).lines().toList();
     }
 
     private static void pause(StopSignal signal) {

@@ -15,7 +15,7 @@ import java.util.Map;
 /** Every port that a quickstart needs, checked before anything is started. */
 final class PortPlan {
     private static final int BUS_OFFSET = 10_000;
-    private static final int HIGHEST = 65_535;
+    private static final int MAX_PORT = 65_535;
 
     private final List<Use> uses = new ArrayList<>();
 
@@ -59,10 +59,10 @@ final class PortPlan {
     void check() {
         Map<Integer, Use> seen = new LinkedHashMap<>();
         for (Use use : uses) {
-            if (use.port() > HIGHEST) {
+            if (use.port() > MAX_PORT) {
                 throw new CommandFailure(
                         ExitCode.USAGE,
-                        "Port " + use.port() + " is needed for " + use.purpose() + ", but the highest port is " + HIGHEST + ". Choose a lower " + use.flag() + ".");
+                        "Port " + use.port() + " is needed for " + use.purpose() + ", but the highest port is " + MAX_PORT + ". Choose a lower " + use.flag() + ".");
             }
             Use other = seen.put(use.port(), use);
             if (other != null) {

@@ -4,14 +4,14 @@ import io.slotkeeper.admin.CoordinatorClient;
 import io.slotkeeper.bus.access.AccessOptions;
 import io.slotkeeper.bus.access.ClusterFiles;
 import io.slotkeeper.bus.access.ClusterRole;
-import io.slotkeeper.cli.certs.Authority;
+import io.slotkeeper.cli.certs.CertificateAuthority;
 import io.slotkeeper.cli.process.AgentSettings;
 import io.slotkeeper.cli.process.CoordinatorSettings;
 import io.slotkeeper.cli.process.JoinSettings;
-import io.slotkeeper.cli.process.Parts;
+import io.slotkeeper.cli.process.ServerLifecycle;
 import io.slotkeeper.cli.process.ProcessLauncher;
-import io.slotkeeper.cli.process.RunningPart;
-import io.slotkeeper.cli.process.Starting;
+import io.slotkeeper.cli.process.RunningServer;
+import io.slotkeeper.cli.process.StartingServer;
 import io.slotkeeper.coordinator.Replacement;
 import io.slotkeeper.coordinator.notify.NotifyOptions;
 import io.slotkeeper.core.options.MigrationOptions;
@@ -46,23 +46,23 @@ public final class QuickstartCluster implements AutoCloseable {
 
     private final QuickstartSettings settings;
     private final ProcessLauncher launcher;
-    private final Narrator narrator;
+    private final QuickstartConsole console;
     private final ScheduledExecutorService scheduler = Executors.newSingleThreadScheduledExecutor(task -> {
         Thread thread = new Thread(task, "quickstart-restarts");
         thread.setDaemon(true);
         return thread;
     });
     // The servers and their names, in start order.
-    private final List<Map.Entry<String, Starting>> parts = new ArrayList<>();
+    private final List<Map.Entry<String, StartingServer>> servers = new ArrayList<>();
     private QuickstartDirectory directory;
     private RedisNodes nodes;
     private final Map<ClusterRole, ClusterFiles> certificates = new EnumMap<>(ClusterRole.class);
     private boolean closed;
 
-    QuickstartCluster(QuickstartSettings settings, ProcessLauncher launcher, Narrator narrator) {
+    QuickstartCluster(QuickstartSettings settings, ProcessLauncher launcher, QuickstartConsole console) {
         this.settings = settings;
         this.launcher = launcher;
-        this.narrator = narrator;
+        this.console = console;
     }
 
     /** Returns a client for the coordinators' REST API. */
@@ -87,9 +87,9 @@ public final class QuickstartCluster implements AutoCloseable {
         startCoordinators();
         startAgents();
         awaitNodes();
-        awaitParts();
+        awaitServers();
         try (WriteProbe probe = new WriteProbe(settings.redis().password())) {
-            long version = new Readiness(client(), probe, narrator).await(nodesStartedNanos);
+            long version = new ReadinessWaiter(client(), probe, console).await(nodesStartedNanos);
             directory.markFormed();
             return version;
         }
@@ -99,8 +99,8 @@ public final class QuickstartCluster implements AutoCloseable {
      * Reports exited Redis processes immediately, instead of at the next poll. May be called from any thread after the
      * start.
      */
-    void noticeEnds() {
-        nodes.noticeEnds();
+    void reportExits() {
+        nodes.reportExits();
     }
 
     /** Stops all processes. Leaves no files except a data directory that the user specified. */
@@ -112,8 +112,8 @@ public final class QuickstartCluster implements AutoCloseable {
         closed = true;
         scheduler.shutdownNow();
         // Stop the agents, then the coordinators, then the nodes, so that no stopped node is mistaken for a crash.
-        for (int i = parts.size() - 1; i >= 0; i--) {
-            parts.get(i).getValue().stop(parts.get(i).getKey(), STOP_TIMEOUT).ifPresent(narrator::tell);
+        for (int i = servers.size() - 1; i >= 0; i--) {
+            servers.get(i).getValue().stop(servers.get(i).getKey(), STOP_TIMEOUT).ifPresent(console::log);
         }
         if (nodes != null) {
             nodes.close();
@@ -129,29 +129,29 @@ public final class QuickstartCluster implements AutoCloseable {
         directory = QuickstartDirectory.open(settings);
         // Redirect the log before the first message, because messages are also logged.
         QuickstartLog.writeTo(directory.root());
-        narrator.tell("redis-server " + binary.version() + " from " + binary.path()
+        console.log("redis-server " + binary.version() + " from " + binary.path()
                 + (binary.origin() == RedisBinary.Origin.EMBEDDED ? " (embedded)" : ""));
-        narrator.tell("data in " + directory.root() + (directory.isTemporary() ? " (removed on exit)" : ""));
+        console.log("data in " + directory.root() + (directory.isTemporary() ? " (removed on exit)" : ""));
         if (settings.tls()) {
-            certify();
+            issueCertificates();
         }
-        nodes = new RedisNodes(settings, binary, directory, scheduler, narrator::tell);
+        nodes = new RedisNodes(settings, binary, directory, scheduler, console::log);
     }
 
-    private void certify() {
-        try (Authority authority = Authority.in(directory.certificates())) {
+    private void issueCertificates() {
+        try (CertificateAuthority authority = CertificateAuthority.open(directory.certificates())) {
             for (ClusterRole role : ClusterRole.values()) {
                 String name = role.name().toLowerCase(Locale.ROOT);
                 certificates.put(role, authority.issue(name, role, List.of(), CERTIFICATE_DAYS));
             }
         }
-        narrator.tell("certificates in " + directory.certificates());
+        console.log("certificates in " + directory.certificates());
     }
 
     private void awaitNodes() {
         Topology topology = settings.topology();
         nodes.awaitAnswering();
-        narrator.tell(topology.size() + " Redis nodes up on ports " + topology.redisPort() + "-"
+        console.log(topology.size() + " Redis nodes up on ports " + topology.redisPort() + "-"
                 + (topology.redisPort() + topology.size() - 1));
     }
 
@@ -183,15 +183,15 @@ public final class QuickstartCluster implements AutoCloseable {
                 directory.coordinator(id(index)),
                 Replacement.NEVER,
                 false,
-                new CoordinatorSettings.Wanted(
+                new CoordinatorSettings.ClusterSpec(
                         topology.shards(),
                         topology.replicas(),
                         Grouping.SPREAD,
                         false,
                         Duration.ofSeconds(1),
-                        CoordinatorSettings.Silence.usual(settings.writeSafety()),
-                        CoordinatorSettings.Loss.USUAL,
-                        CoordinatorSettings.Differences.USUAL,
+                        CoordinatorSettings.FencingSettings.defaults(settings.writeSafety()),
+                        CoordinatorSettings.ShardLossSettings.DEFAULTS,
+                        CoordinatorSettings.DriftSettings.DEFAULTS,
                         MigrationOptions.DEFAULTS),
                 DrillPermission.SHARED_PROCESS,
                 AccessOptions.OPEN,
@@ -210,9 +210,9 @@ public final class QuickstartCluster implements AutoCloseable {
                         settings.redis().access(),
                         Optional.empty()),
                 member.zone(),
-                AgentSettings.Ports.USUAL,
+                AgentSettings.Ports.DEFAULTS,
                 AccessOptions.OPEN,
-                AgentSettings.Hangs.USUAL,
+                AgentSettings.HangTimeouts.DEFAULTS,
                 DrillPermission.SHARED_PROCESS);
     }
 
@@ -231,16 +231,16 @@ public final class QuickstartCluster implements AutoCloseable {
         return "c" + (index + 1);
     }
 
-    private synchronized void add(String name, Starting part) {
-        parts.add(Map.entry(name, part));
+    private synchronized void add(String name, StartingServer server) {
+        servers.add(Map.entry(name, server));
     }
 
-    private void awaitParts() {
-        for (var part : List.copyOf(parts)) {
-            RunningPart up = Parts.await(part.getValue().part(), part.getKey(), START_TIMEOUT);
-            narrator.tell(part.getKey() + " up");
+    private void awaitServers() {
+        for (var server : List.copyOf(servers)) {
+            RunningServer running = ServerLifecycle.awaitStart(server.getValue().server(), server.getKey(), START_TIMEOUT);
+            console.log(server.getKey() + " up");
             // Printing cannot fail, so the future is ignored.
-            CompletableFuture<Void> unused = up.ended().thenAccept(narrator::tell);
+            CompletableFuture<Void> unused = running.ended().thenAccept(console::log);
         }
     }
 }

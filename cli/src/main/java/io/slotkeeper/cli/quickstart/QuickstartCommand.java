@@ -94,14 +94,14 @@ public final class QuickstartCommand implements Callable<Integer> {
             names = "--bridge-port",
             paramLabel = "PORT",
             defaultValue = "0",
-            converter = PortConverter.OrOff.class,
+            converter = PortConverter.OrZero.class,
             description = "Port of the event bus TCP bridge; 0 disables it. Default: ${DEFAULT-VALUE}.")
     int bridgePort;
 
     @Option(
             names = "--topology-port",
             paramLabel = "PORT",
-            converter = PortConverter.OrOff.class,
+            converter = PortConverter.OrZero.class,
             description =
                     "Port for topology discovery by Redis Cluster and Sentinel clients; 0 disables it."
                         + " Default: 26379, if free.")
@@ -186,7 +186,7 @@ public final class QuickstartCommand implements Callable<Integer> {
         return new QuickstartSettings(
                 topology,
                 coordinators,
-                new QuickstartPorts(httpPort, clusterPort, raftPort, bridgePort, TopologyOptions.wanted(topologyPort)),
+                new QuickstartPorts(httpPort, clusterPort, raftPort, bridgePort, TopologyOptions.forPort(topologyPort)),
                 Optional.ofNullable(dataDir),
                 restartDelay,
                 tls,

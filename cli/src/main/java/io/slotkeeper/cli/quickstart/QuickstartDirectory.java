@@ -22,7 +22,7 @@ import java.util.stream.Stream;
  */
 final class QuickstartDirectory implements AutoCloseable {
     private static final String LOCK = "quickstart.lock";
-    private static final Set<String> OWN =
+    private static final Set<String> OWN_FILES =
             Set.of(LOCK, "slotkeeper.log", QuickstartManifest.FILE, QuickstartManifest.FILE + ".new");
 
     private final Path root;
@@ -42,14 +42,14 @@ final class QuickstartDirectory implements AutoCloseable {
      *     cluster or an incomplete one
      */
     static QuickstartDirectory open(QuickstartSettings settings) {
-        Optional<Path> wanted =
+        Optional<Path> requested =
                 settings.dataDir().map(dir -> dir.toAbsolutePath().normalize());
-        Path root = wanted.orElse(null);
+        Path root = requested.orElse(null);
         try {
-            root = wanted.isPresent()
-                    ? Files.createDirectories(wanted.get())
+            root = requested.isPresent()
+                    ? Files.createDirectories(requested.get())
                     : Files.createTempDirectory("slotkeeper-quickstart-");
-            QuickstartDirectory directory = new QuickstartDirectory(root, wanted.isEmpty(), lock(root));
+            QuickstartDirectory directory = new QuickstartDirectory(root, requested.isEmpty(), lock(root));
             try {
                 directory.prepare(QuickstartManifest.of(settings), settings.topology());
                 return directory;
@@ -58,7 +58,7 @@ final class QuickstartDirectory implements AutoCloseable {
                 throw e;
             }
         } catch (IOException e) {
-            throw new CommandFailure(ExitCode.FAILED, explain(root, e), e);
+            throw new CommandFailure(ExitCode.FAILED, errorMessage(root, e), e);
         }
     }
 
@@ -95,7 +95,7 @@ final class QuickstartDirectory implements AutoCloseable {
                 manifest.asFormed().write(root);
             }
         } catch (IOException e) {
-            throw new CommandFailure(ExitCode.FAILED, explain(root, e), e);
+            throw new CommandFailure(ExitCode.FAILED, errorMessage(root, e), e);
         }
     }
 
@@ -108,32 +108,32 @@ final class QuickstartDirectory implements AutoCloseable {
                 delete(root);
             }
         } catch (IOException e) {
-            throw new CommandFailure(ExitCode.FAILED, explain(root, e), e);
+            throw new CommandFailure(ExitCode.FAILED, errorMessage(root, e), e);
         }
     }
 
-    private void prepare(QuickstartManifest wanted, Topology topology) throws IOException {
+    private void prepare(QuickstartManifest requested, Topology topology) throws IOException {
         if (Files.exists(root.resolve(QuickstartManifest.FILE))) {
-            QuickstartManifest kept = QuickstartManifest.read(root);
-            kept.requireSame(wanted, root);
-            if (kept.formed()) {
-                requireComplete(topology, kept.coordinators());
+            QuickstartManifest stored = QuickstartManifest.read(root);
+            stored.requireSame(requested, root);
+            if (stored.formed()) {
+                requireComplete(topology, stored.coordinators());
             }
             return;
         }
         requireEmpty();
-        wanted.write(root);
+        requested.write(root);
     }
 
     private void requireEmpty() throws IOException {
         try (Stream<Path> files = Files.list(root)) {
-            Optional<Path> foreign = files.filter(
-                            file -> !OWN.contains(file.getFileName().toString()))
+            Optional<Path> unrelated = files.filter(
+                            file -> !OWN_FILES.contains(file.getFileName().toString()))
                     .findFirst();
-            if (foreign.isPresent()) {
+            if (unrelated.isPresent()) {
                 throw new CommandFailure(
                         ExitCode.FAILED,
-                        root + " contains " + foreign.get().getFileName() + ", but no " + QuickstartManifest.FILE + ", so it is not a complete quickstart data directory. Restore " + QuickstartManifest.FILE + ", or choose an empty or new --data-dir.");
+                        root + " contains " + unrelated.get().getFileName() + ", but no " + QuickstartManifest.FILE + ", so it is not a complete quickstart data directory. Restore " + QuickstartManifest.FILE + ", or choose an empty or new --data-dir.");
             }
         }
     }
@@ -148,11 +148,11 @@ final class QuickstartDirectory implements AutoCloseable {
                         "the cluster state of node " + member.agent()));
     }
 
-    private void requireContent(Path path, String meaning) {
+    private void requireContent(Path path, String description) {
         if (isEmpty(path)) {
             throw new CommandFailure(
                     ExitCode.FAILED,
-                    path + " is missing or empty. It holds " + meaning + ", and the other files of the cluster still exist. Restore it from a backup, or delete " + root + " to start a new, empty cluster.");
+                    path + " is missing or empty. It holds " + description + ", and the other files of the cluster still exist. Restore it from a backup, or delete " + root + " to start a new, empty cluster.");
         }
     }
 
@@ -165,7 +165,7 @@ final class QuickstartDirectory implements AutoCloseable {
                 return files.findAny().isEmpty();
             }
         } catch (IOException e) {
-            throw new CommandFailure(ExitCode.FAILED, explain(path, e), e);
+            throw new CommandFailure(ExitCode.FAILED, errorMessage(path, e), e);
         }
     }
 
@@ -197,17 +197,17 @@ final class QuickstartDirectory implements AutoCloseable {
         }
     }
 
-    private static String explain(Path path, IOException failure) {
-        String where = path == null ? "A temporary directory" : "The data directory " + path;
-        String remedy =
+    private static String errorMessage(Path path, IOException failure) {
+        String subject = path == null ? "A temporary directory" : "The data directory " + path;
+        String advice =
                 path == null ? "Check java.io.tmpdir, or specify --data-dir." : "Choose another --data-dir.";
         if (failure instanceof AccessDeniedException denied) {
-            return where + " cannot be used: no permission for " + denied.getFile()
-                    + ", which this user must be able to read and write. Change its permissions or owner. " + remedy;
+            return subject + " cannot be used: no permission for " + denied.getFile()
+                    + ", which this user must be able to read and write. Change its permissions or owner. " + advice;
         }
         if (failure instanceof FileAlreadyExistsException) {
-            return where + " is a file, not a directory. " + remedy;
+            return subject + " is a file, not a directory. " + advice;
         }
-        return where + " cannot be used: " + failure + ". " + remedy;
+        return subject + " cannot be used: " + failure + ". " + advice;
     }
 }

@@ -35,8 +35,8 @@ record QuickstartManifest(int shards, int replicas, int redisPort, int coordinat
 
     /** Replaces the file atomically. */
     void write(Path directory) throws IOException {
-        Path aside = directory.resolve(FILE + ".new");
-        Files.writeString(aside, """
+        Path temporary = directory.resolve(FILE + ".new");
+        Files.writeString(temporary, """
                 # Written by slotkeeper quickstart: do not edit.
                 shards: %d
                 replicas: %d
@@ -44,7 +44,7 @@ record QuickstartManifest(int shards, int replicas, int redisPort, int coordinat
                 coordinators: %d
                 formed: %s
                 """.formatted(shards, replicas, redisPort, coordinators, formed));
-        Files.move(aside, directory.resolve(FILE), StandardCopyOption.REPLACE_EXISTING, StandardCopyOption.ATOMIC_MOVE);
+        Files.move(temporary, directory.resolve(FILE), StandardCopyOption.REPLACE_EXISTING, StandardCopyOption.ATOMIC_MOVE);
     }
 
     /**
@@ -77,18 +77,18 @@ record QuickstartManifest(int shards, int replicas, int redisPort, int coordinat
      *
      * @throws CommandFailure naming the flag that differs
      */
-    void requireSame(QuickstartManifest wanted, Path directory) {
-        requireSame("--shards", shards, wanted.shards, directory);
-        requireSame("--replicas", replicas, wanted.replicas, directory);
-        requireSame("--redis-port", redisPort, wanted.redisPort, directory);
-        requireSame("--coordinators", coordinators, wanted.coordinators, directory);
+    void requireSame(QuickstartManifest requested, Path directory) {
+        requireSame("--shards", shards, requested.shards, directory);
+        requireSame("--replicas", replicas, requested.replicas, directory);
+        requireSame("--redis-port", redisPort, requested.redisPort, directory);
+        requireSame("--coordinators", coordinators, requested.coordinators, directory);
     }
 
-    private static void requireSame(String flag, int kept, int wanted, Path directory) {
-        if (kept != wanted) {
+    private static void requireSame(String flag, int stored, int requested, Path directory) {
+        if (stored != requested) {
             throw new CommandFailure(
                     ExitCode.FAILED,
-                    flag + " is " + wanted + ", but the cluster in " + directory + " was created with " + kept + ", which cannot be changed. Start it with " + flag + " " + kept
+                    flag + " is " + requested + ", but the cluster in " + directory + " was created with " + stored + ", which cannot be changed. Start it with " + flag + " " + stored
                             + ", or choose another --data-dir.");
         }
     }

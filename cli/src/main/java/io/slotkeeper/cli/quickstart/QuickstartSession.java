@@ -18,13 +18,13 @@ final class QuickstartSession {
     private static final Logger LOG = LoggerFactory.getLogger(QuickstartSession.class);
 
     private final QuickstartSettings settings;
-    private final Narrator narrator;
+    private final QuickstartConsole console;
     private final QuickstartCluster cluster;
 
     QuickstartSession(QuickstartSettings settings, ProcessLauncher launcher, Terminal terminal) {
         this.settings = settings;
-        this.narrator = new Narrator(terminal);
-        this.cluster = new QuickstartCluster(settings, launcher, narrator);
+        this.console = new QuickstartConsole(terminal);
+        this.cluster = new QuickstartCluster(settings, launcher, console);
     }
 
     /**
@@ -33,20 +33,20 @@ final class QuickstartSession {
      * @throws CommandFailure if the start failed; everything is stopped in that case too
      */
     ExitCode run(StopSignal signal) {
-        Thread closer = new Thread(cluster::close, "quickstart-close");
-        Runtime.getRuntime().addShutdownHook(closer);
+        Thread shutdownHook = new Thread(cluster::close, "quickstart-close");
+        Runtime.getRuntime().addShutdownHook(shutdownHook);
         try {
-            started(signal).ifPresent(version -> {
-                announce();
+            startUnlessStopped(signal).ifPresent(version -> {
+                printReady();
                 // Pass the version, because a script that reads READY may kill a node before the stream is open.
                 show(version, signal);
             });
-            narrator.tell("stopping");
+            console.log("stopping");
         } finally {
             cluster.close();
-            removeHook(closer);
+            removeHook(shutdownHook);
         }
-        narrator.line("Stopped: no process is left"
+        console.line("Stopped: no process is left"
                 + settings.dataDir()
                         .map(dir -> ", the data is in " + dir + ".")
                         .orElse(" and the temporary data is removed."));
@@ -58,7 +58,7 @@ final class QuickstartSession {
      *
      * @return the slot map version once the cluster is writable; empty if a signal arrived first
      */
-    private OptionalLong started(StopSignal signal) {
+    private OptionalLong startUnlessStopped(StopSignal signal) {
         CompletableFuture<Long> done = new CompletableFuture<>();
         Thread starter = new Thread(() -> start(done), "quickstart-start");
         starter.start();
@@ -91,12 +91,12 @@ final class QuickstartSession {
         }
     }
 
-    private void announce() {
-        narrator.line("READY " + settings.url());
+    private void printReady() {
+        console.line("READY " + settings.url());
         int redisPort = settings.topology().redisPort();
         String password = settings.redis().password().isPresent() ? "REDISCLI_AUTH=... " : "";
         String coordinator = settings.ports().http() == 8080 ? "" : " --coordinator " + settings.url();
-        narrator.line(narrator.terminal()
+        console.line(console.terminal()
                 .paint(
                         Style.FAINT,
                         "  " + password + "redis-cli -c -p " + redisPort + "    any Redis Cluster client works\n"
@@ -107,14 +107,14 @@ final class QuickstartSession {
     }
 
     private void show(long since, StopSignal signal) {
-        if (!LiveView.open(cluster.client(), narrator, signal)) {
-            new ChangeLines(cluster.client(), narrator, cluster::noticeEnds).follow(since, signal);
+        if (!LiveView.open(cluster.client(), console, signal)) {
+            new ChangePrinter(cluster.client(), console, cluster::reportExits).follow(since, signal);
         }
     }
 
-    private static void removeHook(Thread closer) {
+    private static void removeHook(Thread shutdownHook) {
         try {
-            Runtime.getRuntime().removeShutdownHook(closer);
+            Runtime.getRuntime().removeShutdownHook(shutdownHook);
         } catch (IllegalStateException e) {
             LOG.debug("The JVM is already shutting down; the hook's second close is harmless", e);
         }

@@ -23,30 +23,30 @@ final class RedisNodes implements AutoCloseable {
     private static final int SIGNAL_BASE = 128;
 
     /** Exits are polled, because handling an exit immediately would take CPU from the failover that follows it. */
-    private static final long LOOK_MILLIS = 200;
+    private static final long POLL_MILLIS = 200;
 
     private final List<LocalServer> servers = new ArrayList<>();
     private final Set<LocalServer> running = ConcurrentHashMap.newKeySet();
     private final Duration restartDelay;
     private final ScheduledExecutorService scheduler;
-    private final Consumer<String> news;
+    private final Consumer<String> messages;
     private volatile boolean stopping;
 
     /**
      * Creates the supervisor without starting anything.
      *
      * @param scheduler runs the restarts; the caller shuts it down
-     * @param news receives one message for every exit and restart of a node
+     * @param messages receives one message for every exit and restart of a node
      */
     RedisNodes(
             QuickstartSettings settings,
             RedisBinary binary,
             QuickstartDirectory directory,
             ScheduledExecutorService scheduler,
-            Consumer<String> news) {
+            Consumer<String> messages) {
         this.restartDelay = settings.restartDelay();
         this.scheduler = scheduler;
-        this.news = news;
+        this.messages = messages;
         for (Topology.Member member : settings.topology().members()) {
             RedisServerOptions options = RedisServerOptions.in(directory.node(member.port()), member.port())
                     .withBootGuard(true)
@@ -62,7 +62,7 @@ final class RedisNodes implements AutoCloseable {
         servers.forEach(this::run);
         // The task ends when the scheduler shuts down.
         ScheduledFuture<?> unused =
-                scheduler.scheduleWithFixedDelay(this::look, LOOK_MILLIS, LOOK_MILLIS, TimeUnit.MILLISECONDS);
+                scheduler.scheduleWithFixedDelay(this::poll, POLL_MILLIS, POLL_MILLIS, TimeUnit.MILLISECONDS);
     }
 
     /**
@@ -82,23 +82,23 @@ final class RedisNodes implements AutoCloseable {
     }
 
     /** Catches all exceptions, because a scheduler silently stops repeating a task that has thrown. */
-    private void look() {
+    private void poll() {
         try {
-            noticeEnds();
+            reportExits();
         } catch (RuntimeException e) {
             if (!stopping) {
-                news.accept("failed to check for exited redis-server processes: " + e);
+                messages.accept("failed to check for exited redis-server processes: " + e);
             }
         }
     }
 
     /** Reports the servers that have exited since the last poll, and schedules their restart. */
-    synchronized void noticeEnds() {
+    synchronized void reportExits() {
         for (LocalServer server : servers) {
             if (!stopping && !server.isAlive() && running.remove(server)) {
-                news.accept("redis-server " + server.port() + " (pid " + server.pid() + ") "
-                        + ended(server.onExit().join()) + "; restart in " + restartDelay.toMillis() / 1000.0 + " s");
-                schedule(server);
+                messages.accept("redis-server " + server.port() + " (pid " + server.pid() + ") "
+                        + describeExit(server.onExit().join()) + "; restart in " + restartDelay.toMillis() / 1000.0 + " s");
+                scheduleRestart(server);
             }
         }
     }
@@ -107,7 +107,7 @@ final class RedisNodes implements AutoCloseable {
         running.add(server.start());
     }
 
-    private void schedule(LocalServer server) {
+    private void scheduleRestart(LocalServer server) {
         // restart() handles its own failures.
         ScheduledFuture<?> unused =
                 scheduler.schedule(() -> restart(server), restartDelay.toMillis(), TimeUnit.MILLISECONDS);
@@ -119,17 +119,17 @@ final class RedisNodes implements AutoCloseable {
         }
         try {
             run(server);
-            news.accept("redis-server " + server.port() + " runs again, pid " + server.pid());
+            messages.accept("redis-server " + server.port() + " runs again, pid " + server.pid());
             if (stopping) {
                 server.stop();
             }
         } catch (RedisProcessException | IllegalStateException e) {
-            news.accept("redis-server " + server.port() + " cannot be restarted: " + e.getMessage());
-            schedule(server);
+            messages.accept("redis-server " + server.port() + " cannot be restarted: " + e.getMessage());
+            scheduleRestart(server);
         }
     }
 
-    private static String ended(int code) {
+    private static String describeExit(int code) {
         return code > SIGNAL_BASE ? "ended by signal " + (code - SIGNAL_BASE) : "ended with exit code " + code;
     }
 }

@@ -46,7 +46,7 @@ final class ApiAccessOptions {
         PemFiles.checkPair("--api-cert-file", certificate, "--api-key-file", key);
         return new AccessOptions(
                 Optional.ofNullable(tokens),
-                Optional.ofNullable(certificate).map(shown -> new AccessOptions.Identity(shown, key)));
+                Optional.ofNullable(certificate).map(file -> new AccessOptions.Identity(file, key)));
     }
 
     private static void checkTokens(Path file) {

@@ -1,6 +1,6 @@
 package io.slotkeeper.cli.server;
 
-import io.slotkeeper.cli.process.SettingsCheck;
+import io.slotkeeper.cli.process.ValidatingLauncher;
 import io.slotkeeper.commandline.CommandFailure;
 import io.slotkeeper.commandline.ExitCode;
 import io.slotkeeper.commandline.Terminal;
@@ -23,7 +23,7 @@ public final class ConfigCheckCommand implements Callable<Integer> {
     CommandSpec spec;
 
     @Mixin
-    ServerSettings settings;
+    ConfigFileArguments settings;
 
     private final Map<String, String> environment;
 
@@ -34,12 +34,12 @@ public final class ConfigCheckCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        ServerSettings.Loaded loaded = settings.load(spec.root().commandLine(), environment);
+        ConfigFileArguments.Loaded loaded = settings.load(spec.root().commandLine(), environment);
         loaded.command().setDefaultValueProvider(loaded.defaults());
         try {
             loaded.command().parseArgs();
             if (loaded.command().getCommand() instanceof ServerCommand server) {
-                server.start(new SettingsCheck());
+                server.start(new ValidatingLauncher());
             }
         } catch (ParameterException e) {
             String origin = loaded.defaults()

@@ -29,7 +29,7 @@ public final class ConfigShowCommand implements Callable<Integer> {
     CommandSpec spec;
 
     @Mixin
-    ServerSettings settings;
+    ConfigFileArguments settings;
 
     @Mixin
     OutputOptions output;
@@ -43,7 +43,7 @@ public final class ConfigShowCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        ServerSettings.Loaded loaded = settings.load(spec.root().commandLine(), environment);
+        ConfigFileArguments.Loaded loaded = settings.load(spec.root().commandLine(), environment);
         ConfiguredDefaults defaults = loaded.defaults();
         Table table = new Table("SETTING", "VALUE", "FROM");
         List<Map<String, String>> all = new ArrayList<>();

@@ -53,7 +53,7 @@ final class MembershipOptions {
             description = "Unencrypted private key (PEM) for --cluster-cert-file.")
     Path clusterKeyFile;
 
-    JoinSettings with(int clusterPort) {
+    JoinSettings joinSettings(int clusterPort) {
         return new JoinSettings(host, clusterPort, seeds, certificates());
     }
 

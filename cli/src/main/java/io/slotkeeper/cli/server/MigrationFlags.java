@@ -44,10 +44,10 @@ final class MigrationFlags {
             names = "--migrate-batch-slots",
             paramLabel = "N",
             defaultValue = "1024",
-            converter = CountConverter.WindowSlots.class,
+            converter = CountConverter.BatchSlots.class,
             description = "Maximum slots per migration batch, 1 to 1024. Slots with many keys form smaller"
                         + " batches. Default: ${DEFAULT-VALUE}.")
-    int windowSlots;
+    int batchSlots;
 
     @Option(
             names = "--migrate-atomic",
@@ -65,6 +65,6 @@ final class MigrationFlags {
                     spec.commandLine(), "--migrate-max-block " + millis + "ms is out of range: use 1ms to 1s.");
         }
         return new MigrationOptions(
-                windowSlots, MigrationOptions.DEFAULTS.windowsPerPair(), sourcesPerTarget, sources, millis, atomic);
+                batchSlots, MigrationOptions.DEFAULTS.batchesPerPair(), sourcesPerTarget, sources, millis, atomic);
     }
 }

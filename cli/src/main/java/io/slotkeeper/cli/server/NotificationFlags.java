@@ -57,7 +57,7 @@ final class NotificationFlags {
         return new NotifyOptions(
                 Optional.ofNullable(notifyUrlFile),
                 Optional.ofNullable(notifyCommand),
-                notifyCodes.isEmpty() ? NotifyOptions.USUAL : new HashSet<>(notifyCodes));
+                notifyCodes.isEmpty() ? NotifyOptions.DEFAULT_CODES : new HashSet<>(notifyCodes));
     }
 
     /** Parses a reason code, ignoring case. */

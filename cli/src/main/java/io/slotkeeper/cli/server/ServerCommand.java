@@ -1,10 +1,10 @@
 package io.slotkeeper.cli.server;
 
 import io.slotkeeper.cli.command.StandardOptions;
-import io.slotkeeper.cli.process.Parts;
+import io.slotkeeper.cli.process.ServerLifecycle;
 import io.slotkeeper.cli.process.ProcessLauncher;
-import io.slotkeeper.cli.process.RunningPart;
-import io.slotkeeper.cli.process.Starting;
+import io.slotkeeper.cli.process.RunningServer;
+import io.slotkeeper.cli.process.StartingServer;
 import io.slotkeeper.commandline.CommandFailure;
 import io.slotkeeper.commandline.ExitCode;
 import io.slotkeeper.commandline.StopSignal;
@@ -34,39 +34,39 @@ abstract class ServerCommand implements Callable<Integer> {
     }
 
     /** Starts the server asynchronously. */
-    abstract Starting start(ProcessLauncher with);
+    abstract StartingServer start(ProcessLauncher serverLauncher);
 
     /** Returns the server's name for messages. */
-    abstract String what();
+    abstract String serverName();
 
     @Override
     public Integer call() {
         Terminal terminal = Terminal.of(spec);
         StopSignal signal = StopSignal.listen();
-        Starting starting = start(launcher);
-        CompletableFuture.anyOf(starting.part().handle((part, failure) -> true), signal.received())
+        StartingServer starting = start(launcher);
+        CompletableFuture.anyOf(starting.server().handle((server, failure) -> true), signal.received())
                 .join();
         if (signal.isStopped()) {
             return stop(starting, terminal, signal);
         }
-        RunningPart part = Parts.await(starting.part(), what(), START_TIMEOUT);
-        terminal.message(what() + " runs; Ctrl-C stops it");
-        CompletableFuture.anyOf(signal.received(), part.ended(), part.dismissed())
+        RunningServer server = ServerLifecycle.awaitStart(starting.server(), serverName(), START_TIMEOUT);
+        terminal.message(serverName() + " runs; Ctrl-C stops it");
+        CompletableFuture.anyOf(signal.received(), server.ended(), server.dismissed())
                 .join();
         if (signal.isStopped()) {
             return stop(starting, terminal, signal);
         }
-        Parts.stop(part, what(), STOP_TIMEOUT).ifPresent(terminal::message);
-        if (part.dismissed().isDone()) {
-            terminal.message(part.dismissed().join());
+        ServerLifecycle.stop(server, serverName(), STOP_TIMEOUT).ifPresent(terminal::message);
+        if (server.dismissed().isDone()) {
+            terminal.message(server.dismissed().join());
             return 0;
         }
-        throw new CommandFailure(ExitCode.FAILED, part.ended().join());
+        throw new CommandFailure(ExitCode.FAILED, server.ended().join());
     }
 
-    private int stop(Starting starting, Terminal terminal, StopSignal signal) {
-        terminal.message(what() + " is stopping");
-        starting.stop(what(), STOP_TIMEOUT).ifPresent(terminal::message);
+    private int stop(StartingServer starting, Terminal terminal, StopSignal signal) {
+        terminal.message(serverName() + " is stopping");
+        starting.stop(serverName(), STOP_TIMEOUT).ifPresent(terminal::message);
         return signal.await().code();
     }
 }

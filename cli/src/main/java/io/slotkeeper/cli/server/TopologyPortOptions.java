@@ -19,7 +19,7 @@ final class TopologyPortOptions {
     @Option(
             names = "--topology-port",
             paramLabel = "PORT",
-            converter = PortConverter.OrOff.class,
+            converter = PortConverter.OrZero.class,
             description =
                     "Port for topology discovery by Redis Cluster and Sentinel clients; 0 disables it."
                         + " Default: 26379, if free.")
@@ -29,7 +29,7 @@ final class TopologyPortOptions {
             names = "--topology-outside-port",
             paramLabel = "PORT",
             defaultValue = "0",
-            converter = PortConverter.OrOff.class,
+            converter = PortConverter.OrZero.class,
             description =
                     "Topology port that returns the nodes' --outside addresses; 0 disables it."
                         + " Default: ${DEFAULT-VALUE}.")
@@ -69,7 +69,7 @@ final class TopologyPortOptions {
                 .filter(text -> !text.equals(NO_PASSWORDS))
                 .map(Path::of);
         passwords.ifPresent(TopologyPortOptions::check);
-        return TopologyOptions.wanted(topologyPort)
+        return TopologyOptions.forPort(topologyPort)
                 .withOutsidePort(topologyOutsidePort)
                 .withAccess(new AccessOptions(
                         topologyPasswords == null ? api.tokens() : Optional.empty(), identity, passwords));

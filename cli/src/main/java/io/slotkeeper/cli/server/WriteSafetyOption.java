@@ -1,6 +1,6 @@
 package io.slotkeeper.cli.server;
 
-import io.slotkeeper.cli.config.ConstantConverter;
+import io.slotkeeper.cli.config.EnumConverter;
 import io.slotkeeper.core.options.WriteSafety;
 import picocli.CommandLine.Option;
 
@@ -24,7 +24,7 @@ public final class WriteSafetyOption {
     }
 
     /** Parses {@code --write-safety}. */
-    static final class Converter extends ConstantConverter<WriteSafety> {
+    static final class Converter extends EnumConverter<WriteSafety> {
         Converter() {
             super(WriteSafety.class, "is not a write safety mode");
         }

@@ -25,14 +25,14 @@ class CertsCommandTest {
         CommandRun made = certs("--for-coordinator=c1=10.0.0.1,c1.example.org", "--for-agent=a1", "--days=30");
         assertThat(made.code()).as(made.err()).isZero();
         assertThat(made.out()).contains("--cluster-cert-file " + files("c1").certificate());
-        String authority = Files.readString(files("c1").authority());
+        String authority = Files.readString(files("c1").ca());
         String first = Files.readString(files("c1").certificate());
-        assertThat(ClusterIdentity.read(files("a1"), ClusterRole.AGENT).end())
+        assertThat(ClusterIdentity.read(files("a1"), ClusterRole.AGENT).expiresAt())
                 .isBetween(
                         Instant.now().plus(Duration.ofDays(29)), Instant.now().plus(Duration.ofDays(31)));
 
         assertThat(certs("--for-coordinator=c1").code()).isZero();
-        assertThat(Files.readString(files("c1").authority())).isEqualTo(authority);
+        assertThat(Files.readString(files("c1").ca())).isEqualTo(authority);
         assertThat(Files.readString(files("c1").certificate())).isNotEqualTo(first);
         ClusterIdentity.read(files("c1"), ClusterRole.COORDINATOR);
     }

@@ -72,7 +72,7 @@ class FollowedOperationTest {
 
     @Test
     void goesOnAfterCtrlC() throws IOException, InterruptedException {
-        assumeThat(Signals.heedingInterrupts()).as("SIGINT is ignored here").isEmpty();
+        assumeThat(Signals.defaultSigintPrefix()).as("SIGINT is ignored here").isEmpty();
         // Else a command that does not heed the signal would end the tests.
         Object before = org.jline.utils.Signals.register("INT", () -> {});
         try (FakeCoordinator coordinator = new FakeCoordinator(RUNNING)) {

@@ -61,7 +61,7 @@ class ViewsTest {
         JsonNode figures = Json.parse(
                 "{\"epoch\":2,\"estimatedLossBytes\":0,\"publishMicros\":8400,"
                         + "\"promoteMicros\":31700,\"detectMicros\":6400,\"commitMicros\":53000,\"tookMillis\":1200,\"nodes\":6}");
-        assertThat(Figures.of(figures))
+        assertThat(EventStats.format(figures))
                 .isEqualTo("detect 6.4 ms, commit 53.0 ms, promote 31.7 ms, publish 8.4 ms, estimated loss 0 B,"
                         + " nodes 6, took 1.2 s");
     }

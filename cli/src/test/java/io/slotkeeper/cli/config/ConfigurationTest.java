@@ -272,9 +272,9 @@ class ConfigurationTest {
         return Files.writeString(file, "-----BEGIN " + kind + "-----\n").toString();
     }
 
-    private static void assertRefused(String why, String... flags) {
+    private static void assertRefused(String reason, String... flags) {
         assertThat(agent(flags).code()).isEqualTo(2);
-        assertThat(agent(flags).err()).contains(why);
+        assertThat(agent(flags).err()).contains(reason);
     }
 
     private static CommandRun agent(String... flags) {

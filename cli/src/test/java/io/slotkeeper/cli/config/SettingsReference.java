@@ -14,13 +14,13 @@ public final class SettingsReference {
             <!-- Generated from the commands: do not edit. Regenerate with
                  ./mvnw -pl cli test -Dtest=SettingsReferenceTest -Dslotkeeper.docs.write=true -->
 
-            Every flag is also a key of the YAML file given by `--config FILE` (or `SLOTKEEPER_CONFIG`) and an environment
-            variable. A flag wins over the environment, the environment over the file, the file over the default. A key that
-            the command does not know, a key given twice or a value of the wrong type is refused with file and line. Lists are
-            written as YAML lists, or separated by commas. Durations are written `500ms`, `3s`, `2m`.
+            Every flag can also be set in the YAML file given by `--config FILE` (or `SLOTKEEPER_CONFIG`), and in the
+            environment: `--http-port` is the key `http-port` and the variable `SLOTKEEPER_HTTP_PORT`. A flag overrides the
+            environment, and the environment overrides the file. An unknown key, a duplicate key or an invalid value is
+            refused with its file and line. Write lists as YAML lists or with commas, and durations as `500ms`, `3s` or `2m`.
 
-            Secrets never stand on a command line: the Redis password comes from `--redis-password-file` or from the
-            environment variable `SLOTKEEPER_REDIS_PASSWORD`.
+            Secrets are never passed on a command line. The Redis password comes from `--redis-password-file` or
+            `SLOTKEEPER_REDIS_PASSWORD`.
 
             ```yaml
             # agent.yaml
@@ -31,24 +31,38 @@ public final class SettingsReference {
             ```
             """;
 
+    /** The flags of every command that talks to a coordinator. The page lists them once. */
+    private static final List<String> CLIENT_FLAGS =
+            List.of("--coordinator", "--api-token-file", "--api-ca-file", "--output");
+
     private SettingsReference() {}
 
     /** The page for a command with all its subcommands. */
     public static String of(CommandLine root) {
         return HEAD
+                + "\n## Client flags\n\nEvery command that talks to a coordinator also takes these flags.\n"
+                + table(settings(root.getSubcommands().get("status").getCommandSpec()))
                 + root.getSubcommands().values().stream()
                         .map(CommandLine::getCommandSpec)
-                        .filter(command -> !command.usageMessage().hidden()
-                                && !settings(command).isEmpty())
+                        .filter(command -> !command.usageMessage().hidden())
                         .map(SettingsReference::section)
                         .collect(Collectors.joining());
     }
 
     private static String section(CommandSpec command) {
+        boolean client = command.optionsMap().keySet().containsAll(CLIENT_FLAGS);
         return "\n## " + command.qualifiedName() + "\n\n"
-                + String.join(" ", command.usageMessage().description()) + "\n\n"
-                + "| flag | key | environment | default | meaning |\n|---|---|---|---|---|\n"
-                + settings(command).stream().map(SettingsReference::row).collect(Collectors.joining());
+                + String.join(" ", command.usageMessage().description()) + "\n"
+                + table(settings(command).stream()
+                        .filter(option -> !client || !CLIENT_FLAGS.contains(option.longestName()))
+                        .toList());
+    }
+
+    private static String table(List<OptionSpec> options) {
+        return options.isEmpty()
+                ? ""
+                : "\n| flag | default | meaning |\n|---|---|---|\n"
+                        + options.stream().map(SettingsReference::row).collect(Collectors.joining());
     }
 
     private static List<OptionSpec> settings(CommandSpec command) {
@@ -60,8 +74,7 @@ public final class SettingsReference {
     private static String row(OptionSpec option) {
         String names =
                 option.arity().max() == 0 ? option.longestName() : option.longestName() + " " + option.paramLabel();
-        return "| `" + names.replace("|", "\\|") + "` | `" + SettingNames.key(option) + "` | `"
-                + SettingNames.variable(option) + "` | " + defaultText(option) + " | " + description(option) + " |\n";
+        return "| `" + names.replace("|", "\\|") + "` | " + defaultText(option) + " | " + description(option) + " |\n";
     }
 
     private static String defaultText(OptionSpec option) {
@@ -74,7 +87,7 @@ public final class SettingsReference {
 
     private static String description(OptionSpec option) {
         return String.join(" ", option.description())
-                .replace(" Default: ${DEFAULT-VALUE}.", "")
+                .replace(" Default: " + option.defaultValue() + ".", "")
                 .replace("|", "\\|")
                 .replace("%%", "%")
                 .replace("%n", " ");

@@ -31,6 +31,6 @@ class SettingsReferenceTest {
         assertThat(NearestName.to("htp-port", java.util.List.of("http-port", "raft-port")))
                 .contains("http-port");
         assertThat(NearestName.to("colour", java.util.List.of("http-port"))).isEmpty();
-        assertThat(NearestName.edits("kitten", "sitting")).isEqualTo(3);
+        assertThat(NearestName.editDistance("kitten", "sitting")).isEqualTo(3);
     }
 }

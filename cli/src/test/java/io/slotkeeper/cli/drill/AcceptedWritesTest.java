@@ -15,22 +15,22 @@ class AcceptedWritesTest {
     @Test
     void timeCountsFromTheLastWriteOfTheOldPrimary() {
         List<Ack> acks = List.of(ack(OLD, 90), ack(OLD, 104), ack(NEW, 130), ack(NEW, 131));
-        assertThat(AcceptedWrites.nanosToAnother(acks, OLD, 100)).isEqualTo(26);
+        assertThat(WriteOutage.nanosUntilNewPrimary(acks, OLD, 100)).isEqualTo(26);
     }
 
     @Test
     void withoutAWriteAfterTheFaultItCountsFromTheLastBefore() {
-        assertThat(AcceptedWrites.nanosToAnother(List.of(ack(OLD, 90), ack(NEW, 130)), OLD, 100))
+        assertThat(WriteOutage.nanosUntilNewPrimary(List.of(ack(OLD, 90), ack(NEW, 130)), OLD, 100))
                 .isEqualTo(40);
-        assertThat(AcceptedWrites.nanosToAnother(List.of(ack(OLD, 90), ack(OLD, 110)), OLD, 100))
+        assertThat(WriteOutage.nanosUntilNewPrimary(List.of(ack(OLD, 90), ack(OLD, 110)), OLD, 100))
                 .isEqualTo(-1);
     }
 
     @Test
     void theLongestGapIsOneThatEndedAfterTheFault() {
         List<Ack> acks = List.of(ack(OLD, 10), ack(OLD, 60), ack(OLD, 98), ack(OLD, 110), ack(OLD, 112));
-        assertThat(AcceptedWrites.longestGap(acks, 100)).isEqualTo(12);
-        assertThat(AcceptedWrites.longestGap(List.of(), 100)).isZero();
+        assertThat(WriteOutage.longestGap(acks, 100)).isEqualTo(12);
+        assertThat(WriteOutage.longestGap(List.of(), 100)).isZero();
     }
 
     @Test

@@ -28,11 +28,11 @@ class ZoneFileTest {
 
     @Test
     void waitsForTheLine() throws Exception {
-        Starting starting = ZoneFile.waitFor(file, LONG, this::start);
+        StartingServer starting = ZoneFile.waitFor(file, LONG, this::start);
         assertThat(started).isNotDone();
         Files.writeString(file, "zone-a\n");
         assertThat(started.get(10, TimeUnit.SECONDS)).isEqualTo("zone-a");
-        assertThat(starting.part().get(10, TimeUnit.SECONDS)).isNotNull();
+        assertThat(starting.server().get(10, TimeUnit.SECONDS)).isNotNull();
     }
 
     @Test
@@ -43,14 +43,14 @@ class ZoneFileTest {
 
     @Test
     void doesNotWaitWhenItIsStopped() throws Exception {
-        Starting starting = ZoneFile.waitFor(file, LONG, this::start);
-        starting.giveUp().run();
+        StartingServer starting = ZoneFile.waitFor(file, LONG, this::start);
+        starting.cancelWait().run();
         assertThat(started.get(10, TimeUnit.SECONDS)).isEmpty();
-        assertThat(starting.part().get(10, TimeUnit.SECONDS)).isNotNull();
+        assertThat(starting.server().get(10, TimeUnit.SECONDS)).isNotNull();
     }
 
-    private Starting start(String zone) {
+    private StartingServer start(String zone) {
         started.complete(zone);
-        return Starting.of(CompletableFuture.completedFuture(() -> CompletableFuture.completedFuture(null)));
+        return StartingServer.of(CompletableFuture.completedFuture(() -> CompletableFuture.completedFuture(null)));
     }
 }

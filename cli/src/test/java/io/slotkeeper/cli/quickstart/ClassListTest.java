@@ -31,7 +31,7 @@ class ClassListTest {
                 "io/slotkeeper/coordinator/Coordinator id: 3",
                 "@lambda-proxy io/slotkeeper/coordinator/Coordinator run ()Ljava/lang/Runnable; ()V"));
 
-        assertThat(rehearsed.ofCoordinators().lines())
+        assertThat(rehearsed.forCoordinators().lines())
                 .containsExactly(
                         "java/lang/Object id: 0",
                         "com/fasterxml/jackson/databind/node/ObjectNode",

@@ -19,7 +19,7 @@ class ClusterRehearsalTest {
         Answer done = new Answer(200, "{}");
         try (FakeCoordinator coordinator =
                 new FakeCoordinator(before, before, refused, before, done, map("second", "first"))) {
-            new ClusterRehearsal(new CoordinatorClient(List.of(URI.create(coordinator.url())))).switchOver();
+            new CdsWorkload(new CoordinatorClient(List.of(URI.create(coordinator.url())))).switchOver();
 
             assertThat(coordinator.requests())
                     .filteredOn(request -> request.startsWith("POST /v1/shards/s1/switchover"))

@@ -25,7 +25,7 @@ final class CoordinatorLink {
 
     private static final String SUBPROTOCOL = "slotkeeper.v1.json";
     private static final String AUTHORIZATION = "Authorization";
-    private static final char DELETE = 0x7f;
+    private static final char ASCII_DEL = 0x7f;
     private static final int UNAUTHORIZED = 401;
     private static final int FORBIDDEN = 403;
     private static final int SERVER_ERROR = 500;
@@ -69,7 +69,7 @@ final class CoordinatorLink {
         URI address = URI.create("ws" + coordinator.toString().substring("http".length()) + "/v1/slots/stream" + query);
         var socket = http.newWebSocketBuilder().subprotocols(SUBPROTOCOL).connectTimeout(timeout);
         token(coordinator).ifPresent(token -> socket.header(AUTHORIZATION, token));
-        answer(coordinator, socket.buildAsync(address, connection));
+        response(coordinator, socket.buildAsync(address, connection));
     }
 
     /** Fetches the coordinator's current slot map. */
@@ -77,12 +77,12 @@ final class CoordinatorLink {
         HttpRequest.Builder request =
                 HttpRequest.newBuilder(URI.create(coordinator + "/v1/slots")).timeout(timeout);
         token(coordinator).ifPresent(token -> request.header(AUTHORIZATION, token));
-        HttpResponse<String> answer = answer(coordinator, http.sendAsync(request.build(), BodyHandlers.ofString()));
-        if (answer.statusCode() != 200) {
-            throw refused(coordinator, answer.statusCode(), null);
+        HttpResponse<String> response = response(coordinator, http.sendAsync(request.build(), BodyHandlers.ofString()));
+        if (response.statusCode() != 200) {
+            throw refused(coordinator, response.statusCode(), null);
         }
         try {
-            return FrameReader.read(answer.body(), coordinators.outside());
+            return FrameReader.read(response.body(), coordinators.outside());
         } catch (IOException e) {
             throw new RefusedException(notSlotkeeper(coordinator, e.getMessage()), e);
         }
@@ -99,7 +99,7 @@ final class CoordinatorLink {
         try {
             Optional<String> token = coordinators.token();
             // Validate the token here, because the JDK would reject the header with a message that contains the token.
-            if (token.filter(text -> text.isEmpty() || !text.chars().allMatch(c -> c > ' ' && c < DELETE))
+            if (token.filter(text -> text.isEmpty() || !text.chars().allMatch(c -> c > ' ' && c < ASCII_DEL))
                     .isPresent()) {
                 String text = "the API token is empty, or contains whitespace or characters that are not printable ASCII";
                 throw new RefusedException(new Trouble(coordinator, Trouble.Kind.TOKEN, text), null);
@@ -111,7 +111,7 @@ final class CoordinatorLink {
         }
     }
 
-    private <T> T answer(URI coordinator, CompletableFuture<T> pending) throws RefusedException, InterruptedException {
+    private <T> T response(URI coordinator, CompletableFuture<T> pending) throws RefusedException, InterruptedException {
         try {
             // The timeout of the JDK's HTTP client covers only the response headers.
             return pending.get(2 * timeout.toMillis(), TimeUnit.MILLISECONDS);
@@ -123,10 +123,10 @@ final class CoordinatorLink {
             String text = "the response did not complete within " + 2 * timeout.toMillis() + " ms";
             throw new RefusedException(new Trouble(coordinator, Trouble.Kind.UNREACHABLE, text), e);
         } catch (ExecutionException e) {
-            if (e.getCause() instanceof WebSocketHandshakeException answered) {
-                throw refused(coordinator, answered.getResponse().statusCode(), e);
+            if (e.getCause() instanceof WebSocketHandshakeException rejected) {
+                throw refused(coordinator, rejected.getResponse().statusCode(), e);
             }
-            String text = Reasons.of(e.getCause());
+            String text = FailureMessages.of(e.getCause());
             throw new RefusedException(new Trouble(coordinator, Trouble.Kind.UNREACHABLE, text), e);
         }
     }

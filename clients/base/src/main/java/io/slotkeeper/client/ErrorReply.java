@@ -9,7 +9,7 @@ public final class ErrorReply {
      * order: the node is fenced or has too few replicas, the cluster is down, the slot is being migrated, the
      * replication link is down, the node is loading its data, and the node has just been demoted.
      */
-    private static final List<String> PASSING =
+    private static final List<String> TRANSIENT_CODES =
             List.of("NOREPLICAS", "CLUSTERDOWN", "TRYAGAIN", "MASTERDOWN", "LOADING", "READONLY");
 
     /** The error for a blocking command whose node was demoted. {@code CLIENT UNBLOCK} produces a different text. */
@@ -39,6 +39,6 @@ public final class ErrorReply {
     public static boolean isPassing(String message) {
         return message != null
                 && (message.startsWith(DEMOTED)
-                        || PASSING.stream().anyMatch(code -> message.equals(code) || message.startsWith(code + " ")));
+                        || TRANSIENT_CODES.stream().anyMatch(code -> message.equals(code) || message.startsWith(code + " ")));
     }
 }

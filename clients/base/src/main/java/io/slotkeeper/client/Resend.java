@@ -65,7 +65,7 @@ public enum Resend {
             "JSON.SET");
 
     /** With one of these options, a second execution has a different effect or a misleading reply. */
-    private static final Set<String> DECISIVE_OPTIONS =
+    private static final Set<String> NON_IDEMPOTENT_OPTIONS =
             Set.of("NX", "XX", "GET", "GT", "LT", "INCR", "IFEQ", "IFNE", "IFDEQ", "IFDNE");
 
     /**
@@ -83,7 +83,7 @@ public enum Resend {
             case REPEATABLE ->
                 readOnly
                         || (REPEATABLE_WRITES.contains(command.toUpperCase(Locale.ROOT))
-                                && DECISIVE_OPTIONS.stream().noneMatch(hasArgument));
+                                && NON_IDEMPOTENT_OPTIONS.stream().noneMatch(hasArgument));
             case EVERYTHING -> true;
         };
     }

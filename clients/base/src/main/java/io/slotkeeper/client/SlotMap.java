@@ -47,11 +47,11 @@ public final class SlotMap {
         Map<String, Shard> all = new LinkedHashMap<>(shards);
         removed.forEach(all::remove);
         changed.forEach(shard -> all.put(shard.id(), shard));
-        boolean moved = !removed.isEmpty() || !changed.stream().allMatch(this::keepsItsSlots);
+        boolean moved = !removed.isEmpty() || !changed.stream().allMatch(this::hasSameSlots);
         return new SlotMap(next, all, moved ? ownersAmong(all.values()) : owners);
     }
 
-    private boolean keepsItsSlots(Shard changed) {
+    private boolean hasSameSlots(Shard changed) {
         Shard before = shards.get(changed.id());
         return before != null && before.slots().equals(changed.slots());
     }
@@ -123,11 +123,11 @@ public final class SlotMap {
         boolean skipped = version != before.version + 1;
         return before.shards.values().stream()
                 .filter(shard -> skipped || !shard.switchingOver())
-                .flatMap(shard -> shard.primary().filter(former -> isSucceeded(shard.id(), former)).stream())
+                .flatMap(shard -> shard.primary().filter(former -> hasSuccessor(shard.id(), former)).stream())
                 .toList();
     }
 
-    private boolean isSucceeded(String shard, Node former) {
+    private boolean hasSuccessor(String shard, Node former) {
         return shard(shard)
                 .flatMap(Shard::primary)
                 .filter(primary -> !primary.id().equals(former.id()))

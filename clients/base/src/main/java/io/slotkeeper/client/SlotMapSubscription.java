@@ -57,7 +57,7 @@ public final class SlotMapSubscription implements AutoCloseable {
             CompletableFuture<SlotMap> waiter = new CompletableFuture<>();
             Consumer<SlotMap> wake = waiter::complete;
             waiters.add(wake);
-            CompletableFuture<Boolean> unused = waiter.handle((found, givenUp) -> waiters.remove(wake));
+            CompletableFuture<Boolean> unused = waiter.handle((found, failure) -> waiters.remove(wake));
             if (next.isDone()) {
                 waiter.complete(next.join());
             }
@@ -71,7 +71,7 @@ public final class SlotMapSubscription implements AutoCloseable {
     }
 
     private SlotMapSubscription(Coordinators coordinators) {
-        this.stream = SlotStream.open(coordinators, -1, new Follower());
+        this.stream = SlotStream.open(coordinators, -1, new StreamListener());
     }
 
     /**
@@ -196,9 +196,9 @@ public final class SlotMapSubscription implements AutoCloseable {
         stream.close();
     }
 
-    private final class Follower implements SlotStream.Listener {
+    private final class StreamListener implements SlotStream.Listener {
         /** The last problem that was logged for each coordinator, so that retries do not repeat the warning. */
-        private final Map<URI, String> said = new ConcurrentHashMap<>();
+        private final Map<URI, String> lastLogged = new ConcurrentHashMap<>();
 
         @Override
         public void frame(SlotFrame frame) {
@@ -223,14 +223,14 @@ public final class SlotMapSubscription implements AutoCloseable {
         @Override
         public void connected(URI coordinator) {
             connected = true;
-            said.remove(coordinator);
+            lastLogged.remove(coordinator);
             LOG.info("Receiving the slot map from coordinator {}.", coordinator);
         }
 
         @Override
         public void trouble(Trouble trouble) {
             connected = false;
-            if (trouble.text().equals(said.put(trouble.coordinator(), trouble.text()))) {
+            if (trouble.text().equals(lastLogged.put(trouble.coordinator(), trouble.text()))) {
                 LOG.debug("Still no slot map from {}", trouble);
             } else {
                 LOG.warn(

@@ -26,10 +26,10 @@ import org.slf4j.LoggerFactory;
  */
 public final class SlotStream implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(SlotStream.class);
-    private static final long FIRST_PAUSE_MILLIS = 100;
-    private static final long LONGEST_PAUSE_MILLIS = 2000;
+    private static final long INITIAL_BACKOFF_MILLIS = 100;
+    private static final long MAX_BACKOFF_MILLIS = 2000;
     /** A connection that lasted this long resets the reconnect backoff. */
-    private static final long STEADY_NANOS = TimeUnit.SECONDS.toNanos(1);
+    private static final long STABLE_CONNECTION_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private final List<URI> coordinators;
     private final boolean outside;
@@ -97,7 +97,7 @@ public final class SlotStream implements AutoCloseable {
     public void doubt() {
         StreamConnection open = current;
         if (open != null) {
-            open.doubt();
+            open.checkLiveness();
         }
     }
 
@@ -115,7 +115,7 @@ public final class SlotStream implements AutoCloseable {
                 strange.run();
                 StreamConnection open = current;
                 if (open != null) {
-                    open.refuse(otherCluster(open.coordinator()));
+                    open.reject(otherCluster(open.coordinator()));
                 }
             }
         }
@@ -135,28 +135,28 @@ public final class SlotStream implements AutoCloseable {
     private void run() {
         int next = 0;
         int failures = 0;
-        int strangers = 0;
+        int otherClusterCount = 0;
         try {
             while (!closed) {
                 URI coordinator = coordinators.get(next);
                 next = (next + 1) % coordinators.size();
-                long begun = System.nanoTime();
+                long startNanos = System.nanoTime();
                 Trouble trouble = follow(coordinator);
                 if (closed) {
                     return;
                 }
                 listener.trouble(trouble);
-                strangers = trouble.kind() == Trouble.Kind.OTHER_CLUSTER ? strangers + 1 : 0;
-                if (strangers == coordinators.size() && !progress.isMeant()) {
+                otherClusterCount = trouble.kind() == Trouble.Kind.OTHER_CLUSTER ? otherClusterCount + 1 : 0;
+                if (otherClusterCount == coordinators.size() && !progress.isAwaitingExpectedCluster()) {
                     // No coordinator knows the old cluster, so it no longer exists.
                     progress.restart();
                     continue;
                 }
-                failures = System.nanoTime() - begun > STEADY_NANOS && trouble.kind() == Trouble.Kind.ENDED
+                failures = System.nanoTime() - startNanos > STABLE_CONNECTION_NANOS && trouble.kind() == Trouble.Kind.ENDED
                         ? 0
                         : failures + 1;
                 if (failures > 0 && failures % coordinators.size() == 0) {
-                    pause(failures / coordinators.size());
+                    backOff(failures / coordinators.size());
                 }
             }
         } catch (InterruptedException e) {
@@ -167,9 +167,9 @@ public final class SlotStream implements AutoCloseable {
 
     /** Reads the stream from one coordinator until it ends, and returns the reason. */
     private Trouble follow(URI coordinator) throws InterruptedException {
-        StreamConnection connection = new StreamConnection(coordinator, this::take);
+        StreamConnection connection = new StreamConnection(coordinator, this::onMessage);
         try {
-            if (progress.knowsNodes() && !progress.sameCluster(link.snapshot(coordinator))) {
+            if (progress.knowsNodes() && !progress.isSameCluster(link.snapshot(coordinator))) {
                 return otherCluster(coordinator);
             }
             progress.connected();
@@ -179,13 +179,13 @@ public final class SlotStream implements AutoCloseable {
             synchronized (progress) {
                 listener.connected(coordinator);
             }
-            FrameRehearsal.play();
+            FrameWarmUp.run();
             return connection.awaitEnd();
         } catch (RefusedException e) {
             return e.trouble();
         } catch (RuntimeException e) {
             // For example, the JDK's HTTP client rejects the address. The other coordinators may still work.
-            return new Trouble(coordinator, Trouble.Kind.UNREACHABLE, Reasons.of(e));
+            return new Trouble(coordinator, Trouble.Kind.UNREACHABLE, FailureMessages.of(e));
         } finally {
             current = null;
             connection.abort();
@@ -197,26 +197,26 @@ public final class SlotStream implements AutoCloseable {
                 coordinator, Trouble.Kind.OTHER_CLUSTER, "its slot map belongs to another cluster: no node in common");
     }
 
-    private void take(StreamConnection from, String text) {
+    private void onMessage(StreamConnection from, String text) {
         synchronized (progress) {
             if (from != current) {
                 return;
             }
             try {
                 SlotFrame frame = FrameReader.read(text, outside);
-                switch (progress.judge(frame)) {
-                    case NEWS -> deliver(frame);
+                switch (progress.advance(frame)) {
+                    case DELIVER -> deliver(frame);
                     case GAP -> {
                         String missing =
                                 "the stream jumped from version " + progress.version() + " to " + frame.version();
                         progress.restart();
-                        from.refuse(new Trouble(from.coordinator(), Trouble.Kind.ENDED, missing));
+                        from.reject(new Trouble(from.coordinator(), Trouble.Kind.ENDED, missing));
                     }
-                    case STRANGE -> from.refuse(otherCluster(from.coordinator()));
+                    case OTHER_CLUSTER -> from.reject(otherCluster(from.coordinator()));
                     case IGNORE -> LOG.debug("Ignored {} frame with version {} from {}", frame.type(), frame.version(), from.coordinator());
                 }
             } catch (IOException e) {
-                from.refuse(CoordinatorLink.notSlotkeeper(from.coordinator(), e.getMessage()));
+                from.reject(CoordinatorLink.notSlotkeeper(from.coordinator(), e.getMessage()));
             }
         }
     }
@@ -229,10 +229,10 @@ public final class SlotStream implements AutoCloseable {
         }
     }
 
-    private static void pause(int rounds) throws InterruptedException {
-        long longest = Math.min(LONGEST_PAUSE_MILLIS, FIRST_PAUSE_MILLIS << Math.min(rounds - 1, 10));
+    private static void backOff(int rounds) throws InterruptedException {
+        long maxMillis = Math.min(MAX_BACKOFF_MILLIS, INITIAL_BACKOFF_MILLIS << Math.min(rounds - 1, 10));
         // Add jitter: thousands of applications lose the same coordinator at once, and should not all reconnect at
         // once.
-        TimeUnit.MILLISECONDS.sleep(ThreadLocalRandom.current().nextLong(longest / 2, longest + 1));
+        TimeUnit.MILLISECONDS.sleep(ThreadLocalRandom.current().nextLong(maxMillis / 2, maxMillis + 1));
     }
 }

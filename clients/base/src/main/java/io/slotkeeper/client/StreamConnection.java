@@ -19,21 +19,21 @@ import java.util.function.BiConsumer;
  */
 final class StreamConnection implements WebSocket.Listener {
     /** The maximum message length, far above the size of a map with 10,000 nodes. */
-    private static final int LONGEST = 64 * 1024 * 1024;
+    private static final int MAX_MESSAGE_CHARS = 64 * 1024 * 1024;
 
-    private static final long PING_NANOS = TimeUnit.SECONDS.toNanos(5);
-    private static final long SILENCE_NANOS = TimeUnit.SECONDS.toNanos(10);
-    private static final long DOUBT_NANOS = TimeUnit.SECONDS.toNanos(1);
+    private static final long PING_AFTER_NANOS = TimeUnit.SECONDS.toNanos(5);
+    private static final long IDLE_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(10);
+    private static final long LIVENESS_CHECK_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private final URI coordinator;
     private final BiConsumer<StreamConnection, String> messages;
-    private final StringBuilder parts = new StringBuilder();
+    private final StringBuilder fragments = new StringBuilder();
     private final BlockingQueue<Optional<Trouble>> signals = new LinkedBlockingQueue<>();
     private volatile WebSocket socket;
-    private volatile long heardAt = System.nanoTime();
+    private volatile long lastReceivedNanos = System.nanoTime();
     private volatile boolean delivering;
-    /** When {@link #doubt} sent its ping; 0 if no such ping is outstanding. */
-    private volatile long doubtedAt;
+    /** When {@link #checkLiveness} sent its ping; 0 if no such ping is outstanding. */
+    private volatile long livenessCheckNanos;
 
     /**
      * Creates a connection that passes complete messages to the callback, one at a time, on threads of the HTTP client.
@@ -56,23 +56,23 @@ final class StreamConnection implements WebSocket.Listener {
             }
             long now = System.nanoTime();
             if (delivering) {
-                heardAt = now;
-            } else if (now - heardAt > SILENCE_NANOS || (doubtedAt != 0 && now - doubtedAt > DOUBT_NANOS)) {
+                lastReceivedNanos = now;
+            } else if (now - lastReceivedNanos > IDLE_TIMEOUT_NANOS || (livenessCheckNanos != 0 && now - livenessCheckNanos > LIVENESS_CHECK_TIMEOUT_NANOS)) {
                 return ended("the coordinator stopped responding");
-            } else if (now - heardAt > PING_NANOS) {
+            } else if (now - lastReceivedNanos > PING_AFTER_NANOS) {
                 ping();
             }
         }
     }
 
     private long pollNanos() {
-        return doubtedAt == 0 ? PING_NANOS / 2 : DOUBT_NANOS / 4;
+        return livenessCheckNanos == 0 ? PING_AFTER_NANOS / 2 : LIVENESS_CHECK_TIMEOUT_NANOS / 4;
     }
 
     /** Pings the coordinator with a short timeout, because an update seems to be missing. */
-    void doubt() {
-        if (doubtedAt == 0) {
-            doubtedAt = Math.max(1, System.nanoTime());
+    void checkLiveness() {
+        if (livenessCheckNanos == 0) {
+            livenessCheckNanos = Math.max(1, System.nanoTime());
             signals.add(Optional.empty());
             ping();
         }
@@ -95,13 +95,13 @@ final class StreamConnection implements WebSocket.Listener {
         }
     }
 
-    private void heard() {
-        heardAt = System.nanoTime();
-        doubtedAt = 0;
+    private void onActivity() {
+        lastReceivedNanos = System.nanoTime();
+        livenessCheckNanos = 0;
     }
 
     /** Ends the connection because the coordinator's frames are unusable. */
-    void refuse(Trouble reason) {
+    void reject(Trouble reason) {
         signals.add(Optional.of(reason));
     }
 
@@ -120,22 +120,22 @@ final class StreamConnection implements WebSocket.Listener {
     @Override
     public void onOpen(WebSocket opened) {
         socket = opened;
-        heard();
+        onActivity();
         opened.request(1);
     }
 
     @Override
     public CompletionStage<?> onText(WebSocket from, CharSequence data, boolean last) {
-        heard();
-        if (parts.length() + data.length() > LONGEST) {
-            end("the coordinator sent a message of more than " + LONGEST + " characters");
+        onActivity();
+        if (fragments.length() + data.length() > MAX_MESSAGE_CHARS) {
+            end("the coordinator sent a message of more than " + MAX_MESSAGE_CHARS + " characters");
             from.abort();
             return null;
         }
-        parts.append(data);
+        fragments.append(data);
         if (last) {
-            String message = parts.toString();
-            parts.setLength(0);
+            String message = fragments.toString();
+            fragments.setLength(0);
             deliver(message);
         }
         from.request(1);
@@ -147,21 +147,21 @@ final class StreamConnection implements WebSocket.Listener {
         try {
             messages.accept(this, message);
         } finally {
-            heard();
+            onActivity();
             delivering = false;
         }
     }
 
     @Override
     public CompletionStage<?> onPing(WebSocket from, ByteBuffer message) {
-        heard();
+        onActivity();
         from.request(1);
         return null;
     }
 
     @Override
     public CompletionStage<?> onPong(WebSocket from, ByteBuffer message) {
-        heard();
+        onActivity();
         from.request(1);
         return null;
     }
@@ -174,6 +174,6 @@ final class StreamConnection implements WebSocket.Listener {
 
     @Override
     public void onError(WebSocket from, Throwable error) {
-        end(Reasons.of(error));
+        end(FailureMessages.of(error));
     }
 }

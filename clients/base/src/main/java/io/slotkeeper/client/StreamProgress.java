@@ -15,20 +15,20 @@ import java.util.Set;
 final class StreamProgress {
     private final Set<String> nodes = new HashSet<>();
     private long version;
-    private boolean fresh = true;
+    private boolean newConnection = true;
     /** Whether the application has named the expected nodes, and no map with any of them has arrived yet. */
-    private boolean meant;
+    private boolean awaitingExpectedCluster;
 
     /** The decision about a frame. */
     enum Verdict {
         /** The frame is the next one and must be delivered. */
-        NEWS,
+        DELIVER,
         /** The frame is a duplicate, or has a type that this library does not know. */
         IGNORE,
         /** Earlier frames are missing, so a snapshot is needed. */
         GAP,
         /** The frame belongs to a different cluster than the application expects. */
-        STRANGE
+        OTHER_CLUSTER
     }
 
     /** Starts after the given version, or with a snapshot if the version is -1. */
@@ -43,7 +43,7 @@ final class StreamProgress {
 
     /** Records that a new connection is starting. */
     synchronized void connected() {
-        fresh = true;
+        newConnection = true;
     }
 
     /** Forgets the position, so that the next connection starts with a snapshot. */
@@ -64,7 +64,7 @@ final class StreamProgress {
         boolean none = nodes.isEmpty();
         restart();
         nodes.addAll(ids);
-        meant = true;
+        awaitingExpectedCluster = true;
         return none;
     }
 
@@ -72,17 +72,17 @@ final class StreamProgress {
      * Returns whether the stream is still waiting for the cluster that the application expects, so that it must not
      * follow a rebuilt one.
      */
-    synchronized boolean isMeant() {
-        return meant;
+    synchronized boolean isAwaitingExpectedCluster() {
+        return awaitingExpectedCluster;
     }
 
     /** Decides about a frame, and advances the position if the frame must be delivered. */
-    synchronized Verdict judge(SlotFrame frame) {
-        if (meant && !(frame.isSnapshot() && sameCluster(frame))) {
-            return Verdict.STRANGE;
+    synchronized Verdict advance(SlotFrame frame) {
+        if (awaitingExpectedCluster && !(frame.isSnapshot() && isSameCluster(frame))) {
+            return Verdict.OTHER_CLUSTER;
         }
-        meant = false;
-        boolean first = fresh;
+        awaitingExpectedCluster = false;
+        boolean first = newConnection;
         if (frame.isSnapshot()) {
             if (!first && frame.version() < version) {
                 return Verdict.IGNORE;
@@ -93,10 +93,10 @@ final class StreamProgress {
         } else if (version < 0 || frame.version() != version + 1) {
             return Verdict.GAP;
         }
-        fresh = false;
+        newConnection = false;
         version = frame.version();
         nodes.addAll(idsOf(frame));
-        return Verdict.NEWS;
+        return Verdict.DELIVER;
     }
 
     /** Returns whether any node IDs are known with which another coordinator's map can be compared. */
@@ -108,7 +108,7 @@ final class StreamProgress {
      * Returns whether a snapshot may belong to the cluster that the stream has been following. One common node is
      * enough.
      */
-    synchronized boolean sameCluster(SlotFrame snapshot) {
+    synchronized boolean isSameCluster(SlotFrame snapshot) {
         List<String> theirs = idsOf(snapshot);
         return nodes.isEmpty() || theirs.stream().anyMatch(nodes::contains);
     }

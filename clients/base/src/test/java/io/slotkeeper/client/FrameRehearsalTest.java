@@ -8,6 +8,6 @@ class FrameRehearsalTest {
 
     @Test
     void theMadeUpChangeIsOneThatTheLibraryTakesIn() {
-        assertThat(FrameRehearsal.play()).isTrue();
+        assertThat(FrameWarmUp.run()).isTrue();
     }
 }

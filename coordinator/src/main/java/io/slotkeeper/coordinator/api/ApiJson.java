@@ -28,7 +28,7 @@ import java.util.Optional;
 public final class ApiJson {
     private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
 
-    private static final List<String> LOAD_FIGURES = List.of(
+    private static final List<String> LOAD_METRICS = List.of(
             NodeLoad.MEMORY_BYTES,
             NodeLoad.MEMORY_LIMIT_BYTES,
             NodeLoad.CLIENTS,
@@ -58,7 +58,7 @@ public final class ApiJson {
         json.put("refusal", status.flatMap(ShardStatus::refusal).orElse(""));
         json.put("maxLagBytes", status.map(ShardStatus::maxLagBytes).orElse(-1L));
         json.put("leaseMillis", status.map(ShardStatus::leaseMillis).orElse(-1L));
-        json.put("silenceMillis", status.map(ShardStatus::silenceMillis).orElse(-1L));
+        json.put("silenceMillis", status.map(ShardStatus::failoverDelayMillis).orElse(-1L));
         ArrayNode findings = json.putArray("findings");
         status.map(ShardStatus::findings)
                 .orElse(List.of())
@@ -82,21 +82,21 @@ public final class ApiJson {
                 .put("lagBytes", status.lagBytes())
                 .put("drained", status.drained());
         json.put(
-                "serverVersion", status.view().map(view -> view.serverVersion()).orElse(null));
-        json.put("offset", status.view().map(view -> view.offset()).orElse(null));
-        json.put("keys", status.view().map(view -> view.keys()).orElse(null));
-        json.put("linkUp", status.view().map(view -> view.linkUp()).orElse(null));
-        Optional<NodeLoad> told = load.of(status.agent());
-        json.set("load", told.map(ApiJson::load).orElse(null));
+                "serverVersion", status.reportedState().map(view -> view.serverVersion()).orElse(null));
+        json.put("offset", status.reportedState().map(view -> view.offset()).orElse(null));
+        json.put("keys", status.reportedState().map(view -> view.keys()).orElse(null));
+        json.put("linkUp", status.reportedState().map(view -> view.linkUp()).orElse(null));
+        Optional<NodeLoad> nodeLoad = load.of(status.agent());
+        json.set("load", nodeLoad.map(ApiJson::load).orElse(null));
         json.put("problem", status.problem().name())
                 .put("problemText", status.problem().text())
                 .put("note", status.note());
         return json;
     }
 
-    private static ObjectNode load(NodeLoad told) {
+    private static ObjectNode load(NodeLoad nodeLoad) {
         ObjectNode json = JSON.objectNode();
-        LOAD_FIGURES.forEach(name -> json.put(name, told.figures().get(name)));
+        LOAD_METRICS.forEach(name -> json.put(name, nodeLoad.stats().get(name)));
         return json;
     }
 
@@ -139,7 +139,7 @@ public final class ApiJson {
         ArrayNode pauses = json.putArray("pauses");
         overview.pauses().forEach(pause -> pauses.addObject()
                 .put("shard", scope(pause.shard()))
-                .put("leftMillis", pause.leftMillis())
+                .put("leftMillis", pause.remainingMillis())
                 .put("reason", pause.reason()));
         json.set("warnings", warnings(overview));
         return json;
@@ -156,11 +156,11 @@ public final class ApiJson {
      * Adds the cluster's warnings, if any, to the response to a request that changes a primary or the owner of slots.
      * The warnings name problems that such a change would expose.
      */
-    static JsonNode warned(JsonNode answer, ClusterOverview before) {
-        if (!before.warnings().isEmpty() && answer instanceof ObjectNode object) {
+    static JsonNode withWarnings(JsonNode response, ClusterOverview before) {
+        if (!before.warnings().isEmpty() && response instanceof ObjectNode object) {
             object.set("warnings", warnings(before));
         }
-        return answer;
+        return response;
     }
 
     /** Describes a history event in the format of {@code /v1/history}. */
@@ -175,11 +175,11 @@ public final class ApiJson {
                 .put("code", entry.code())
                 .put("text", entry.text());
         ObjectNode figures = json.putObject("figures");
-        entry.figures().forEach(figures::put);
+        entry.stats().forEach(figures::put);
         return json;
     }
 
-    static ObjectNode upkept(MaintenanceResult.Done done) {
+    static ObjectNode maintenanceDone(MaintenanceResult.Done done) {
         return JSON.objectNode()
                 .put("shard", scope(done.shard()))
                 .put("node", done.node().map(NodeId::hex).orElse(null))

@@ -64,24 +64,24 @@ final class ClusterEndpoints {
     }
 
     private void node(RoutingContext ctx) {
-        String wanted = ctx.pathParam("id");
-        Responses.json(ctx, operations.overview(), overview -> nodeNamed(wanted, overview));
+        String idOrName = ctx.pathParam("id");
+        Responses.json(ctx, operations.overview(), overview -> findNode(idOrName, overview));
     }
 
-    private JsonNode nodeNamed(String wanted, ClusterOverview overview) {
+    private JsonNode findNode(String idOrName, ClusterOverview overview) {
         return overview.nodes().stream()
-                .filter(status -> isNamed(status, wanted))
+                .filter(status -> isNamed(status, idOrName))
                 .findFirst()
                 .map(status -> ApiJson.node(status, operations.load(), memberStates))
                 .orElseThrow(() -> new ApiException(
                         RefusalCode.UNKNOWN_NODE,
-                        "there is no node or agent '" + wanted + "'; give a 40-digit node ID or an agent name,"
+                        "there is no node or agent '" + idOrName + "'; give a 40-digit node ID or an agent name,"
                                 + " see /v1/nodes"));
     }
 
-    private static boolean isNamed(NodeStatus status, String wanted) {
-        return status.agent().equals(wanted)
-                || status.node().filter(node -> node.id().hex().equals(wanted)).isPresent();
+    private static boolean isNamed(NodeStatus status, String idOrName) {
+        return status.agent().equals(idOrName)
+                || status.node().filter(node -> node.id().hex().equals(idOrName)).isPresent();
     }
 
     private void history(RoutingContext ctx) {

@@ -37,12 +37,12 @@ final class CoordinatorEndpoints {
         Responses.json(ctx, group.list(), all -> {
             ObjectNode json = ApiJson.object();
             ArrayNode coordinators = json.putArray("coordinators");
-            all.forEach(one -> coordinators
+            all.forEach(coordinator -> coordinators
                     .addObject()
-                    .put("id", one.id())
-                    .put("address", one.address())
-                    .put("votes", one.votes())
-                    .put("leads", operations.leader().filter(one.id()::equals).isPresent()));
+                    .put("id", coordinator.id())
+                    .put("address", coordinator.address())
+                    .put("votes", coordinator.votes())
+                    .put("leads", operations.leader().filter(coordinator.id()::equals).isPresent()));
             return json;
         });
     }

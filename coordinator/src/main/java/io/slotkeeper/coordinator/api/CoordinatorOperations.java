@@ -40,7 +40,7 @@ public interface CoordinatorOperations {
     void onOperationEnded(Consumer<Operation> listener);
 
     /** Submits a request to the leader. A follower forwards the request. */
-    <A extends Result> Future<A> ask(Request<A> request);
+    <A extends Result> Future<A> submit(Request<A> request);
 
     /** Returns the ID of this coordinator. */
     String id();

@@ -24,8 +24,8 @@ import java.util.stream.Collectors;
 final class Dashboard {
     private static final String FILES = "/io/slotkeeper/coordinator/dashboard/";
     private static final String PREACT = "/META-INF/resources/webjars/preact/10.24.3/dist/preact.module.js";
-    private static final String ENTRANCE = "/dashboard/enter";
-    private static final int LONGEST_FORM = 4096;
+    private static final String HANDOFF_PATH = "/dashboard/enter";
+    private static final int MAX_FORM_BYTES = 4096;
     private static final Pattern TOKEN = Pattern.compile("[A-Za-z0-9+/=._~-]+");
 
     private static final Map<String, String> TYPES = Map.of(
@@ -72,10 +72,10 @@ final class Dashboard {
      * Mounts the route that accepts a page switching over from another coordinator. This is the only cross-origin
      * request that is allowed, because it changes nothing.
      */
-    void mountEntrance(Router router) {
-        router.post(ENTRANCE)
-                .handler(BodyHandler.create(false).setBodyLimit(LONGEST_FORM))
-                .handler(this::enter);
+    void mountHandoff(Router router) {
+        router.post(HANDOFF_PATH)
+                .handler(BodyHandler.create(false).setBodyLimit(MAX_FORM_BYTES))
+                .handler(this::handleHandoff);
     }
 
     void mount(Router router) {
@@ -85,7 +85,7 @@ final class Dashboard {
 
     /** Mounts the route for the dashboard's data. Like all cluster data, it must be mounted after the token check. */
     void mountState(Router router) {
-        router.get("/dashboard/state").handler(state::answer);
+        router.get("/dashboard/state").handler(state::handle);
     }
 
     /** Serves the page to browsers. Other clients fall through to the plain-text list of paths. */
@@ -98,7 +98,7 @@ final class Dashboard {
         }
     }
 
-    private void enter(RoutingContext ctx) {
+    private void handleHandoff(RoutingContext ctx) {
         String token = ctx.request().getFormAttribute("token");
         String page = files.get("index.html").toString(StandardCharsets.UTF_8);
         if (token != null && TOKEN.matcher(token).matches()) {
@@ -117,7 +117,7 @@ final class Dashboard {
     }
 
     private void send(RoutingContext ctx, String name, Buffer content) {
-        ctx.response().putHeader("Content-Security-Policy", policy());
+        ctx.response().putHeader("Content-Security-Policy", contentSecurityPolicy());
         Responses.send(ctx, 200, TYPES.get(name.substring(name.lastIndexOf('.') + 1)), content);
     }
 
@@ -125,13 +125,13 @@ final class Dashboard {
      * Returns the content security policy: no external or inline resources, and requests only to the coordinators of
      * this group.
      */
-    private String policy() {
-        String others = others();
-        return "default-src 'none'; script-src 'self'; style-src 'self'; connect-src 'self'" + others
-                + "; img-src data:; base-uri 'none'; form-action 'self'" + others + "; frame-ancestors 'none'";
+    private String contentSecurityPolicy() {
+        String coordinatorOrigins = coordinatorOrigins();
+        return "default-src 'none'; script-src 'self'; style-src 'self'; connect-src 'self'" + coordinatorOrigins
+                + "; img-src data:; base-uri 'none'; form-action 'self'" + coordinatorOrigins + "; frame-ancestors 'none'";
     }
 
-    private String others() {
+    private String coordinatorOrigins() {
         return group.members().stream()
                 .flatMap(member -> member.http().stream())
                 .map(http -> " " + scheme + http)

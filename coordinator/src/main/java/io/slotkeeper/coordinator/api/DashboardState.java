@@ -8,7 +8,7 @@ import io.slotkeeper.coordinator.membership.MemberStates;
 import io.slotkeeper.core.overview.ClusterOverview;
 import io.slotkeeper.core.overview.NodeStatus;
 import io.slotkeeper.core.protocol.NodeLoad;
-import io.slotkeeper.core.protocol.NodeView;
+import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.slotkeeper.core.record.HistoryEntry;
 import io.vertx.core.Future;
 import io.vertx.ext.web.RoutingContext;
@@ -29,14 +29,14 @@ import java.util.zip.CRC32C;
  *   <li>Node metrics are always sent, as one array per metric in node order.
  * </ul>
  *
- * <p>All requests within {@link #LASTS_NANOS} share one snapshot, unless the slot map or the history has changed. An
+ * <p>All requests within {@link #CACHE_NANOS} share one snapshot, unless the slot map or the history has changed. An
  * instance is confined to one event loop.
  */
 final class DashboardState {
-    private static final long LASTS_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+    private static final long CACHE_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
     /** The node fields that the digest covers. The other fields change constantly, or only describe values that do. */
-    private static final List<String> OF_NODES = List.of(
+    private static final List<String> NODE_FIELDS = List.of(
             "id",
             "host",
             "port",
@@ -50,7 +50,7 @@ final class DashboardState {
             "serverVersion",
             "note");
 
-    private static final List<String> LOADS = List.of(
+    private static final List<String> LOAD_METRICS = List.of(
             NodeLoad.OPERATIONS_PER_SECOND,
             NodeLoad.MEMORY_BYTES,
             NodeLoad.MEMORY_LIMIT_BYTES,
@@ -59,19 +59,19 @@ final class DashboardState {
             NodeLoad.SLOWEST_ANSWER_MICROS);
 
     /** The shard fields that the digest covers. The dashboard gets the other fields from the slot map stream. */
-    private static final List<String> OF_SHARDS = List.of("id", "refusal", "leaseMillis", "silenceMillis", "findings");
+    private static final List<String> SHARD_FIELDS = List.of("id", "refusal", "leaseMillis", "silenceMillis", "findings");
 
     private final CoordinatorOperations operations;
     private final MembersJson members;
     private final MemberStates memberStates;
     private long version = -1;
     private long entry = -1;
-    private long sinceNanos;
-    private Future<Picture> last = Future.failedFuture("no snapshot has been requested yet");
+    private long cachedAtNanos;
+    private Future<Snapshot> cached = Future.failedFuture("no snapshot has been requested yet");
 
     /** A snapshot of the cluster status, serialized once and shared by all requests. */
-    private record Picture(
-            ClusterOverview overview, String digest, RawValue shards, RawValue nodes, RawValue figures) {}
+    private record Snapshot(
+            ClusterOverview overview, String digest, RawValue shards, RawValue nodes, RawValue metrics) {}
 
     DashboardState(ApiServices services) {
         operations = services.operations();
@@ -79,16 +79,16 @@ final class DashboardState {
         memberStates = services.memberStates();
     }
 
-    void answer(RoutingContext ctx) {
+    void handle(RoutingContext ctx) {
         String known = ctx.queryParams().get("known");
-        Responses.json(ctx, picture(), picture -> {
-            ObjectNode json = members.addTo(ApiJson.summary(operations, picture.overview), ctx);
-            json.put("lastEntry", lastEntry()).put("digest", picture.digest);
-            if (!picture.digest.equals(known)) {
-                json.putRawValue("shards", picture.shards);
-                json.putRawValue("nodes", picture.nodes);
+        Responses.json(ctx, snapshot(), snapshot -> {
+            ObjectNode json = members.addTo(ApiJson.summary(operations, snapshot.overview), ctx);
+            json.put("lastEntry", lastEntry()).put("digest", snapshot.digest);
+            if (!snapshot.digest.equals(known)) {
+                json.putRawValue("shards", snapshot.shards);
+                json.putRawValue("nodes", snapshot.nodes);
             }
-            json.putRawValue("figures", picture.figures);
+            json.putRawValue("figures", snapshot.metrics);
             return json;
         });
     }
@@ -102,46 +102,46 @@ final class DashboardState {
         return history.isEmpty() ? 0 : history.get(history.size() - 1).sequence();
     }
 
-    private Future<Picture> picture() {
+    private Future<Snapshot> snapshot() {
         long now = System.nanoTime();
         long versionNow = operations.state().map().version();
         long entryNow = lastEntry();
-        boolean lasts = version == versionNow && entry == entryNow && now - sinceNanos < LASTS_NANOS && !last.failed();
-        if (!lasts) {
+        boolean cacheValid = version == versionNow && entry == entryNow && now - cachedAtNanos < CACHE_NANOS && !cached.failed();
+        if (!cacheValid) {
             version = versionNow;
             entry = entryNow;
-            sinceNanos = now;
-            last = operations.overview().map(this::draw);
+            cachedAtNanos = now;
+            cached = operations.overview().map(this::buildSnapshot);
         }
-        return last;
+        return cached;
     }
 
-    private Picture draw(ClusterOverview overview) {
+    private Snapshot buildSnapshot(ClusterOverview overview) {
         ArrayNode nodes = ApiJson.nodes(overview.nodes(), operations.load(), memberStates);
-        nodes.forEach(node -> ((ObjectNode) node).retain(OF_NODES));
+        nodes.forEach(node -> ((ObjectNode) node).retain(NODE_FIELDS));
         ArrayNode shards = ApiJson.shards(operations.state(), overview);
-        shards.forEach(shard -> ((ObjectNode) shard).retain(OF_SHARDS));
+        shards.forEach(shard -> ((ObjectNode) shard).retain(SHARD_FIELDS));
         String shardsText = text(shards);
         String nodesText = text(nodes);
         CRC32C digest = new CRC32C();
         digest.update(shardsText.getBytes(StandardCharsets.UTF_8));
         digest.update(nodesText.getBytes(StandardCharsets.UTF_8));
-        return new Picture(
+        return new Snapshot(
                 overview,
                 Long.toHexString(digest.getValue()) + "-" + (shardsText.length() + nodesText.length()),
                 new RawValue(shardsText),
                 new RawValue(nodesText),
-                new RawValue(text(figures(overview.nodes()))));
+                new RawValue(text(metrics(overview.nodes()))));
     }
 
-    private ObjectNode figures(List<NodeStatus> nodes) {
+    private ObjectNode metrics(List<NodeStatus> nodes) {
         ObjectNode json = ApiJson.object();
-        column(json, "keys", nodes, node -> node.view().map(NodeView::keys).orElse(-1L));
+        column(json, "keys", nodes, node -> node.reportedState().map(ReportedNodeState::keys).orElse(-1L));
         column(json, "lagBytes", nodes, NodeStatus::lagBytes);
         List<Optional<NodeLoad>> loads =
                 nodes.stream().map(node -> operations.load().of(node.agent())).toList();
-        for (String name : LOADS) {
-            column(json, name, loads, load -> load.map(told -> told.figures().get(name))
+        for (String name : LOAD_METRICS) {
+            column(json, name, loads, load -> load.map(nodeLoad -> nodeLoad.stats().get(name))
                     .orElse(-1L));
         }
         return json;

@@ -40,7 +40,7 @@ record DeclarationEndpoints(CoordinatorOperations operations) {
     }
 
     private void declare(RoutingContext ctx, boolean dryRun) {
-        Responses.json(ctx, operations.ask(request(JsonBody.bytesOf(ctx), dryRun)), MaintenanceEndpoints::reply);
+        Responses.json(ctx, operations.submit(request(JsonBody.bytesOf(ctx), dryRun)), MaintenanceEndpoints::reply);
     }
 
     private void show(RoutingContext ctx) {

@@ -23,7 +23,7 @@ record DrillEndpoints(CoordinatorOperations operations) {
 
     private void drill(RoutingContext ctx) {
         DrillRequest request = request(JsonBody.read(JsonBody.bytesOf(ctx), FIELDS));
-        Responses.json(ctx, operations.ask(request), DrillEndpoints::reply);
+        Responses.json(ctx, operations.submit(request), DrillEndpoints::reply);
     }
 
     private static DrillRequest request(JsonNode json) {
@@ -75,7 +75,7 @@ record DrillEndpoints(CoordinatorOperations operations) {
     }
 
     private static JsonNode reply(DrillResult result) {
-        if (result instanceof DrillResult.Begun begun) {
+        if (result instanceof DrillResult.Started begun) {
             return ApiJson.object()
                     .put("fault", name(begun.fault()))
                     .put("text", begun.text())

@@ -3,8 +3,8 @@ package io.slotkeeper.coordinator.api;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.slotkeeper.coordinator.publish.SlotMapPublisher;
 import io.slotkeeper.core.record.ElectionKind;
-import io.slotkeeper.core.request.CustodyRequest;
-import io.slotkeeper.core.request.CustodyWish;
+import io.slotkeeper.core.request.ManagementRequest;
+import io.slotkeeper.core.request.ManagementAction;
 import io.slotkeeper.core.request.MaintenanceRequest;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
@@ -76,7 +76,7 @@ public final class EventBusApi {
     }
 
     /** Returns whether a request changes the cluster, judged by its {@code address} and {@code body}. */
-    static boolean changes(JsonObject request) {
+    static boolean isMutating(JsonObject request) {
         String address = request.getString("address", "");
         Object body = request.getValue("body");
         boolean lists =
@@ -92,9 +92,9 @@ public final class EventBusApi {
         answer(RESUME, body -> maintain(MaintenanceBody.resume(body)));
         answer(DRAIN, body -> maintain(MaintenanceBody.drain(body)));
         answer(OPERATIONS, this::operate);
-        answer(OBSERVE, body -> manage(CustodyWish.OBSERVE, body));
-        answer(ADOPT, body -> manage(CustodyWish.ADOPT, body));
-        answer(RELEASE, body -> manage(CustodyWish.RELEASE, body));
+        answer(OBSERVE, body -> manage(ManagementAction.OBSERVE, body));
+        answer(ADOPT, body -> manage(ManagementAction.ADOPT, body));
+        answer(RELEASE, body -> manage(ManagementAction.RELEASE, body));
         consume(SLOTS_GET, message -> message.reply(publisher.snapshot().toJson()));
         progress.start();
         return Future.all(consumers.stream().map(MessageConsumer::completion).toList())
@@ -115,22 +115,22 @@ public final class EventBusApi {
     }
 
     private Future<JsonNode> promote(ElectionKind kind, byte[] body) {
-        return operations.ask(PromotionBody.ofBus(kind, body)).map(PromotionEndpoints::reply);
+        return operations.submit(PromotionBody.ofBus(kind, body)).map(PromotionEndpoints::reply);
     }
 
     private Future<JsonNode> maintain(MaintenanceRequest request) {
-        return operations.ask(request).map(MaintenanceEndpoints::reply);
+        return operations.submit(request).map(MaintenanceEndpoints::reply);
     }
 
-    private Future<JsonNode> manage(CustodyWish action, byte[] body) {
-        CustodyRequest request = CustodyEndpoints.read(action, body);
-        return operations.ask(request).map(result -> CustodyEndpoints.reply(request, result));
+    private Future<JsonNode> manage(ManagementAction action, byte[] body) {
+        ManagementRequest request = ManagementEndpoints.read(action, body);
+        return operations.submit(request).map(result -> ManagementEndpoints.reply(request, result));
     }
 
     private Future<JsonNode> operate(byte[] body) {
         return OperationBody.ofBus(body)
-                .map(wanted -> operations
-                        .ask(wanted)
+                .map(request -> operations
+                        .submit(request)
                         .map(result -> OperationJson.reply(operations.state().operations(), result)))
                 .orElseGet(() -> operations
                         .liveProgress()

@@ -16,7 +16,7 @@ final class HttpAccess {
     private static final Set<String> PUBLIC = Set.of("/health/live", "/health/ready");
 
     private static final String TOKEN_PROTOCOL = "slotkeeper.token.";
-    private static final String MAY_CHANGE = "slotkeeper.may-change";
+    private static final String IS_ADMIN = "slotkeeper.may-change";
 
     private final Access access;
 
@@ -28,15 +28,15 @@ final class HttpAccess {
         boolean reads = ctx.request().method().equals(HttpMethod.GET)
                 || ctx.request().method().equals(HttpMethod.HEAD);
         if (!reads || !PUBLIC.contains(ctx.request().path())) {
-            demand(ctx, reads ? Role.READ : Role.ADMIN);
+            requireRole(ctx, reads ? Role.READ : Role.ADMIN);
         }
-        ctx.put(MAY_CHANGE, access.check(authorization(ctx), Role.ADMIN) == Access.Verdict.ALLOWED);
+        ctx.put(IS_ADMIN, access.check(authorization(ctx), Role.ADMIN) == Access.Verdict.ALLOWED);
         ctx.next();
     }
 
     /** Returns whether the caller also has admin rights. */
-    static boolean mayChange(RoutingContext ctx) {
-        return ctx.get(MAY_CHANGE, false);
+    static boolean isAdmin(RoutingContext ctx) {
+        return ctx.get(IS_ADMIN, false);
     }
 
     /**
@@ -57,21 +57,21 @@ final class HttpAccess {
         try {
             return Optional.of(
                     "Bearer " + new String(Base64.getUrlDecoder().decode(token), StandardCharsets.ISO_8859_1));
-        } catch (IllegalArgumentException noBase64) {
+        } catch (IllegalArgumentException notBase64) {
             return Optional.empty();
         }
     }
 
-    private void demand(RoutingContext ctx, Role role) {
+    private void requireRole(RoutingContext ctx, Role role) {
         switch (access.check(authorization(ctx), role)) {
             case ALLOWED -> {}
-            case UNKNOWN -> {
+            case UNAUTHENTICATED -> {
                 ctx.response().putHeader("WWW-Authenticate", "Bearer realm=\"slotkeeper\"");
                 throw new ApiException(
                         ProblemCode.TOKEN_REQUIRED,
                         "this coordinator requires a valid API token; pass a file that contains one with --api-token-file, or" + " send it as `Authorization: Bearer TOKEN`");
             }
-            case NOT_ENOUGH ->
+            case FORBIDDEN ->
                 throw new ApiException(
                         ProblemCode.ADMIN_TOKEN_REQUIRED,
                         "this token is read-only; changes require a token that is marked `admin`");

@@ -31,7 +31,7 @@ final class HttpRoutes {
                         new CoordinatorEndpoints(services).endpoints(),
                         new PromotionEndpoints(operations).endpoints(),
                         new OperationEndpoints(operations).endpoints(),
-                        new CustodyEndpoints(operations).endpoints(),
+                        new ManagementEndpoints(operations).endpoints(),
                         new PlacementEndpoints(operations).endpoints(),
                         new MaintenanceEndpoints(operations).endpoints(),
                         new DeclarationEndpoints(operations).endpoints(),
@@ -44,8 +44,8 @@ final class HttpRoutes {
     static Router router(Vertx vertx, ApiServices services, List<RestOperation> endpoints) {
         Router router = Router.router(vertx);
         Dashboard dashboard = new Dashboard(services);
-        router.route().handler(Responses::secure).handler(HttpRoutes::checkEscapes);
-        dashboard.mountEntrance(router);
+        router.route().handler(Responses::addSecurityHeaders).handler(HttpRoutes::checkEscapes);
+        dashboard.mountHandoff(router);
         router.route().handler(HttpRoutes::refuseOtherOrigins);
         dashboard.mount(router);
         router.route().handler(new HttpAccess(services.access())::check);
@@ -71,9 +71,9 @@ final class HttpRoutes {
      * {@code /health/live?serving} is refused like every other path, because a rolling restart uses it to decide when
      * to continue with the next coordinator.
      */
-    static Router waiting(Vertx vertx, Supplier<String> waitingFor) {
+    static Router waitingRouter(Vertx vertx, Supplier<String> waitingFor) {
         Router router = Router.router(vertx);
-        router.route().handler(Responses::secure);
+        router.route().handler(Responses::addSecurityHeaders);
         router.get("/health/live").handler(ctx -> {
             if (ctx.queryParams().contains("serving")) {
                 ctx.next();
@@ -106,7 +106,7 @@ final class HttpRoutes {
      */
     private static void refuseOtherOrigins(RoutingContext ctx) {
         String origin = ctx.request().getHeader("Origin");
-        if (origin != null && !isSame(origin, ctx.request().getHeader("Host"))) {
+        if (origin != null && !isSameOrigin(origin, ctx.request().getHeader("Host"))) {
             throw new ApiException(
                     ProblemCode.CROSS_ORIGIN,
                     "cross-origin requests are not allowed; use the coordinator's own dashboard, or call the API" + " without a browser");
@@ -114,7 +114,7 @@ final class HttpRoutes {
         ctx.next();
     }
 
-    private static boolean isSame(String origin, String host) {
+    private static boolean isSameOrigin(String origin, String host) {
         try {
             return host != null && host.equals(URI.create(origin).getRawAuthority());
         } catch (IllegalArgumentException unparseable) {

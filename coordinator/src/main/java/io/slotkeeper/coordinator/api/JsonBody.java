@@ -54,13 +54,13 @@ final class JsonBody {
         try {
             return JsonText.read(body);
         } catch (JsonProcessingException e) {
-            String where = e.getLocation() == null
+            String location = e.getLocation() == null
                     ? ""
                     : " at line " + e.getLocation().getLineNr() + ", column "
                             + e.getLocation().getColumnNr();
             // Cut off the parser's own location suffix, which would repeat or obscure the location above.
-            String why = e.getOriginalMessage().split(" \\(start marker at", 2)[0];
-            throw new ApiException(ProblemCode.MALFORMED_JSON, "the body is not JSON" + where + ": " + why);
+            String reason = e.getOriginalMessage().split(" \\(start marker at", 2)[0];
+            throw new ApiException(ProblemCode.MALFORMED_JSON, "the body is not JSON" + location + ": " + reason);
         } catch (IOException e) {
             throw new ApiException(ProblemCode.MALFORMED_JSON, "the body is not JSON in UTF-8: " + e.getMessage());
         }
@@ -95,8 +95,8 @@ final class JsonBody {
     }
 
     /** Returns a field in milliseconds, or the default. The caller must check the range. */
-    static long millis(JsonNode json, String field, long otherwise, String range) {
-        return number(json, field, range + " milliseconds").orElse(otherwise);
+    static long millis(JsonNode json, String field, long defaultMillis, String range) {
+        return number(json, field, range + " milliseconds").orElse(defaultMillis);
     }
 
     /** Returns an integer field, if present. {@code rule} describes the valid values for the error message. */

@@ -15,32 +15,32 @@ record MaintenanceEndpoints(CoordinatorOperations operations) {
                         "/v1/pause",
                         ctx -> Responses.json(
                                 ctx,
-                                operations.ask(MaintenanceBody.pause(JsonBody.bytesOf(ctx))),
+                                operations.submit(MaintenanceBody.pause(JsonBody.bytesOf(ctx))),
                                 MaintenanceEndpoints::reply)),
                 RestOperation.post(
                         "/v1/resume",
                         ctx -> Responses.json(
                                 ctx,
-                                operations.ask(MaintenanceBody.resume(JsonBody.bytesOf(ctx))),
+                                operations.submit(MaintenanceBody.resume(JsonBody.bytesOf(ctx))),
                                 MaintenanceEndpoints::reply)),
                 RestOperation.post(
                         "/v1/shards/{id}/reassign",
                         ctx -> Responses.json(
                                 ctx,
-                                operations.ask(MaintenanceBody.reassign(ctx.pathParam("id"), JsonBody.bytesOf(ctx))),
+                                operations.submit(MaintenanceBody.reassign(ctx.pathParam("id"), JsonBody.bytesOf(ctx))),
                                 MaintenanceEndpoints::reply)),
                 RestOperation.post(
                         "/v1/nodes/{id}/drain",
                         ctx -> Responses.json(
                                 ctx,
-                                operations.ask(MaintenanceBody.drain(ctx.pathParam("id"), JsonBody.bytesOf(ctx))),
+                                operations.submit(MaintenanceBody.drain(ctx.pathParam("id"), JsonBody.bytesOf(ctx))),
                                 MaintenanceEndpoints::reply)));
     }
 
     /** Converts a result to the response body, or throws {@link ApiException} for a refusal. */
     static JsonNode reply(MaintenanceResult result) {
         if (result instanceof MaintenanceResult.Done done) {
-            return ApiJson.upkept(done);
+            return ApiJson.maintenanceDone(done);
         }
         throw new ApiException((Result.Refused) result);
     }

@@ -2,7 +2,7 @@ package io.slotkeeper.coordinator.api;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.slotkeeper.coordinator.group.Absence;
+import io.slotkeeper.coordinator.group.MissingCoordinators;
 import io.slotkeeper.coordinator.group.GroupView;
 import io.vertx.ext.web.RoutingContext;
 
@@ -17,24 +17,24 @@ final class MembersJson {
     }
 
     ObjectNode addTo(ObjectNode status, RoutingContext ctx) {
-        status.put("access", HttpAccess.mayChange(ctx) ? "admin" : "read");
+        status.put("access", HttpAccess.isAdmin(ctx) ? "admin" : "read");
         ArrayNode coordinators = status.putArray("coordinators");
         group.members().forEach(member -> coordinators
                 .addObject()
                 .put("id", member.id())
                 .put("present", member.present())
                 .put("url", member.http().map(http -> scheme + http).orElse(null)));
-        group.absence().ifPresent(absence -> tell(absence, status));
+        group.missingCoordinators().ifPresent(missing -> addMissing(missing, status));
         return status;
     }
 
-    private static void tell(Absence absence, ObjectNode status) {
+    private static void addMissing(MissingCoordinators missing, ObjectNode status) {
         String text = status.path("text").asText();
-        if (absence.decisive()) {
+        if (missing.quorumLost()) {
             // Without a quorum, the last known leader can no longer be the leader.
-            status.put("phase", "degraded").putNull("leader").put("text", absence.text() + " " + text);
+            status.put("phase", "degraded").putNull("leader").put("text", missing.text() + " " + text);
         } else {
-            status.put("text", text + " " + absence.text());
+            status.put("text", text + " " + missing.text());
         }
     }
 }

@@ -34,9 +34,9 @@ final class OperationBody {
             "bigKeys",
             "dryRun");
     private static final OperationKind[] KINDS = Arrays.stream(OperationKind.values())
-            .filter(OperationKind::isByRequest)
+            .filter(OperationKind::isRequestable)
             .toArray(OperationKind[]::new);
-    private static final Set<String> STEER_FIELDS = Set.of("id", "action", "keysPerSecond");
+    private static final Set<String> CONTROL_FIELDS = Set.of("id", "action", "keysPerSecond");
     private static final Set<String> THROTTLE_FIELDS = Set.of("keysPerSecond");
     private static final String START_EXAMPLE = "{\"kind\":\"move\",\"slots\":\"0-99\",\"shard\":\"s2\"}";
 
@@ -59,12 +59,12 @@ final class OperationBody {
      */
     static Optional<OperationRequest> ofBus(byte[] body) {
         Set<String> all = new TreeSet<>(START_FIELDS);
-        all.addAll(STEER_FIELDS);
+        all.addAll(CONTROL_FIELDS);
         JsonNode json = JsonBody.read(body, all);
         if (json.isEmpty()) {
             return Optional.empty();
         }
-        return Optional.of(json.has("action") ? steer(JsonBody.read(body, STEER_FIELDS)) : start(body));
+        return Optional.of(json.has("action") ? control(JsonBody.read(body, CONTROL_FIELDS)) : start(body));
     }
 
     private static OperationRequest.Start start(JsonNode json) {
@@ -73,9 +73,9 @@ final class OperationBody {
                         ProblemCode.INVALID_REQUEST, "field kind is missing; send e.g. " + START_EXAMPLE));
         Optional<String> shard = JsonBody.text(json, "shard");
         Optional<String> slots = JsonBody.text(json, "slots");
-        boolean ofShard =
+        boolean needsShard =
                 kind == OperationKind.MOVE || kind == OperationKind.DRAIN_SHARD || kind == OperationKind.REMOVE_SHARD;
-        require("shard", shard.isPresent(), ofShard || (kind == OperationKind.ADD_REPLICA && shard.isPresent()), kind);
+        require("shard", shard.isPresent(), needsShard || (kind == OperationKind.ADD_REPLICA && shard.isPresent()), kind);
         require("slots", slots.isPresent(), kind == OperationKind.MOVE, kind);
         try {
             return new OperationRequest.Start(
@@ -109,12 +109,12 @@ final class OperationBody {
         return nodes;
     }
 
-    private static void require(String field, boolean given, boolean wanted, OperationKind kind) {
-        if (given != wanted) {
+    private static void require(String field, boolean given, boolean required, OperationKind kind) {
+        if (given != required) {
             throw new ApiException(
                     ProblemCode.INVALID_REQUEST,
                     "field " + field + " is " + (given ? "given" : "missing") + ", but kind " + kind.label()
-                            + (wanted ? " needs it" : " does not use it; omit it"));
+                            + (required ? " needs it" : " does not use it; omit it"));
         }
     }
 
@@ -148,14 +148,14 @@ final class OperationBody {
         return weights;
     }
 
-    private static OperationRequest.Steer steer(JsonNode json) {
+    private static OperationRequest.Control control(JsonNode json) {
         long id = JsonBody.number(json, "id", "the ID of an operation")
                 .orElseThrow(() -> new ApiException(
                         ProblemCode.INVALID_REQUEST, "field id is missing; specify an ID from the list of operations"));
         Action action = choice(json, "action", Action.values(), a -> a.name().toLowerCase(Locale.ROOT))
                 .orElseThrow(() -> new ApiException(
                         ProblemCode.INVALID_REQUEST, "field action is missing; specify pause, resume, throttle or abort"));
-        return steer(id, action, json);
+        return control(id, action, json);
     }
 
     /**
@@ -163,11 +163,11 @@ final class OperationBody {
      *
      * @throws ApiException if the body is invalid
      */
-    static OperationRequest.Steer steer(long id, Action action, byte[] body) {
-        return steer(id, action, JsonBody.read(body, action == Action.THROTTLE ? THROTTLE_FIELDS : Set.of()));
+    static OperationRequest.Control control(long id, Action action, byte[] body) {
+        return control(id, action, JsonBody.read(body, action == Action.THROTTLE ? THROTTLE_FIELDS : Set.of()));
     }
 
-    private static OperationRequest.Steer steer(long id, Action action, JsonNode json) {
+    private static OperationRequest.Control control(long id, Action action, JsonNode json) {
         var keys = JsonBody.number(json, "keysPerSecond", "1 or more, or 0 for no throttle");
         if (keys.isPresent() != (action == Action.THROTTLE)) {
             throw new ApiException(
@@ -176,7 +176,7 @@ final class OperationBody {
                             + (keys.isPresent() ? "given" : "missing"));
         }
         try {
-            return new OperationRequest.Steer(id, action, keys.orElse(0));
+            return new OperationRequest.Control(id, action, keys.orElse(0));
         } catch (IllegalArgumentException e) {
             throw new ApiException(ProblemCode.INVALID_REQUEST, e.getMessage());
         }

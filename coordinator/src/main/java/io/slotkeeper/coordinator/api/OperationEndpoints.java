@@ -19,10 +19,10 @@ record OperationEndpoints(CoordinatorOperations operations) {
                                 live -> OperationJson.list(operations.state().operations(), live))),
                 RestOperation.post("/v1/operations", this::start),
                 RestOperation.get("/v1/operations/{id}", this::show),
-                RestOperation.delete("/v1/operations/{id}", ctx -> steer(ctx, Action.ABORT)),
-                RestOperation.post("/v1/operations/{id}/pause", ctx -> steer(ctx, Action.PAUSE)),
-                RestOperation.post("/v1/operations/{id}/resume", ctx -> steer(ctx, Action.RESUME)),
-                RestOperation.post("/v1/operations/{id}/throttle", ctx -> steer(ctx, Action.THROTTLE)));
+                RestOperation.delete("/v1/operations/{id}", ctx -> control(ctx, Action.ABORT)),
+                RestOperation.post("/v1/operations/{id}/pause", ctx -> control(ctx, Action.PAUSE)),
+                RestOperation.post("/v1/operations/{id}/resume", ctx -> control(ctx, Action.RESUME)),
+                RestOperation.post("/v1/operations/{id}/throttle", ctx -> control(ctx, Action.THROTTLE)));
     }
 
     private void show(RoutingContext ctx) {
@@ -41,21 +41,21 @@ record OperationEndpoints(CoordinatorOperations operations) {
         Responses.json(
                 ctx,
                 operations.overview().compose(before -> operations
-                        .ask(request)
-                        .map(result -> ApiJson.warned(
+                        .submit(request)
+                        .map(result -> ApiJson.withWarnings(
                                 OperationJson.reply(operations.state().operations(), result), before))),
                 answer -> answer);
     }
 
-    private void steer(RoutingContext ctx, Action action) {
+    private void control(RoutingContext ctx, Action action) {
         byte[] body = ctx.body() == null ? new byte[0] : JsonBody.bytesOf(ctx);
-        operate(ctx, OperationBody.steer(id(ctx), action, body));
+        operate(ctx, OperationBody.control(id(ctx), action, body));
     }
 
     private void operate(RoutingContext ctx, OperationRequest request) {
         Responses.json(
                 ctx,
-                operations.ask(request),
+                operations.submit(request),
                 result -> OperationJson.reply(operations.state().operations(), result));
     }
 

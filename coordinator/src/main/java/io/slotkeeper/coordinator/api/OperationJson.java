@@ -7,14 +7,14 @@ import io.slotkeeper.coordinator.publish.FrameEncoder;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.map.SlotMove;
 import io.slotkeeper.core.operation.MoveJournal;
-import io.slotkeeper.core.operation.MoveWindow;
+import io.slotkeeper.core.operation.SlotBatch;
 import io.slotkeeper.core.operation.Operation;
 import io.slotkeeper.core.operation.OperationPlan;
 import io.slotkeeper.core.operation.OperationState;
 import io.slotkeeper.core.operation.Operations;
 import io.slotkeeper.core.overview.LiveProgress;
 import io.slotkeeper.core.protocol.MoveProblem;
-import io.slotkeeper.core.protocol.ScanFigures;
+import io.slotkeeper.core.protocol.ScanStats;
 import io.slotkeeper.core.request.OperationResult;
 import io.slotkeeper.core.request.Result;
 import io.slotkeeper.core.slot.SlotSet;
@@ -42,7 +42,7 @@ final class OperationJson {
      * @param live the progress of the running operation, if there is one
      */
     static ObjectNode operation(Operations all, Operation operation, Optional<LiveProgress> live) {
-        Optional<LiveProgress> its = live.filter(l -> l.operation() == operation.id());
+        Optional<LiveProgress> ownProgress = live.filter(l -> l.operation() == operation.id());
         MoveJournal journal = operation.journal();
         ObjectNode json = ApiJson.object()
                 .put("id", operation.id())
@@ -54,47 +54,47 @@ final class OperationJson {
         json.put(
                 "waitingFor",
                 operation.state() == OperationState.QUEUED
-                        ? all.obstacle(operation)
-                        : its.map(LiveProgress::waitingFor).orElse(""));
+                        ? all.waitReason(operation)
+                        : ownProgress.map(LiveProgress::waitingFor).orElse(""));
         json.put("shard", operation.plan().shard());
         json.put("startedAt", Instant.ofEpochMilli(operation.startedAtMillis()).toString())
-                .put("endedAt", ended(operation))
+                .put("endedAt", endedAt(operation))
                 .put("keysPerSecond", operation.settings().keysPerSecond())
                 .put("bigKeyBytes", operation.settings().bigKeyBytes())
                 .put("bigKeys", operation.settings().bigKeys().label());
-        int open = journal.windows().stream()
-                .filter(MoveWindow::isOpen)
+        int open = journal.batches().stream()
+                .filter(SlotBatch::isOpen)
                 .mapToInt(w -> w.move().slots().size())
                 .sum();
         // After replanning, the plan no longer includes the slots that have already been migrated.
-        int known = journal.progress().slotsDone() + journal.progress().slotsSkipped() + open + journal.slotsWaiting();
+        int known = journal.progress().slotsDone() + journal.progress().slotsSkipped() + open + journal.pendingSlotCount();
         json.putObject("progress")
                 .put("slots", Math.max(operation.plan().slots().size(), known))
                 .put("slotsDone", journal.progress().slotsDone())
                 .put("slotsOpen", open)
-                .put("slotsWaiting", journal.slotsWaiting())
+                .put("slotsWaiting", journal.pendingSlotCount())
                 .put("slotsSkipped", journal.progress().slotsSkipped())
                 .put(
                         "keys",
-                        its.map(LiveProgress::keys).orElse(journal.progress().keys()))
+                        ownProgress.map(LiveProgress::keys).orElse(journal.progress().keys()))
                 .put(
                         "bytes",
-                        its.map(LiveProgress::bytes).orElse(journal.progress().bytes()))
+                        ownProgress.map(LiveProgress::bytes).orElse(journal.progress().bytes()))
                 .put(
                         "keysTotal",
-                        its.map(LiveProgress::keysTotal)
+                        ownProgress.map(LiveProgress::keysTotal)
                                 .orElse(journal.progress().keys()))
-                .put("keysPerSecond", its.map(LiveProgress::keysPerSecond).orElse(0L))
-                .put("bytesPerSecond", its.map(LiveProgress::bytesPerSecond).orElse(0L))
+                .put("keysPerSecond", ownProgress.map(LiveProgress::keysPerSecond).orElse(0L))
+                .put("bytesPerSecond", ownProgress.map(LiveProgress::bytesPerSecond).orElse(0L))
                 .put(
                         "etaMillis",
-                        its.map(LiveProgress::etaMillis).filter(eta -> eta >= 0).orElse(null));
+                        ownProgress.map(LiveProgress::etaMillis).filter(eta -> eta >= 0).orElse(null));
         json.set("nodes", nodes(operation.plan()));
         json.set("moves", moves(operation.plan().moves()));
         return json;
     }
 
-    private static String ended(Operation operation) {
+    private static String endedAt(Operation operation) {
         return operation.isLive()
                 ? null
                 : Instant.ofEpochMilli(operation.endedAtMillis()).toString();
@@ -111,13 +111,13 @@ final class OperationJson {
         json.set("nodes", nodes(plan));
         ArrayNode moves = moves(plan.moves());
         for (int i = 0; i < moves.size(); i++) {
-            addWeight((ObjectNode) moves.get(i), planned.weights().get(i));
+            addSizeEstimate((ObjectNode) moves.get(i), planned.weights().get(i));
             OptionalLong left = planned.memoryLeft().get(i);
             ((ObjectNode) moves.get(i)).put("targetMemoryLeft", left.isPresent() ? left.getAsLong() : null);
         }
         json.set("moves", moves);
         ArrayNode problems = json.putArray("problems");
-        planned.tooLarge().forEach((shard, text) -> problems.addObject()
+        planned.memoryWarnings().forEach((shard, text) -> problems.addObject()
                 .put("code", MoveProblem.TARGET_OUT_OF_MEMORY.name())
                 .put("shard", shard)
                 .put("text", text));
@@ -128,13 +128,13 @@ final class OperationJson {
         return json;
     }
 
-    private static void addWeight(ObjectNode move, Optional<ScanFigures> weight) {
-        move.put("keys", weight.map(ScanFigures::keys).orElse(null))
-                .put("bytes", weight.map(ScanFigures::bytes).orElse(null))
-                .put("biggestKeyBytes", weight.map(ScanFigures::biggestBytes).orElse(null))
+    private static void addSizeEstimate(ObjectNode move, Optional<ScanStats> estimate) {
+        move.put("keys", estimate.map(ScanStats::keys).orElse(null))
+                .put("bytes", estimate.map(ScanStats::bytes).orElse(null))
+                .put("biggestKeyBytes", estimate.map(ScanStats::biggestBytes).orElse(null))
                 .set(
                         "bigKeySlots",
-                        FrameEncoder.slots(weight.map(ScanFigures::bigSlots).orElse(SlotSet.empty())));
+                        FrameEncoder.slots(estimate.map(ScanStats::bigSlots).orElse(SlotSet.empty())));
     }
 
     /** Lists the nodes that form a new shard, join a shard, or leave. */

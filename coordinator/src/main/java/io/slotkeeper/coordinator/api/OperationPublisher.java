@@ -15,7 +15,7 @@ import org.slf4j.LoggerFactory;
  * one context, so that no progress message can follow the final one.
  */
 final class OperationPublisher {
-    private static final long EVERY_MILLIS = 1000;
+    private static final long INTERVAL_MILLIS = 1000;
     private static final Logger LOG = LoggerFactory.getLogger(OperationPublisher.class);
 
     private final Vertx vertx;
@@ -32,7 +32,7 @@ final class OperationPublisher {
 
     void start() {
         operations.onOperationEnded(ended -> context.runOnContext(v -> publish(ended, Optional.empty())));
-        vertx.setPeriodic(EVERY_MILLIS, tick -> context.runOnContext(v -> publishProgress()));
+        vertx.setPeriodic(INTERVAL_MILLIS, tick -> context.runOnContext(v -> publishProgress()));
     }
 
     private void publishProgress() {

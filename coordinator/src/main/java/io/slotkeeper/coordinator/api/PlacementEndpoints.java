@@ -49,7 +49,7 @@ record PlacementEndpoints(CoordinatorOperations operations) {
             ObjectNode shard = shards.addObject()
                     .put("shard", impact.shard())
                     .put("effect", impact.effect().label());
-            shard.set("left", addresses(impact.left()));
+            shard.set("left", addresses(impact.survivors()));
             shard.set("down", addresses(impact.down()));
         }
         return json;

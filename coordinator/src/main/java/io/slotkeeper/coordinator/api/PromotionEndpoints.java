@@ -22,8 +22,8 @@ record PromotionEndpoints(CoordinatorOperations operations) {
         Responses.json(
                 ctx,
                 operations.overview().compose(before -> operations
-                        .ask(request)
-                        .map(result -> ApiJson.warned(reply(result), before))),
+                        .submit(request)
+                        .map(result -> ApiJson.withWarnings(reply(result), before))),
                 answer -> answer);
     }
 

@@ -13,7 +13,7 @@ final class QueryParameter {
      *
      * @throws ApiException if the parameter is repeated, is not a decimal number, or is out of range
      */
-    static OptionalLong number(RoutingContext ctx, String name, long least, long most) {
+    static OptionalLong number(RoutingContext ctx, String name, long min, long max) {
         List<String> given = ctx.queryParam(name);
         if (given.isEmpty()) {
             return OptionalLong.empty();
@@ -21,22 +21,22 @@ final class QueryParameter {
         if (given.size() == 1 && given.get(0).matches("[0-9]{1,19}")) {
             try {
                 long value = Long.parseLong(given.get(0));
-                if (value >= least && value <= most) {
+                if (value >= min && value <= max) {
                     return OptionalLong.of(value);
                 }
             } catch (NumberFormatException beyondLong) {
-                throw refused(given, name, least, most);
+                throw refused(given, name, min, max);
             }
         }
-        throw refused(given, name, least, most);
+        throw refused(given, name, min, max);
     }
 
-    private static ApiException refused(List<String> given, String name, long least, long most) {
+    private static ApiException refused(List<String> given, String name, long min, long max) {
         String shown = String.join(",", given);
         return new ApiException(
                 ProblemCode.INVALID_PARAMETER,
                 name + " is '" + (shown.length() <= 40 ? shown : shown.substring(0, 40) + "…")
-                        + "'; it must be one whole number, " + least
-                        + (most == Long.MAX_VALUE ? " or more" : " to " + most));
+                        + "'; it must be one whole number, " + min
+                        + (max == Long.MAX_VALUE ? " or more" : " to " + max));
     }
 }

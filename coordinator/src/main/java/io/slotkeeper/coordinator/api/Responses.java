@@ -47,7 +47,7 @@ final class Responses {
     }
 
     /** Adds the security headers that every response carries. */
-    static void secure(RoutingContext ctx) {
+    static void addSecurityHeaders(RoutingContext ctx) {
         HttpServerResponse response = ctx.response();
         response.putHeader("X-Content-Type-Options", "nosniff")
                 .putHeader("X-Frame-Options", "DENY")

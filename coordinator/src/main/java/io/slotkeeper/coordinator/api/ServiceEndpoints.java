@@ -50,7 +50,7 @@ final class ServiceEndpoints {
      * transfer.
      */
     private void backup(RoutingContext ctx) {
-        if (!HttpAccess.mayChange(ctx)) {
+        if (!HttpAccess.isAdmin(ctx)) {
             throw new ApiException(
                     ProblemCode.ADMIN_TOKEN_REQUIRED,
                     "a backup contains the password hashes of managed users, so it requires a token that is marked `admin`");

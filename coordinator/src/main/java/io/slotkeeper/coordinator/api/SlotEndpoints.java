@@ -5,7 +5,7 @@ import io.slotkeeper.coordinator.publish.MapFrame;
 import io.slotkeeper.coordinator.publish.SlotMapPublisher;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.map.SlotMap;
-import io.slotkeeper.core.protocol.ScanFigures;
+import io.slotkeeper.core.protocol.ScanStats;
 import io.slotkeeper.core.request.OperationRequest;
 import io.slotkeeper.core.request.OperationResult;
 import io.slotkeeper.core.request.Result;
@@ -52,7 +52,7 @@ record SlotEndpoints(CoordinatorOperations operations, SlotMapPublisher publishe
     }
 
     private void slot(RoutingContext ctx) {
-        Responses.json(ctx, located(slotOf(ctx)));
+        Responses.json(ctx, location(slotOf(ctx)));
     }
 
     /**
@@ -63,21 +63,21 @@ record SlotEndpoints(CoordinatorOperations operations, SlotMapPublisher publishe
         int slot = slotOf(ctx);
         String shard = owner(slot, operations.state().map()).id();
         SlotSet one = SlotSet.of(List.of(SlotRange.of(slot)));
-        Responses.json(ctx, operations.ask(OperationRequest.Start.weighing(one)), result -> {
+        Responses.json(ctx, operations.submit(OperationRequest.Start.sizeQuery(one)), result -> {
             if (result instanceof Result.Refused refused) {
                 throw new ApiException(refused);
             }
-            Optional<ScanFigures> weight = result instanceof OperationResult.Planned planned
+            Optional<ScanStats> estimate = result instanceof OperationResult.Planned planned
                     ? planned.weights().stream().flatMap(Optional::stream).findFirst()
                     : Optional.empty();
             return ApiJson.object()
                     .put("slot", slot)
                     .put("shard", shard)
-                    .put("keys", weight.map(ScanFigures::keys).orElse(null))
-                    .put("bytes", weight.map(ScanFigures::bytes).orElse(null))
+                    .put("keys", estimate.map(ScanStats::keys).orElse(null))
+                    .put("bytes", estimate.map(ScanStats::bytes).orElse(null))
                     .put(
                             "biggestKeyBytes",
-                            weight.map(ScanFigures::biggestBytes).orElse(null));
+                            estimate.map(ScanStats::biggestBytes).orElse(null));
         });
     }
 
@@ -92,10 +92,10 @@ record SlotEndpoints(CoordinatorOperations operations, SlotMapPublisher publishe
 
     private void key(RoutingContext ctx) {
         byte[] key = PercentEncoding.decode(ctx.request().path().substring(KEYS.length()));
-        Responses.json(ctx, located(KeySlot.of(key)));
+        Responses.json(ctx, location(KeySlot.of(key)));
     }
 
-    private ObjectNode located(int slot) {
+    private ObjectNode location(int slot) {
         SlotMap map = operations.state().map();
         return ApiJson.slot(slot, owner(slot, map), map);
     }

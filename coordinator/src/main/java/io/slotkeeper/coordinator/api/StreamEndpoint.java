@@ -32,7 +32,7 @@ record StreamEndpoint(SubscriberGroup group) {
         }
         checkSubprotocol(request.headers().getAll("Sec-WebSocket-Protocol"));
         // Refuse only clients that resume. For a client without a map, a stale map is better than none.
-        if (since.isPresent() && !group.inTouch()) {
+        if (since.isPresent() && !group.hasLeaderContact()) {
             throw new ApiException(
                     ProblemCode.NOT_READY,
                     "this coordinator has no leader and cannot stream changes; connect to another coordinator");

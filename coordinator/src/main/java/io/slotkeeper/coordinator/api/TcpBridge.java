@@ -63,7 +63,7 @@ public final class TcpBridge {
                 // Remove the token, because the rest of the frame is sent over the event bus.
                 headers.ifPresent(all -> all.remove("authorization"));
                 Role needed =
-                        event.type() != BridgeEventType.REGISTER && EventBusApi.changes(frame) ? Role.ADMIN : Role.READ;
+                        event.type() != BridgeEventType.REGISTER && EventBusApi.isMutating(frame) ? Role.ADMIN : Role.READ;
                 yield access.check(authorization, needed) == Access.Verdict.ALLOWED;
             }
             default -> true;

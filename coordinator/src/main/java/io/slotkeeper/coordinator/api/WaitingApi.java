@@ -45,7 +45,7 @@ public final class WaitingApi {
         HttpServerOptions http = new HttpServerOptions().setHost(host).setPort(port);
         access.secure(http);
         return vertx.createHttpServer(http)
-                .requestHandler(HttpRoutes.waiting(vertx, waitingFor))
+                .requestHandler(HttpRoutes.waitingRouter(vertx, waitingFor))
                 .listen()
                 .map(server -> new WaitingApi(vertx, new InetSocketAddress(host, port), server))
                 .recover(e -> HttpApi.cannotListen(host, port, e));
@@ -59,7 +59,7 @@ public final class WaitingApi {
     public Future<Void> close() {
         Promise<Void> promise = Promise.promise();
         if (closed.compareAndSet(null, promise.future())) {
-            server.close().compose(v -> freed(POLLS)).onComplete(promise);
+            server.close().compose(v -> awaitFreePort(POLLS)).onComplete(promise);
         }
         return closed.get();
     }
@@ -68,11 +68,11 @@ public final class WaitingApi {
      * Waits until the port is free. The JVM releases the port only at the event loop's next select, which can be after
      * the server has reported itself closed. If the wait times out, the next server reports the bind error.
      */
-    private Future<Void> freed(int polls) {
+    private Future<Void> awaitFreePort(int polls) {
         if (polls == 0 || isFree()) {
             return Future.succeededFuture();
         }
-        return vertx.timer(POLL_MILLIS, TimeUnit.MILLISECONDS).compose(v -> freed(polls - 1));
+        return vertx.timer(POLL_MILLIS, TimeUnit.MILLISECONDS).compose(v -> awaitFreePort(polls - 1));
     }
 
     private boolean isFree() {

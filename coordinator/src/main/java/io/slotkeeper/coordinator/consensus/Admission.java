@@ -17,7 +17,7 @@ public interface Admission {
     void admit(Candidate candidate);
 
     /** The state of a coordinator according to its data directory. */
-    enum Standing {
+    enum DirectoryState {
         /** The directory is empty: the coordinator is new, or its data was lost. */
         EMPTY,
         /** The coordinator belongs to a group that is being formed, and has not voted yet. */
@@ -33,7 +33,7 @@ public interface Admission {
 
     /** The data directory of the coordinator that asks for admission. */
     interface Candidate {
-        Standing standing();
+        DirectoryState directoryState();
 
         /** Returns the name of the group that the directory belongs to, if any. */
         Optional<String> group();
@@ -44,15 +44,15 @@ public interface Admission {
         /**
          * Assigns the directory to a group. The change is on disk when this method returns.
          *
-         * @param standing {@link Standing#READY} or {@link Standing#REPLACING}
+         * @param directoryState {@link DirectoryState#READY} or {@link DirectoryState#REPLACING}
          */
-        void enter(String group, Standing standing);
+        void enter(String group, DirectoryState directoryState);
 
         /**
          * Records the address that another coordinator reports for itself. This address overrides the one in
          * {@code --peers}.
          */
-        void locate(String id, String address);
+        void recordAddress(String id, String address);
 
         /** Prepares the directory for joining a group under the given voter name. Deletes any existing log. */
         void join(String group, String name);
@@ -61,8 +61,8 @@ public interface Admission {
     /** Returns the admission for a single coordinator, which has no peers to query. */
     static Admission alone(String group) {
         return candidate -> {
-            if (candidate.standing() == Standing.EMPTY) {
-                candidate.enter(group, Standing.READY);
+            if (candidate.directoryState() == DirectoryState.EMPTY) {
+                candidate.enter(group, DirectoryState.READY);
             }
         };
     }

@@ -45,7 +45,7 @@ public interface ConsensusLog {
      * Returns whether {@link #state()} contains everything that the leader had committed at its first contact after
      * this coordinator started. Returns false until a leader is known.
      */
-    boolean caughtUp();
+    boolean hasCaughtUp();
 
     /** Returns the name of the group that the log belongs to. */
     String group();
@@ -54,7 +54,7 @@ public interface ConsensusLog {
     List<Voter> voters();
 
     /** Returns whether this coordinator is the leader and the given follower has responded within the last second. */
-    boolean hears(String id);
+    boolean isFollowerResponding(String id);
 
     /**
      * Removes a coordinator from the voters, or does nothing if it is not a voter. Call only on the leader. Blocks
@@ -62,25 +62,25 @@ public interface ConsensusLog {
      *
      * @throws IllegalStateException if the change is not possible now; retrying is safe
      */
-    void expel(String id);
+    void removeVoter(String id);
 
     /**
      * Adds a coordinator to the voters once it has replicated the whole log. Replaces an entry of the same coordinator
-     * under another name, and does nothing if exactly this voter exists. Otherwise behaves like {@link #expel}.
+     * under another name, and does nothing if exactly this voter exists. Otherwise behaves like {@link #removeVoter}.
      */
-    void include(Voter voter);
+    void addVoter(Voter voter);
 
     /**
      * Returns whether this coordinator started with an empty log and is not a voter yet. Such a coordinator is new, has
      * changed its address, or replaces a coordinator whose disk was lost.
      */
-    boolean replacing();
+    boolean isJoining();
 
     /** Records that this coordinator has become a voter. */
-    void replaced();
+    void markJoined();
 
     /** Records in the data directory that this coordinator has been permanently removed from the group. */
-    void dismissed();
+    void markRemoved();
 
     /** Returns the address of this coordinator, and the name under which the group knows it or will know it. */
     Voter self();
@@ -92,10 +92,10 @@ public interface ConsensusLog {
      *
      * @return the new leader; empty if the leadership was not transferred
      */
-    Optional<String> handOver();
+    Optional<String> transferLeadership();
 
-    /** Like {@link #handOver}, but prefers the given coordinator. Another coordinator may still win the election. */
-    Optional<String> handOverTo(String id);
+    /** Like {@link #transferLeadership}, but prefers the given coordinator. Another coordinator may still win the election. */
+    Optional<String> transferLeadershipTo(String id);
 
     /**
      * Returns a stage that completes with a message for the operator when the log can no longer be written. This
@@ -118,9 +118,9 @@ public interface ConsensusLog {
      * decisions. The listener is called immediately and on every change. Contact is lost after several seconds without
      * a leader, either because this coordinator is partitioned or because the group has no quorum.
      *
-     * @param inTouch replaces the previous listener; called on any thread, and must not block
+     * @param listener replaces the previous listener; called on any thread, and must not block
      */
-    void watchContact(Consumer<Boolean> inTouch);
+    void watchLeaderContact(Consumer<Boolean> listener);
 
     /** Returns whether this coordinator is the leader and has had no response from a quorum for one second. */
     boolean isIsolated();
@@ -129,7 +129,7 @@ public interface ConsensusLog {
      * Steps down without choosing a successor, and briefly refrains from starting an election. Does nothing on a
      * follower. Returns immediately.
      */
-    void resign();
+    void stepDown();
 
     /**
      * Reconnects to a coordinator that has just come back, unless that coordinator already responds to this leader.

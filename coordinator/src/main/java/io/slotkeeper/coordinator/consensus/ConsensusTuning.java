@@ -6,24 +6,24 @@ package io.slotkeeper.coordinator.consensus;
  * @param snapshotEvery the number of entries between two snapshots
  * @param proposeTimeoutMillis the time after which the outcome of a proposal counts as unknown
  * @param segmentBytes the size at which a log segment is closed; only closed segments are purged after a snapshot
- * @param silenceMillis the minimum election timeout: how long a follower waits for a silent leader before it starts an
+ * @param electionTimeoutMillis the minimum election timeout: how long a follower waits for a silent leader before it starts an
  *     election
  */
-record ConsensusTuning(long snapshotEvery, long proposeTimeoutMillis, int segmentBytes, long silenceMillis) {
+record ConsensusTuning(long snapshotEvery, long proposeTimeoutMillis, int segmentBytes, long electionTimeoutMillis) {
     private static final int SEGMENT_BYTES = 8 << 20;
-    private static final long SILENCE_MILLIS = 300;
+    private static final long ELECTION_TIMEOUT_MILLIS = 300;
 
     static final ConsensusTuning DEFAULT = new ConsensusTuning(10_000, 5_000);
 
     ConsensusTuning(long snapshotEvery, long proposeTimeoutMillis) {
-        this(snapshotEvery, proposeTimeoutMillis, SEGMENT_BYTES, SILENCE_MILLIS);
+        this(snapshotEvery, proposeTimeoutMillis, SEGMENT_BYTES, ELECTION_TIMEOUT_MILLIS);
     }
 
     ConsensusTuning withSegmentBytes(int bytes) {
-        return new ConsensusTuning(snapshotEvery, proposeTimeoutMillis, bytes, silenceMillis);
+        return new ConsensusTuning(snapshotEvery, proposeTimeoutMillis, bytes, electionTimeoutMillis);
     }
 
-    ConsensusTuning withSilenceMillis(long millis) {
+    ConsensusTuning withElectionTimeoutMillis(long millis) {
         return new ConsensusTuning(snapshotEvery, proposeTimeoutMillis, segmentBytes, millis);
     }
 }

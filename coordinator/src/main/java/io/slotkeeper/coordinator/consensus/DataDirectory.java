@@ -38,17 +38,17 @@ final class DataDirectory implements AutoCloseable {
      * Files that an empty directory may contain: leftovers of an interrupted first start, and the {@code lost+found} of
      * a dedicated file system.
      */
-    private static final Set<String> SET_UP_FIRST = Set.of(LOCK, Watermark.FILE, GroupManifest.TEMPORARY, "lost+found");
+    private static final Set<String> ALLOWED_WHEN_EMPTY = Set.of(LOCK, Watermark.FILE, GroupManifest.TEMPORARY, "lost+found");
 
     private final Path root;
     private final FileChannel lock;
     private volatile GroupManifest manifest;
     private String address;
     /** The addresses that other coordinators have reported for themselves, by ID. */
-    private final Map<String, String> located = new HashMap<>();
+    private final Map<String, String> reportedAddresses = new HashMap<>();
 
     private Watermark watermark;
-    private SpareRoom spareRoom;
+    private DiskReserve diskReserve;
     private VoteFile voteFile;
     private boolean isNew;
 
@@ -72,7 +72,7 @@ final class DataDirectory implements AutoCloseable {
      *
      * @throws DataDirectoryException if the directory is not empty
      */
-    static DataDirectory ofNobody(ConsensusOptions options) {
+    static DataDirectory openUnused(ConsensusOptions options) {
         return locked(options.dataDir(), directory -> {
             if (Files.exists(directory.root.resolve(GroupManifest.FILE))) {
                 throw DataDirectoryException.unusable(
@@ -84,15 +84,15 @@ final class DataDirectory implements AutoCloseable {
     }
 
     /** A step that must succeed before the directory is used. */
-    private interface FirstStep {
-        void take(DataDirectory directory) throws IOException;
+    private interface Initializer {
+        void initialize(DataDirectory directory) throws IOException;
     }
 
     /** Locks the directory and runs the initializer. Releases the lock if the initializer fails. */
-    private static DataDirectory locked(Path root, FirstStep first) {
+    private static DataDirectory locked(Path root, Initializer initializer) {
         DataDirectory directory = new DataDirectory(root, lock(root));
         try {
-            first.take(directory);
+            initializer.initialize(directory);
             return directory;
         } catch (IOException e) {
             directory.close();
@@ -107,7 +107,7 @@ final class DataDirectory implements AutoCloseable {
      * Initializes the directory from a state. The result looks like a follower that has installed a snapshot and has
      * not voted yet.
      */
-    void begin(ConsensusOptions options, String group, ClusterState state) throws IOException {
+    void initializeFrom(ConsensusOptions options, String group, ClusterState state) throws IOException {
         Watermark.create(root);
         Path log = storage().resolve(options.groupId(group).toString());
         Files.createDirectories(log.resolve("current"));
@@ -123,25 +123,25 @@ final class DataDirectory implements AutoCloseable {
 
     private void prepare(ConsensusOptions options, Admission admission) throws IOException {
         address = options.peers().get(options.id());
-        Entrance entrance = new Entrance(options);
-        admission.admit(entrance);
-        manifest = entrance.manifest.orElseThrow();
+        AdmissionCandidate candidate = new AdmissionCandidate(options);
+        admission.admit(candidate);
+        manifest = candidate.manifest.orElseThrow();
         watermark = Watermark.open(root);
         Path group = storage().resolve(options.groupId(manifest.group()).toString());
         isNew = !Files.exists(group) && watermark.value() == Watermark.NONE;
         if (!isNew) {
             new LogInspection(group, watermark.value()).run();
         }
-        spareRoom = SpareRoom.take(root);
+        diskReserve = DiskReserve.allocate(root);
         voteFile = VoteFile.withReserve(root, group);
     }
 
     /** Presents this directory to the {@link Admission} check. */
-    private final class Entrance implements Admission.Candidate {
+    private final class AdmissionCandidate implements Admission.Candidate {
         private final ConsensusOptions options;
         private Optional<GroupManifest> manifest = Optional.empty();
 
-        Entrance(ConsensusOptions options) throws IOException {
+        AdmissionCandidate(ConsensusOptions options) throws IOException {
             this.options = options;
             if (Files.exists(root.resolve(GroupManifest.FILE))) {
                 GroupManifest found = GroupManifest.read(root);
@@ -156,14 +156,14 @@ final class DataDirectory implements AutoCloseable {
         }
 
         @Override
-        public Admission.Standing standing() {
+        public Admission.DirectoryState directoryState() {
             if (manifest.isEmpty()) {
-                return Admission.Standing.EMPTY;
+                return Admission.DirectoryState.EMPTY;
             }
             if (manifest.get().state() == GroupManifest.State.REPLACING) {
-                return Admission.Standing.REPLACING;
+                return Admission.DirectoryState.REPLACING;
             }
-            return Files.exists(storage()) ? Admission.Standing.MEMBER : Admission.Standing.READY;
+            return Files.exists(storage()) ? Admission.DirectoryState.MEMBER : Admission.DirectoryState.READY;
         }
 
         @Override
@@ -177,8 +177,8 @@ final class DataDirectory implements AutoCloseable {
         }
 
         @Override
-        public void enter(String group, Admission.Standing standing) {
-            if (standing == Admission.Standing.REPLACING) {
+        public void enter(String group, Admission.DirectoryState standing) {
+            if (standing == Admission.DirectoryState.REPLACING) {
                 join(group, options.id());
                 return;
             }
@@ -193,8 +193,8 @@ final class DataDirectory implements AutoCloseable {
         }
 
         @Override
-        public void locate(String id, String address) {
-            located.put(id, address);
+        public void recordAddress(String id, String address) {
+            reportedAddresses.put(id, address);
         }
 
         @Override
@@ -260,7 +260,7 @@ final class DataDirectory implements AutoCloseable {
     private void requireEmpty() throws IOException {
         try (Stream<Path> files = Files.list(root)) {
             List<String> names = files.map(file -> file.getFileName().toString())
-                    .filter(name -> !SET_UP_FIRST.contains(name))
+                    .filter(name -> !ALLOWED_WHEN_EMPTY.contains(name))
                     .sorted()
                     .toList();
             if (!names.isEmpty()) {
@@ -282,8 +282,8 @@ final class DataDirectory implements AutoCloseable {
         return root.resolve(RAFT);
     }
 
-    SpareRoom spareRoom() {
-        return spareRoom;
+    DiskReserve diskReserve() {
+        return diskReserve;
     }
 
     VoteFile voteFile() {
@@ -311,37 +311,37 @@ final class DataDirectory implements AutoCloseable {
      * <p>A founding member's address is the one that it reports, or else the one in {@code --peers}. The recorded
      * addresses may be outdated, because a whole group can be restarted at new addresses.
      */
-    List<Voter> startingWith(Map<String, String> peers) {
-        if (replacing()) {
+    List<Voter> initialVoters(Map<String, String> peers) {
+        if (isJoining()) {
             return List.of();
         }
-        Map<String, String> places = new HashMap<>(peers);
-        places.putAll(located);
+        Map<String, String> addresses = new HashMap<>(peers);
+        addresses.putAll(reportedAddresses);
         List<Voter> last = manifest.voters().isEmpty()
                 ? peers.entrySet().stream()
                         .map(peer -> new Voter(peer.getKey(), peer.getValue()))
                         .toList()
                 : manifest.voters();
         return last.stream()
-                .map(voter -> new Voter(voter.name(), places.getOrDefault(voter.name(), voter.address())))
+                .map(voter -> new Voter(voter.name(), addresses.getOrDefault(voter.name(), voter.address())))
                 .toList();
     }
 
     /** Returns whether this coordinator still has to be added to the group. */
-    boolean replacing() {
+    boolean isJoining() {
         return manifest.state() == GroupManifest.State.REPLACING;
     }
 
     /** Records that this coordinator has been added to the group or removed from it. */
-    synchronized void settle(GroupManifest.State state) {
+    synchronized void setState(GroupManifest.State state) {
         replace(manifest.in(state));
     }
 
     /** Records the voters from the log in the manifest, if this coordinator is one of them. */
-    synchronized void votersChanged(List<Voter> now) {
-        boolean votes = now.stream().anyMatch(voter -> voter.name().equals(manifest.name()));
-        if (votes && !now.equals(manifest.voters())) {
-            replace(manifest.with(now));
+    synchronized void votersChanged(List<Voter> newVoters) {
+        boolean isVoter = newVoters.stream().anyMatch(voter -> voter.name().equals(manifest.name()));
+        if (isVoter && !newVoters.equals(manifest.voters())) {
+            replace(manifest.withVoters(newVoters));
         }
     }
 

@@ -25,7 +25,7 @@ public final class DataDirectoryException extends RuntimeException {
     }
 
     /** Creates the exception for a file that a later release wrote. The file is intact and must not be modified. */
-    static DataDirectoryException later(Path file, LaterReleaseException problem) {
+    static DataDirectoryException fromLaterRelease(Path file, LaterReleaseException problem) {
         return new DataDirectoryException("cannot use " + file + ": " + problem.getMessage(), problem);
     }
 

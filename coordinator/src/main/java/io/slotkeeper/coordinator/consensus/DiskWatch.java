@@ -10,34 +10,34 @@ import java.util.function.Consumer;
  * Runs on a dedicated thread.
  */
 final class DiskWatch implements AutoCloseable {
-    private static final long LOOK_MILLIS = 1000;
+    private static final long POLL_MILLIS = 1000;
 
     private final Thread thread;
 
     /**
      * Creates the watch without starting it.
      *
-     * @param full called once with the cause when the disk can no longer be written
+     * @param onFull called once with the cause when the disk can no longer be written
      */
-    DiskWatch(SpareRoom room, VoteFile vote, Consumer<IOException> full) {
-        thread = new Thread(() -> lookUntilFull(room, vote, full), "disk-watch");
+    DiskWatch(DiskReserve reserve, VoteFile vote, Consumer<IOException> onFull) {
+        thread = new Thread(() -> pollUntilFull(reserve, vote, onFull), "disk-watch");
         thread.setDaemon(true);
     }
 
-    void open() {
+    void start() {
         thread.start();
     }
 
-    private static void lookUntilFull(SpareRoom room, VoteFile vote, Consumer<IOException> full) {
+    private static void pollUntilFull(DiskReserve reserve, VoteFile vote, Consumer<IOException> onFull) {
         try {
             while (true) {
-                TimeUnit.MILLISECONDS.sleep(LOOK_MILLIS);
-                room.requireMore();
-                vote.requireWhole();
+                TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
+                reserve.requireFreeSpace();
+                vote.requireNotEmpty();
             }
         } catch (IOException e) {
             if (!Thread.currentThread().isInterrupted()) {
-                full.accept(e);
+                onFull.accept(e);
             }
         } catch (InterruptedException e) {
             // The coordinator is shutting down.

@@ -19,7 +19,7 @@ final class Fsync {
         try (Stream<Path> all = Files.walk(root)) {
             for (Path path : all.toList()) {
                 if (Files.isDirectory(path)) {
-                    names(path);
+                    directory(path);
                 } else {
                     force(path);
                 }
@@ -30,7 +30,7 @@ final class Fsync {
     /**
      * Flushes the entries of a directory. Failures are ignored, because some network file systems do not support this.
      */
-    static void names(Path directory) {
+    static void directory(Path directory) {
         try {
             force(directory);
         } catch (IOException e) {

@@ -78,9 +78,9 @@ record GroupManifest(String group, String id, String name, String peers, List<Vo
         return new GroupManifest(group, id, name, peers, voters, next);
     }
 
-    GroupManifest with(List<Voter> now) {
-        String ids = now.stream().map(Voter::id).sorted().collect(Collectors.joining(","));
-        return new GroupManifest(group, id, name, ids, List.copyOf(now), state);
+    GroupManifest withVoters(List<Voter> newVoters) {
+        String ids = newVoters.stream().map(Voter::id).sorted().collect(Collectors.joining(","));
+        return new GroupManifest(group, id, name, ids, List.copyOf(newVoters), state);
     }
 
     /**
@@ -134,7 +134,7 @@ record GroupManifest(String group, String id, String name, String peers, List<Vo
             channel.force(true);
         }
         Files.move(temporary, root.resolve(FILE), StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
-        Fsync.names(root);
+        Fsync.directory(root);
     }
 
     /**

@@ -73,13 +73,13 @@ final class GroupMembers {
     }
 
     /** Removes a coordinator from the voters. Blocks until the change is committed. */
-    void expel(RaftServer server, String id) {
+    void removeVoter(RaftServer server, String id) {
         exclusively(() -> {
             if (id.equals(self.id())) {
                 // Ratis would commit the leader's own removal and then close this log permanently.
                 leaveToNextLeader(server, id + " is the leader, so the next leader has to remove it");
             }
-            requireNoRemnantOf(server, id);
+            requireNoStaleFollower(server, id);
             change(server, without(server, id).toList());
         });
     }
@@ -91,14 +91,14 @@ final class GroupMembers {
      * candidate in the middle of a change asks only the new voters, so the old and new configurations must differ by at
      * most one voter.
      */
-    void include(RaftServer server, Voter voter) {
+    void addVoter(RaftServer server, Voter voter) {
         if (voters(server).stream()
                 .anyMatch(former ->
                         former.id().equals(voter.id()) && !former.name().equals(voter.name()))) {
-            expel(server, voter.id());
+            removeVoter(server, voter.id());
         }
         exclusively(() -> {
-            requireNoRemnantOf(server, voter.id());
+            requireNoStaleFollower(server, voter.id());
             change(
                     server,
                     Stream.concat(without(server, voter.id()), Stream.of(voter)).toList());
@@ -120,11 +120,11 @@ final class GroupMembers {
         }
     }
 
-    private void leaveToNextLeader(RaftServer server, String why) {
+    private void leaveToNextLeader(RaftServer server, String reason) {
         if (LeadershipTransfer.run(server, group).isEmpty()) {
-            LeadershipTransfer.resign(server, group);
+            LeadershipTransfer.stepDown(server, group);
         }
-        throw new IllegalStateException(why);
+        throw new IllegalStateException(reason);
     }
 
     /**
@@ -134,13 +134,13 @@ final class GroupMembers {
      * removed. Adding that peer again fails, and so does every later change on that leader. The next leader does not
      * have this problem.
      */
-    private void requireNoRemnantOf(RaftServer server, String id) {
+    private void requireNoStaleFollower(RaftServer server, String id) {
         try {
             RaftConfiguration known = server.getDivision(group).getRaftConf();
-            boolean remnant = LeadershipTransfer.followers(server, group).stream()
+            boolean stale = LeadershipTransfer.followers(server, group).stream()
                     .map(follower -> RaftPeerId.valueOf(follower.getId().getId()))
                     .anyMatch(name -> Voter.idOf(name.toString()).equals(id) && known.getPeer(name) == null);
-            if (remnant) {
+            if (stale) {
                 leaveToNextLeader(
                         server, "an election interrupted the last change of the group, so the next leader has to complete it");
             }
@@ -154,8 +154,8 @@ final class GroupMembers {
     }
 
     /** Commits a new set of voters, unless it equals the current set. */
-    private void change(RaftServer server, List<Voter> wanted) {
-        if (Set.copyOf(wanted).equals(Set.copyOf(voters(server)))) {
+    private void change(RaftServer server, List<Voter> newVoters) {
+        if (Set.copyOf(newVoters).equals(Set.copyOf(voters(server)))) {
             return;
         }
         try {
@@ -167,7 +167,7 @@ final class GroupMembers {
                     SetConfigurationRequest.Arguments.newBuilder()
                             .setServersInCurrentConf(current(server))
                             .setServersInNewConf(
-                                    wanted.stream().map(GroupMembers::peer).toList())
+                                    newVoters.stream().map(GroupMembers::peer).toList())
                             .setMode(SetConfigurationRequest.Mode.COMPARE_AND_SET)
                             .build()));
             if (!reply.isSuccess()) {
@@ -178,7 +178,7 @@ final class GroupMembers {
         }
     }
 
-    private static IllegalStateException failed(String what, Exception cause) {
-        return new IllegalStateException(what + ": " + cause.getMessage(), cause);
+    private static IllegalStateException failed(String action, Exception cause) {
+        return new IllegalStateException(action + ": " + cause.getMessage(), cause);
     }
 }

@@ -41,15 +41,15 @@ import org.slf4j.LoggerFactory;
  */
 final class LeaderWatch implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(LeaderWatch.class);
-    private static final long EVERY_MILLIS = 50;
+    private static final long POLL_MILLIS = 50;
     /**
      * The poll interval on the leader, and on a follower with an open connection. An open connection signals its own
      * closing.
      */
-    private static final long AT_REST_MILLIS = 250;
+    private static final long IDLE_POLL_MILLIS = 250;
 
     /** The poll interval while this coordinator is the only voter. */
-    private static final long ALONE_MILLIS = 2000;
+    private static final long SINGLE_VOTER_POLL_MILLIS = 2000;
 
     private final RaftServer server;
     private final PeerRequests requests;
@@ -57,7 +57,7 @@ final class LeaderWatch implements AutoCloseable {
     private final String self;
     private final Supplier<List<RaftPeer>> voters;
     private final Supplier<Optional<String>> leader;
-    private final GroupContact contact;
+    private final LeaderContact contact;
     private final Optional<SslContext> tls;
     private final ScheduledExecutorService thread;
 
@@ -65,7 +65,7 @@ final class LeaderWatch implements AutoCloseable {
     /** The connection to the leader. Accessed only by the watch thread. */
     private Optional<Link> link = Optional.empty();
 
-    private long pauseMillis = EVERY_MILLIS;
+    private long pollMillis = POLL_MILLIS;
 
     /** An idle gRPC connection to the leader. */
     private static final class Link {
@@ -98,7 +98,7 @@ final class LeaderWatch implements AutoCloseable {
          * Returns whether the connection was open before, has closed, and cannot be reopened. Also triggers a
          * connection attempt if the connection is not open.
          */
-        boolean isRefused() {
+        boolean checkRefused() {
             ConnectivityState state = channel.getState(true);
             wasOpen |= state == ConnectivityState.READY;
             return wasOpen && state == ConnectivityState.TRANSIENT_FAILURE;
@@ -118,7 +118,7 @@ final class LeaderWatch implements AutoCloseable {
             RaftGroupId group,
             Supplier<List<RaftPeer>> voters,
             Supplier<Optional<String>> leader,
-            GroupContact contact,
+            LeaderContact contact,
             Optional<ClusterIdentity> identity) {
         this.tls = identity.map(own -> GrpcUtil.buildSslContextForClient(RatisProperties.tls(own)));
         this.server = server;
@@ -141,39 +141,39 @@ final class LeaderWatch implements AutoCloseable {
      * Sets the order in which voters start an election. The voter with the longest uptime is the fastest. The default
      * order is by ID.
      */
-    void prefer(Supplier<List<String>> order) {
+    void setElectionOrder(Supplier<List<String>> order) {
         oldestFirst = order;
     }
 
-    void open() {
-        lookIn(EVERY_MILLIS);
+    void start() {
+        schedulePoll(POLL_MILLIS);
     }
 
-    private void lookIn(long millis) {
+    private void schedulePoll(long millis) {
         // The task never throws, and ends when the executor shuts down.
         var unused = thread.schedule(
                 () -> {
-                    look();
-                    lookIn(pauseMillis);
+                    poll();
+                    schedulePoll(pollMillis);
                 },
                 millis,
                 TimeUnit.MILLISECONDS);
     }
 
-    private void look() {
+    private void poll() {
         try {
             // Ratis notifies the state machine of a new leader, but never of a missing leader, so poll for that.
-            contact.look(server.getDivision(group).getInfo().getLeaderId() != null, System.nanoTime());
+            contact.update(server.getDivision(group).getInfo().getLeaderId() != null, System.nanoTime());
             Optional<String> known = leader.get();
             boolean leads = known.equals(Optional.of(self));
-            follow(leads ? Optional.empty() : known);
-            pauseMillis = nextPauseMillis(leads);
-            if (link.filter(Link::isRefused).isPresent()) {
-                RaftPeer gone = link.get().peer;
-                drop();
-                if (isNextAfter(gone)) {
-                    LOG.info("Leader {} is down; {} is starting an election.", gone.getId(), server.getId());
-                    stand(gone.getId());
+            connectTo(leads ? Optional.empty() : known);
+            pollMillis = nextPollMillis(leads);
+            if (link.filter(Link::checkRefused).isPresent()) {
+                RaftPeer failedLeader = link.get().peer;
+                disconnect();
+                if (isNextAfter(failedLeader)) {
+                    LOG.info("Leader {} is down; {} is starting an election.", failedLeader.getId(), server.getId());
+                    startElection(failedLeader.getId());
                 }
             }
         } catch (IOException | RuntimeException e) {
@@ -181,26 +181,26 @@ final class LeaderWatch implements AutoCloseable {
         }
     }
 
-    private long nextPauseMillis(boolean leads) {
+    private long nextPollMillis(boolean leads) {
         if (leads) {
-            return voters.get().size() == 1 ? ALONE_MILLIS : AT_REST_MILLIS;
+            return voters.get().size() == 1 ? SINGLE_VOTER_POLL_MILLIS : IDLE_POLL_MILLIS;
         }
-        return link.filter(each -> each.wasOpen).isPresent() ? AT_REST_MILLIS : EVERY_MILLIS;
+        return link.filter(each -> each.wasOpen).isPresent() ? IDLE_POLL_MILLIS : POLL_MILLIS;
     }
 
-    private void follow(Optional<String> wanted) {
-        if (link.map(each -> id(each.peer)).equals(wanted)) {
+    private void connectTo(Optional<String> leaderId) {
+        if (link.map(each -> id(each.peer)).equals(leaderId)) {
             return;
         }
-        drop();
+        disconnect();
         link = voters.get().stream()
-                .filter(voter -> wanted.equals(Optional.of(id(voter))))
+                .filter(voter -> leaderId.equals(Optional.of(id(voter))))
                 .findFirst()
                 .map(peer -> new Link(peer, tls));
-        link.ifPresent(fresh -> fresh.onChange(() -> thread.execute(this::look)));
+        link.ifPresent(fresh -> fresh.onChange(() -> thread.execute(this::poll)));
     }
 
-    private void drop() {
+    private void disconnect() {
         link.ifPresent(each -> each.channel.shutdownNow());
         link = Optional.empty();
     }
@@ -209,10 +209,10 @@ final class LeaderWatch implements AutoCloseable {
      * Returns whether this coordinator should start the election. Returns false if its order lacks another voter,
      * because that voter may consider itself first.
      */
-    private boolean isNextAfter(RaftPeer gone) {
-        List<String> left = ids().filter(id -> !id.equals(id(gone))).toList();
-        List<String> order = oldestFirst.get().stream().filter(left::contains).toList();
-        return order.containsAll(left) && order.indexOf(self) == 0;
+    private boolean isNextAfter(RaftPeer failedLeader) {
+        List<String> remaining = ids().filter(id -> !id.equals(id(failedLeader))).toList();
+        List<String> order = oldestFirst.get().stream().filter(remaining::contains).toList();
+        return order.containsAll(remaining) && order.indexOf(self) == 0;
     }
 
     private Stream<String> ids() {
@@ -227,11 +227,11 @@ final class LeaderWatch implements AutoCloseable {
      * Starts an election with the request that a leader sends to its successor in a leadership transfer. Ratis refuses
      * the request if the current term is higher than that of the last entry.
      */
-    private void stand(RaftPeerId gone) throws IOException {
+    private void startElection(RaftPeerId failedLeader) throws IOException {
         TermIndex last = server.getDivision(group).getRaftLog().getLastEntryTermIndex();
         requests.startElection(StartLeaderElectionRequestProto.newBuilder()
                 .setServerRequest(RaftRpcRequestProto.newBuilder()
-                        .setRequestorId(gone.toByteString())
+                        .setRequestorId(failedLeader.toByteString())
                         .setReplyId(server.getId().toByteString())
                         .setRaftGroupId(RaftGroupIdProto.newBuilder().setId(group.toByteString())))
                 .setLeaderLastEntry(last.toProto())
@@ -243,7 +243,7 @@ final class LeaderWatch implements AutoCloseable {
         thread.shutdownNow();
         try {
             if (thread.awaitTermination(1, TimeUnit.SECONDS)) {
-                drop();
+                disconnect();
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

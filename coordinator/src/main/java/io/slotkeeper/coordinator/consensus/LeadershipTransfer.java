@@ -27,10 +27,10 @@ import org.slf4j.LoggerFactory;
 final class LeadershipTransfer {
     private static final Logger LOG = LoggerFactory.getLogger(LeadershipTransfer.class);
     private static final long ATTEMPT_MILLIS = 500;
-    private static final long WITHIN_NANOS = TimeUnit.SECONDS.toNanos(3);
+    private static final long TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(3);
     private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
     /** A follower that has not responded for this long is not chosen as the successor. */
-    private static final long SILENT_MILLIS = 1_000;
+    private static final long MAX_SILENCE_MILLIS = 1_000;
 
     private final RaftServer server;
     private final RaftGroupId group;
@@ -52,20 +52,20 @@ final class LeadershipTransfer {
 
     /** Transfers the leadership to a follower whose ID is eligible. */
     static Optional<String> run(RaftServer server, RaftGroupId group, Predicate<String> eligible) {
-        return new LeadershipTransfer(server, group).handOver(eligible);
+        return new LeadershipTransfer(server, group).transfer(eligible);
     }
 
     /** Returns whether this leader and the followers that responded recently form a quorum. */
-    static boolean hearsMajority(RaftServer server, RaftGroupId group) {
+    static boolean hasQuorum(RaftServer server, RaftGroupId group) {
         List<ServerRpcProto> followers = followers(server, group);
-        long heard = 1 + followers.stream().filter(LeadershipTransfer::answers).count();
-        return 2 * heard > 1 + followers.size();
+        long responding = 1 + followers.stream().filter(LeadershipTransfer::isResponding).count();
+        return 2 * responding > 1 + followers.size();
     }
 
     /** Returns whether this server is the leader and the given follower has responded recently. */
-    static boolean hears(RaftServer server, RaftGroupId group, String other) {
+    static boolean isFollowerResponding(RaftServer server, RaftGroupId group, String other) {
         return followers(server, group).stream()
-                .filter(LeadershipTransfer::answers)
+                .filter(LeadershipTransfer::isResponding)
                 .anyMatch(follower -> idOf(follower).equals(other));
     }
 
@@ -87,7 +87,7 @@ final class LeadershipTransfer {
     }
 
     /** Steps down without a successor. Ratis itself checks for a quorum only when it is idle. */
-    static void resign(RaftServer server, RaftGroupId group) {
+    static void stepDown(RaftServer server, RaftGroupId group) {
         LeadershipTransfer self = new LeadershipTransfer(server, group);
         try {
             // Ratis reports the completion through notifyNotLeader.
@@ -97,16 +97,16 @@ final class LeadershipTransfer {
         }
     }
 
-    private Optional<String> handOver(Predicate<String> eligible) {
-        long deadline = System.nanoTime() + WITHIN_NANOS;
+    private Optional<String> transfer(Predicate<String> eligible) {
+        long deadline = System.nanoTime() + TIMEOUT_NANOS;
         try {
-            if (heir(eligible).isEmpty()) {
+            if (target(eligible).isEmpty()) {
                 return Optional.empty();
             }
             Optional<String> next = Optional.empty();
             while (next.isEmpty() && System.nanoTime() - deadline < 0) {
-                Optional<RaftPeerId> heir = heir(eligible);
-                next = (heir.isPresent() && attempt(heir.get()) ? heir : successor())
+                Optional<RaftPeerId> target = target(eligible);
+                next = (target.isPresent() && attempt(target.get()) ? target : otherLeader())
                         .map(name -> Voter.idOf(name.toString()));
                 if (next.isEmpty()) {
                     // Poll, because there is no notification when the successor has caught up or has been elected.
@@ -125,33 +125,33 @@ final class LeadershipTransfer {
      * Returns the current leader if it is another server. On a busy machine, an election can finish after the attempt
      * that triggered it, and a server other than the chosen one may win.
      */
-    private Optional<RaftPeerId> successor() throws IOException {
+    private Optional<RaftPeerId> otherLeader() throws IOException {
         return Optional.ofNullable(server.getDivision(group).getInfo().getLeaderId())
                 .filter(leader -> !leader.equals(server.getId()));
     }
 
-    private boolean attempt(RaftPeerId heir) throws IOException {
-        RaftClientReply reply = server.transferLeadership(request(heir));
+    private boolean attempt(RaftPeerId target) throws IOException {
+        RaftClientReply reply = server.transferLeadership(request(target));
         if (!reply.isSuccess()) {
-            LOG.debug("The leadership transfer to {} failed", heir, reply.getException());
+            LOG.debug("The leadership transfer to {} failed", target, reply.getException());
         }
         return reply.isSuccess();
     }
 
     /** Builds a transfer request. A null target means stepping down without a successor. */
-    private TransferLeadershipRequest request(RaftPeerId heir) {
-        return new TransferLeadershipRequest(client, server.getId(), group, ++call, heir, ATTEMPT_MILLIS);
+    private TransferLeadershipRequest request(RaftPeerId target) {
+        return new TransferLeadershipRequest(client, server.getId(), group, ++call, target, ATTEMPT_MILLIS);
     }
 
-    private static boolean answers(ServerRpcProto follower) {
-        return follower.getLastRpcElapsedTimeMs() < SILENT_MILLIS;
+    private static boolean isResponding(ServerRpcProto follower) {
+        return follower.getLastRpcElapsedTimeMs() < MAX_SILENCE_MILLIS;
     }
 
     /** Chooses the follower to transfer the leadership to. Returns empty if this server is not the leader. */
-    private Optional<RaftPeerId> heir(Predicate<String> eligible) throws IOException {
+    private Optional<RaftPeerId> target(Predicate<String> eligible) throws IOException {
         RoleInfoProto role = server.getDivision(group).getInfo().getRoleInfoProto();
         return role.getLeaderInfo().getFollowerInfoList().stream()
-                .filter(LeadershipTransfer::answers)
+                .filter(LeadershipTransfer::isResponding)
                 .filter(follower -> eligible.test(idOf(follower)))
                 .min(Comparator.comparingLong(ServerRpcProto::getLastRpcElapsedTimeMs))
                 .map(follower -> RaftPeerId.valueOf(follower.getId().getId()));

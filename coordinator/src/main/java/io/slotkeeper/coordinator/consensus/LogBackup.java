@@ -39,12 +39,12 @@ public final class LogBackup {
      * @throws DataDirectoryException if the directory is not empty, or cannot be written
      */
     public static void restore(ConsensusOptions options, ClusterState state) {
-        ClusterState begun = state.observing();
+        ClusterState observing = state.asRestoredFromBackup();
         // Include the peers, so that different groups restored from the same backup get different names.
-        String content = UUID.nameUUIDFromBytes(of(begun)) + "/" + options.peers();
+        String content = UUID.nameUUIDFromBytes(of(observing)) + "/" + options.peers();
         String group = "slotkeeper-" + UUID.nameUUIDFromBytes(content.getBytes(StandardCharsets.UTF_8));
-        try (DataDirectory directory = DataDirectory.ofNobody(options)) {
-            directory.begin(options, group, begun);
+        try (DataDirectory directory = DataDirectory.openUnused(options)) {
+            directory.initializeFrom(options, group, observing);
         } catch (IOException e) {
             throw DataDirectory.inaccessible(options.dataDir(), e);
         }

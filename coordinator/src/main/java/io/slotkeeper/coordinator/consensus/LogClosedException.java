@@ -11,7 +11,7 @@ final class LogClosedException extends IOException {
                 "its Raft log was closed, so it can neither vote nor commit. Either the group has removed it, or its disk" + " has failed; see the preceding log lines. Run `slotkeeper coordinator list`, and start the coordinator" + " again if it is still a member or was being added");
     }
 
-    LogClosedException(String why) {
-        super(why);
+    LogClosedException(String reason) {
+        super(reason);
     }
 }

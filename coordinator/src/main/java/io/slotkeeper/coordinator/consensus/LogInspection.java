@@ -36,7 +36,7 @@ final class LogInspection {
 
     private final Path group;
     private final long watermark;
-    private long covered = -1;
+    private long lastIndex = -1;
     private long lastTerm = -1;
 
     /** A segment file with the index range from its name. {@code last} is -1 for an open segment. */
@@ -58,18 +58,18 @@ final class LogInspection {
      */
     void run() throws IOException {
         requireDirectory(group);
-        InterruptedRenames.mend(group);
+        InterruptedRenames.repair(group);
         inspectSnapshots();
         List<Segment> segments = segments();
         for (Segment segment : segments) {
             inspect(segment);
         }
-        if (covered < watermark) {
+        if (lastIndex < watermark) {
             throw DataDirectoryException.damaged(
                     group.resolve("current"),
-                    "ends at entry " + covered + ", but entry " + watermark + " had been applied");
+                    "ends at entry " + lastIndex + ", but entry " + watermark + " had been applied");
         }
-        inspectMetadata(!segments.isEmpty() || covered >= 0);
+        inspectMetadata(!segments.isEmpty() || lastIndex >= 0);
         // Ratis assumes that everything it reads has been flushed, including data that a killed process wrote without
         // flushing.
         Fsync.tree(group);
@@ -85,7 +85,7 @@ final class LogInspection {
             if (name.matches()) {
                 SnapshotFile.read(file);
                 requireDigest(file);
-                covered = Math.max(covered, Long.parseLong(name.group(2)));
+                lastIndex = Math.max(lastIndex, Long.parseLong(name.group(2)));
                 lastTerm = Math.max(lastTerm, Long.parseLong(name.group(1)));
             }
         }
@@ -117,13 +117,13 @@ final class LogInspection {
     }
 
     private void inspect(Segment segment) throws IOException {
-        if (segment.first() > covered + 1) {
+        if (segment.first() > lastIndex + 1) {
             throw DataDirectoryException.damaged(
                     segment.file(),
-                    "begins at entry " + segment.first() + ", but the entries before it end at " + covered);
+                    "begins at entry " + segment.first() + ", but the entries before it end at " + lastIndex);
         }
         SegmentScan scan = SegmentScan.of(segment.file(), segment.first());
-        if (segment.open() && scan.neverBegun() && covered >= watermark) {
+        if (segment.open() && scan.isUnwritten() && lastIndex >= watermark) {
             LOG.warn("Deleting {}, which was created but never written, probably because the disk was full.", segment.file());
             Files.delete(segment.file());
             return;
@@ -132,12 +132,12 @@ final class LogInspection {
             throw DataDirectoryException.damaged(segment.file(), "ends at entry " + scan.lastIndex());
         }
         if (!scan.problem().isEmpty()) {
-            cutTornEnd(segment, scan);
+            truncateTornEnd(segment, scan);
         }
-        if (segment.open() && scan.lastIndex() >= segment.first() && scan.lastIndex() < covered) {
+        if (segment.open() && scan.lastIndex() >= segment.first() && scan.lastIndex() < lastIndex) {
             close(segment, scan);
         }
-        covered = Math.max(covered, scan.lastIndex());
+        lastIndex = Math.max(lastIndex, scan.lastIndex());
         lastTerm = Math.max(lastTerm, scan.lastTerm());
     }
 
@@ -149,9 +149,9 @@ final class LogInspection {
         Files.move(segment.file(), segment.file().resolveSibling("log_" + segment.first() + "-" + scan.lastIndex()));
     }
 
-    private void cutTornEnd(Segment segment, SegmentScan scan) throws IOException {
-        boolean lost = Math.max(covered, scan.lastIndex()) < watermark;
-        if (!segment.open() || lost || !scan.endsTorn()) {
+    private void truncateTornEnd(Segment segment, SegmentScan scan) throws IOException {
+        boolean lost = Math.max(lastIndex, scan.lastIndex()) < watermark;
+        if (!segment.open() || lost || !scan.hasTornEnd()) {
             throw DataDirectoryException.damaged(segment.file(), scan.problem());
         }
         LOG.warn(
@@ -159,7 +159,7 @@ final class LogInspection {
                 segment.file(),
                 scan.problem());
         try (FileChannel channel = FileChannel.open(segment.file(), StandardOpenOption.WRITE)) {
-            channel.truncate(scan.soundLength());
+            channel.truncate(scan.validLength());
             channel.force(true);
         }
     }

@@ -35,9 +35,9 @@ final class Proposer {
         Proposal proposal = proposals.begin();
         try {
             // The outcome is delivered through the proposal, so the returned future is not needed.
-            var unused = entrance()
+            var unused = requestTarget()
                     .submitClientRequestAsync(requestFor(proposal, record))
-                    .whenComplete((reply, error) -> settle(proposal, reply, error));
+                    .whenComplete((reply, error) -> onReply(proposal, reply, error));
         } catch (IOException e) {
             proposals.failed(proposal, e, leader.get());
         }
@@ -48,12 +48,12 @@ final class Proposer {
      * Returns the group's division if possible, because it accepts a request on the caller's thread. The server would
      * pass the request to another thread and wait for it.
      */
-    private RaftClientAsynchronousProtocol entrance() throws IOException {
+    private RaftClientAsynchronousProtocol requestTarget() throws IOException {
         return server.getDivision(group) instanceof RaftClientAsynchronousProtocol direct ? direct : server;
     }
 
     /** Reports a failure. A success has already been reported when the record was applied. */
-    private void settle(Proposal proposal, RaftClientReply reply, Throwable error) {
+    private void onReply(Proposal proposal, RaftClientReply reply, Throwable error) {
         if (error != null) {
             proposals.failed(proposal, error, leader.get());
         } else if (!reply.isSuccess()) {

@@ -32,7 +32,7 @@ public final class RatisConsensusLog implements ConsensusLog {
     private static final Logger LOG = LoggerFactory.getLogger(RatisConsensusLog.class);
 
     /** How long closing waits for unfinished calls from peers before it interrupts them. */
-    private static final long CLOSE_MILLIS = 3000;
+    private static final long CLOSE_TIMEOUT_MILLIS = 3000;
 
     private final RaftServer server;
     private final RaftPeerId self;
@@ -47,11 +47,11 @@ public final class RatisConsensusLog implements ConsensusLog {
     private final LeaderWatch leaderWatch;
     private final DiskWatch diskWatch;
     private final PauseMonitor pauseMonitor = new PauseMonitor();
-    private final GroupContact contact = new GroupContact();
+    private final LeaderContact contact = new LeaderContact();
     /** The leader's commit index at the first contact; -1 until then. */
-    private volatile long catchUpGoal = -1;
+    private volatile long catchUpIndex = -1;
     /** Saved at startup, because a closed server no longer provides it. */
-    private volatile Optional<DivisionInfo> started = Optional.empty();
+    private volatile Optional<DivisionInfo> divisionInfo = Optional.empty();
 
     private RatisConsensusLog(
             ConsensusOptions options, DataDirectory directory, Listener listener, ConsensusTuning tuning)
@@ -63,9 +63,9 @@ public final class RatisConsensusLog implements ConsensusLog {
         this.proposals = new PendingProposals(tuning.proposeTimeoutMillis());
         this.machine = new SlotMapStateMachine(directory.watermark(), listener, proposals, this::votersChanged);
         this.failure = machine.failure()
-                .whenComplete((cause, none) -> directory.spareRoom().giveUp());
-        List<Voter> known = directory.startingWith(options.peers());
-        pauseMonitor.voters(known.size());
+                .whenComplete((cause, none) -> directory.diskReserve().release());
+        List<Voter> known = directory.initialVoters(options.peers());
+        pauseMonitor.setVoterCount(known.size());
         PeerRequests requests = new PeerRequests();
         this.server = RaftServer.newBuilder()
                 .setServerId(self)
@@ -76,17 +76,17 @@ public final class RatisConsensusLog implements ConsensusLog {
                 .setParameters(RatisProperties.connections(options.identity(), requests))
                 .build();
         requests.deliverTo(server.getDivision(group));
-        machine.readTermFrom(this::ledTerm);
+        machine.readTermFrom(this::leaderTerm);
         this.proposer = new Proposer(server, group, proposals, this::leader);
         this.voters = new VoterConnections(
                 server, group, () -> members.current(server), () -> !isLeader() && leader().isPresent());
         this.leaderWatch = new LeaderWatch(
                 server, requests, group, () -> members.current(server), this::leader, contact, options.identity());
-        this.diskWatch = new DiskWatch(directory.spareRoom(), directory.voteFile(), machine.failure()::complete);
+        this.diskWatch = new DiskWatch(directory.diskReserve(), directory.voteFile(), machine.failure()::complete);
     }
 
     /** Returns the term in which this server is the leader, or empty if it is not the leader. */
-    private Optional<Long> ledTerm() {
+    private Optional<Long> leaderTerm() {
         DivisionInfo info = division().getInfo();
         long term = info.getCurrentTerm();
         return info.isLeader() && info.getCurrentTerm() == term ? Optional.of(term) : Optional.empty();
@@ -122,11 +122,11 @@ public final class RatisConsensusLog implements ConsensusLog {
             requireFreePort(options);
             log = new RatisConsensusLog(options, directory, listener, tuning);
             log.server.start();
-            log.pauseMonitor.open(log.server);
-            log.started = Optional.of(log.server.getDivision(log.group).getInfo());
-            log.voters.open();
-            log.leaderWatch.open();
-            log.diskWatch.open();
+            log.pauseMonitor.onServerStarted(log.server);
+            log.divisionInfo = Optional.of(log.server.getDivision(log.group).getInfo());
+            log.voters.start();
+            log.leaderWatch.start();
+            log.diskWatch.start();
             return log;
         } catch (IOException e) {
             throw notStarted(options, e);
@@ -184,51 +184,51 @@ public final class RatisConsensusLog implements ConsensusLog {
     }
 
     @Override
-    public boolean caughtUp() {
+    public boolean hasCaughtUp() {
         RaftServer.Division division = division();
-        if (catchUpGoal < 0) {
-            String following = leader().orElse("");
+        if (catchUpIndex < 0) {
+            String leaderId = leader().orElse("");
             division.getCommitInfos().stream()
                     .filter(info ->
-                            Voter.idOf(info.getServer().getId().toStringUtf8()).equals(following))
+                            Voter.idOf(info.getServer().getId().toStringUtf8()).equals(leaderId))
                     .findFirst()
-                    .ifPresent(info -> catchUpGoal = info.getCommitIndex());
+                    .ifPresent(info -> catchUpIndex = info.getCommitIndex());
         }
         long applied = division.getInfo().getLastAppliedIndex();
-        return isLeader() || (catchUpGoal >= 0 && catchUpGoal <= applied);
+        return isLeader() || (catchUpIndex >= 0 && catchUpIndex <= applied);
     }
 
     @Override
-    public void expel(String id) {
-        members.expel(server, id);
+    public void removeVoter(String id) {
+        members.removeVoter(server, id);
     }
 
     @Override
-    public void include(Voter voter) {
-        members.include(server, voter);
+    public void addVoter(Voter voter) {
+        members.addVoter(server, voter);
     }
 
     @Override
-    public boolean replacing() {
-        return directory.replacing();
+    public boolean isJoining() {
+        return directory.isJoining();
     }
 
     @Override
-    public void replaced() {
-        directory.settle(GroupManifest.State.SETTLED);
+    public void markJoined() {
+        directory.setState(GroupManifest.State.SETTLED);
         // The configuration entry may have been applied before the state changed.
         votersChanged(voters());
     }
 
     @Override
-    public void dismissed() {
-        directory.settle(GroupManifest.State.DISMISSED);
+    public void markRemoved() {
+        directory.setState(GroupManifest.State.DISMISSED);
     }
 
-    private void votersChanged(List<Voter> now) {
-        pauseMonitor.voters(now.size());
+    private void votersChanged(List<Voter> newVoters) {
+        pauseMonitor.setVoterCount(newVoters.size());
         try {
-            directory.votersChanged(now);
+            directory.votersChanged(newVoters);
         } catch (UncheckedIOException e) {
             LOG.warn("{} could not save the list of voters: {}", self, e.getMessage());
         }
@@ -250,17 +250,17 @@ public final class RatisConsensusLog implements ConsensusLog {
     }
 
     @Override
-    public boolean hears(String id) {
-        return LeadershipTransfer.hears(server, group, id);
+    public boolean isFollowerResponding(String id) {
+        return LeadershipTransfer.isFollowerResponding(server, group, id);
     }
 
     @Override
-    public Optional<String> handOver() {
+    public Optional<String> transferLeadership() {
         return LeadershipTransfer.run(server, group);
     }
 
     @Override
-    public Optional<String> handOverTo(String id) {
+    public Optional<String> transferLeadershipTo(String id) {
         return LeadershipTransfer.run(server, group, id::equals);
     }
 
@@ -278,27 +278,27 @@ public final class RatisConsensusLog implements ConsensusLog {
 
     @Override
     public void preferAsLeader(Supplier<List<String>> oldestFirst) {
-        leaderWatch.prefer(oldestFirst);
+        leaderWatch.setElectionOrder(oldestFirst);
     }
 
     @Override
-    public void watchContact(Consumer<Boolean> inTouch) {
-        contact.tell(inTouch);
+    public void watchLeaderContact(Consumer<Boolean> listener) {
+        contact.setListener(listener);
     }
 
     @Override
     public boolean isIsolated() {
-        return machine.leading() && !LeadershipTransfer.hearsMajority(server, group);
+        return machine.leading() && !LeadershipTransfer.hasQuorum(server, group);
     }
 
     @Override
-    public void resign() {
-        LeadershipTransfer.resign(server, group);
+    public void stepDown() {
+        LeadershipTransfer.stepDown(server, group);
     }
 
     @Override
     public void reconnect(String id) {
-        if (!hears(id)) {
+        if (!isFollowerResponding(id)) {
             voters.reconnect(id);
         }
     }
@@ -312,7 +312,7 @@ public final class RatisConsensusLog implements ConsensusLog {
         pauseMonitor.close();
         try {
             closeServer();
-            started.ifPresent(last -> directory.voteFile().restoreIfEmptied(last.getCurrentTerm(), self.toString()));
+            divisionInfo.ifPresent(last -> directory.voteFile().restoreIfEmptied(last.getCurrentTerm(), self.toString()));
         } finally {
             proposals.close();
             directory.close();
@@ -337,10 +337,10 @@ public final class RatisConsensusLog implements ConsensusLog {
                 "close-" + self);
         closing.start();
         try {
-            closing.join(CLOSE_MILLIS);
+            closing.join(CLOSE_TIMEOUT_MILLIS);
             while (closing.isAlive()) {
                 closing.interrupt();
-                closing.join(CLOSE_MILLIS);
+                closing.join(CLOSE_TIMEOUT_MILLIS);
             }
             closed.join();
         } catch (InterruptedException e) {

@@ -61,7 +61,7 @@ final class RatisProperties {
         GrpcConfigKeys.Server.setHeartbeatChannel(properties, false);
         setLog(properties, tuning.segmentBytes());
         setSnapshots(properties, tuning);
-        setElections(properties, alone, tuning.silenceMillis());
+        setElections(properties, alone, tuning.electionTimeoutMillis());
         return properties;
     }
 
@@ -125,9 +125,9 @@ final class RatisProperties {
      * with the leader. So only a pause of the leader itself costs it the leadership. {@link LeaderWatch} detects a
      * leader whose process is down sooner.
      */
-    private static void setElections(RaftProperties properties, boolean alone, long silenceMillis) {
-        RaftServerConfigKeys.Rpc.setTimeoutMin(properties, millis(silenceMillis));
-        RaftServerConfigKeys.Rpc.setTimeoutMax(properties, millis(4 * silenceMillis));
+    private static void setElections(RaftProperties properties, boolean alone, long electionTimeoutMillis) {
+        RaftServerConfigKeys.Rpc.setTimeoutMin(properties, millis(electionTimeoutMillis));
+        RaftServerConfigKeys.Rpc.setTimeoutMax(properties, millis(4 * electionTimeoutMillis));
         RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMin(properties, millis(alone ? 10 : 200));
         RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMax(properties, millis(alone ? 20 : 400));
         RaftServerConfigKeys.Rpc.setRequestTimeout(properties, millis(500));

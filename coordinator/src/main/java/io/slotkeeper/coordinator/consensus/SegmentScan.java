@@ -43,7 +43,7 @@ final class SegmentScan {
      * Returns whether the file contains at most a partial header. This happens if the disk was full when the file was
      * created.
      */
-    boolean neverBegun() {
+    boolean isUnwritten() {
         int same = 0;
         while (same < Math.min(bytes.length, HEADER_LENGTH) && bytes[same] == HEADER[same]) {
             same++;
@@ -95,7 +95,7 @@ final class SegmentScan {
             lastTerm = entry.getTerm();
             position = next;
         } catch (LaterReleaseException e) {
-            throw DataDirectoryException.later(file, e);
+            throw DataDirectoryException.fromLaterRelease(file, e);
         } catch (InvalidProtocolBufferException e) {
             problem = "has an entry that cannot be read at byte " + position + " (" + e.getMessage() + ")";
         }
@@ -139,7 +139,7 @@ final class SegmentScan {
     }
 
     /** Returns the length of the file up to the end of its last valid entry, in bytes. */
-    int soundLength() {
+    int validLength() {
         return position;
     }
 
@@ -147,7 +147,7 @@ final class SegmentScan {
      * Returns whether the damage can be explained by one interrupted write, which requires that no valid entry follows
      * it.
      */
-    boolean endsTorn() {
+    boolean hasTornEnd() {
         for (int start = position + 1; start < bytes.length - Integer.BYTES; start++) {
             if (bytes[start] != 0 && entryAt(start)) {
                 return false;

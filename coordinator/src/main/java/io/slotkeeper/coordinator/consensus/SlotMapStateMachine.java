@@ -49,15 +49,15 @@ final class SlotMapStateMachine extends BaseStateMachine {
     private final ConsensusLog.Listener listener;
     private final PendingProposals proposals;
     private final Consumer<List<Voter>> voters;
-    private final Object delivery = new Object();
-    private volatile Supplier<Optional<Long>> ledTerm = Optional::empty;
+    private final Object listenerLock = new Object();
+    private volatile Supplier<Optional<Long>> leaderTerm = Optional::empty;
     private volatile ClusterState state = ClusterState.initial();
     private final CompletableFuture<Throwable> failure = new CompletableFuture<>();
     private volatile boolean leading;
     private volatile boolean closing;
     private volatile boolean hasSnapshot;
     /** The directory in which Ratis assembles a snapshot received from the leader. */
-    private volatile Path incoming;
+    private volatile Path incomingSnapshotDir;
 
     private volatile Optional<String> leader = Optional.empty();
 
@@ -82,7 +82,7 @@ final class SlotMapStateMachine extends BaseStateMachine {
      * the constructor cannot take this source.
      */
     void readTermFrom(Supplier<Optional<Long>> source) {
-        ledTerm = source;
+        leaderTerm = source;
     }
 
     ClusterState state() {
@@ -102,7 +102,7 @@ final class SlotMapStateMachine extends BaseStateMachine {
     @Override
     public void initialize(RaftServer server, RaftGroupId group, RaftStorage raftStorage) throws IOException {
         super.initialize(server, group, raftStorage);
-        incoming = raftStorage.getStorageDir().getTmpDir().toPath();
+        incomingSnapshotDir = raftStorage.getStorageDir().getTmpDir().toPath();
         getLifeCycle().startAndTransition(() -> {
             storage.init(raftStorage);
             if (loadSnapshot()) {
@@ -118,7 +118,7 @@ final class SlotMapStateMachine extends BaseStateMachine {
     @Override
     public void pause() {
         try {
-            Fsync.tree(incoming);
+            Fsync.tree(incomingSnapshotDir);
         } catch (IOException e) {
             failure.complete(e);
             throw new UncheckedIOException(e);
@@ -131,7 +131,7 @@ final class SlotMapStateMachine extends BaseStateMachine {
     @Override
     public void reinitialize() throws IOException {
         if (loadSnapshot()) {
-            synchronized (delivery) {
+            synchronized (listenerLock) {
                 listener.stateReplaced(state);
             }
         }
@@ -200,7 +200,7 @@ final class SlotMapStateMachine extends BaseStateMachine {
         state = outcome.state();
         updateLastAppliedTermIndex(entry.getTerm(), entry.getIndex());
         watermark.advance(entry.getIndex());
-        synchronized (delivery) {
+        synchronized (listenerLock) {
             listener.applied(entry.getIndex(), record, outcome);
         }
         proposals.applied(transaction.getClientRequest(), outcome);
@@ -275,9 +275,9 @@ final class SlotMapStateMachine extends BaseStateMachine {
      */
     @Override
     public void notifyLeaderReady() {
-        synchronized (delivery) {
+        synchronized (listenerLock) {
             // The leadership may already be lost again when the first entry of the term is applied.
-            ledTerm.get().ifPresent(term -> {
+            leaderTerm.get().ifPresent(term -> {
                 leading = true;
                 listener.leadershipGained(term, state);
             });
@@ -286,7 +286,7 @@ final class SlotMapStateMachine extends BaseStateMachine {
 
     @Override
     public void notifyNotLeader(Collection<TransactionContext> pendingEntries) {
-        synchronized (delivery) {
+        synchronized (listenerLock) {
             if (leading) {
                 leading = false;
                 listener.leadershipLost(leader);
@@ -299,7 +299,7 @@ final class SlotMapStateMachine extends BaseStateMachine {
         if (!closing && member.getPeerId().equals(newLeader)) {
             requireElected();
         }
-        synchronized (delivery) {
+        synchronized (listenerLock) {
             leader = Optional.ofNullable(newLeader).map(name -> Voter.idOf(name.toString()));
             if (leading && !member.getPeerId().equals(newLeader)) {
                 leading = false;

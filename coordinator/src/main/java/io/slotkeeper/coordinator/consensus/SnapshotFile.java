@@ -67,7 +67,7 @@ final class SnapshotFile {
         try {
             return StateCodec.decode(Arrays.copyOfRange(bytes, Long.BYTES, end));
         } catch (LaterReleaseException e) {
-            throw DataDirectoryException.later(file, e);
+            throw DataDirectoryException.fromLaterRelease(file, e);
         } catch (MalformedEncodingException e) {
             throw DataDirectoryException.damaged(file, "cannot be read: " + e.getMessage(), e);
         }

@@ -43,10 +43,10 @@ public record Voter(String name, String address) {
 
     /** Parses the output of {@link #toText}. */
     static Voter ofText(String text) {
-        int sign = text.lastIndexOf('=');
-        if (sign < 1) {
+        int separator = text.lastIndexOf('=');
+        if (separator < 1) {
             throw new IllegalArgumentException("'" + text + "' is not a voter in the form name=address");
         }
-        return new Voter(text.substring(0, sign), text.substring(sign + 1));
+        return new Voter(text.substring(0, separator), text.substring(separator + 1));
     }
 }

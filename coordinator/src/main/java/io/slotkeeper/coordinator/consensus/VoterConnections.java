@@ -34,12 +34,12 @@ import org.slf4j.LoggerFactory;
  */
 final class VoterConnections implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(VoterConnections.class);
-    private static final long EVERY_MILLIS = 2000;
+    private static final long INTERVAL_MILLIS = 2000;
     /**
      * The number of consecutive timeouts after which a connection is replaced. One slow response means a busy peer, but
      * repeated timeouts may mean that its host is down.
      */
-    private static final int SILENT_TIMES = 3;
+    private static final int MAX_TIMEOUTS = 3;
 
     private final RaftServer server;
     private final RaftGroupId group;
@@ -47,7 +47,7 @@ final class VoterConnections implements AutoCloseable {
     private final BooleanSupplier following;
     private final ScheduledExecutorService thread;
     /** The number of consecutive timeouts per peer. Accessed only by the keep-alive thread. */
-    private final Map<RaftPeerId, Integer> silences = new HashMap<>();
+    private final Map<RaftPeerId, Integer> timeouts = new HashMap<>();
 
     /**
      * Creates the keep-alive without starting it.
@@ -66,9 +66,9 @@ final class VoterConnections implements AutoCloseable {
         });
     }
 
-    void open() {
+    void start() {
         // The task never throws, and ends when the executor shuts down.
-        var unused = thread.scheduleWithFixedDelay(this::askAll, EVERY_MILLIS, EVERY_MILLIS, TimeUnit.MILLISECONDS);
+        var unused = thread.scheduleWithFixedDelay(this::pingAll, INTERVAL_MILLIS, INTERVAL_MILLIS, TimeUnit.MILLISECONDS);
     }
 
     /**
@@ -91,33 +91,33 @@ final class VoterConnections implements AutoCloseable {
                 .onFailure(e -> LOG.warn("{} could not reconnect to {}.", server.getId(), peer, e));
     }
 
-    private void askAll() {
+    private void pingAll() {
         try {
             if (following.getAsBoolean()) {
                 voters.get().stream()
                         .map(RaftPeer::getId)
                         .filter(peer -> !peer.equals(server.getId()))
-                        .forEach(this::ask);
+                        .forEach(this::ping);
             }
         } catch (RuntimeException e) {
             LOG.debug("Cannot ping the other voters", e);
         }
     }
 
-    private void ask(RaftPeerId peer) {
+    private void ping(RaftPeerId peer) {
         try {
             server.getServerRpc().requestVote(request(peer));
-            silences.remove(peer);
+            timeouts.remove(peer);
         } catch (IOException | RuntimeException e) {
-            if (!isLate(e) || silences.merge(peer, 1, Integer::sum) >= SILENT_TIMES) {
-                silences.remove(peer);
+            if (!isTimeout(e) || timeouts.merge(peer, 1, Integer::sum) >= MAX_TIMEOUTS) {
+                timeouts.remove(peer);
                 // Reset the connection, so that the next attempt reconnects without backoff.
                 server.getServerRpc().handleException(peer, e, following.getAsBoolean());
             }
         }
     }
 
-    private static boolean isLate(Exception failure) {
+    private static boolean isTimeout(Exception failure) {
         return Status.fromThrowable(failure).getCode() == Status.Code.DEADLINE_EXCEEDED;
     }
 

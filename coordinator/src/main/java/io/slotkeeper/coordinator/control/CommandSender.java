@@ -1,12 +1,12 @@
 package io.slotkeeper.coordinator.control;
 
-import io.slotkeeper.bus.line.LineException;
-import io.slotkeeper.bus.line.Lines;
+import io.slotkeeper.bus.line.RequestFailedException;
+import io.slotkeeper.bus.line.MessageTransport;
 import io.slotkeeper.core.codec.MalformedEncodingException;
 import io.slotkeeper.core.context.ControlEvent;
 import io.slotkeeper.core.context.Effect;
 import io.slotkeeper.core.protocol.CommandReply;
-import io.slotkeeper.core.protocol.OrderType;
+import io.slotkeeper.core.protocol.CommandType;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
@@ -19,37 +19,37 @@ import org.slf4j.event.Level;
 final class CommandSender {
     private static final Logger LOG = LoggerFactory.getLogger(CommandSender.class);
 
-    private final Lines lines;
+    private final MessageTransport lines;
     private final Consumer<ControlEvent> loop;
-    private final AtomicInteger underWay = new AtomicInteger();
+    private final AtomicInteger inFlight = new AtomicInteger();
 
-    CommandSender(Lines lines, Consumer<ControlEvent> loop) {
+    CommandSender(MessageTransport lines, Consumer<ControlEvent> loop) {
         this.lines = lines;
         this.loop = loop;
     }
 
     /** Returns whether any command other than {@code REPORT} is in flight. May be called from any thread. */
-    boolean isWaiting() {
-        return underWay.get() > 0;
+    boolean hasCommandsInFlight() {
+        return inFlight.get() > 0;
     }
 
     void send(Effect.Send effect) {
-        int counts = effect.command().order().type() == OrderType.REPORT ? 0 : 1;
-        underWay.addAndGet(counts);
+        int increment = effect.command().command().type() == CommandType.REPORT ? 0 : 1;
+        inFlight.addAndGet(increment);
         long id = effect.command().id();
-        LOG.debug("Command {} to {}: {}", id, effect.agent(), effect.command().order());
-        lines.ask(effect.address(), effect.command().encode(), effect.timeoutMillis())
-                .onComplete(reply -> answered(effect, reply), failure -> lost(effect, failure))
-                .onComplete(ended -> underWay.addAndGet(-counts));
+        LOG.debug("Command {} to {}: {}", id, effect.agent(), effect.command().command());
+        lines.request(effect.address(), effect.command().encode(), effect.timeoutMillis())
+                .onComplete(reply -> onReply(effect, reply), failure -> onFailure(effect, failure))
+                .onComplete(ended -> inFlight.addAndGet(-increment));
     }
 
-    private void answered(Effect.Send effect, byte[] body) {
+    private void onReply(Effect.Send effect, byte[] body) {
         try {
             CommandReply reply = CommandReply.decode(body);
             // Do not log the text of a successful reply: it may contain the node's configuration, including password
             // hashes.
-            String why = reply.result() == CommandReply.Result.DONE ? "" : reply.text();
-            LOG.debug("Command {} to {}: {} {}", reply.commandId(), effect.agent(), reply.result(), why);
+            String reason = reply.result() == CommandReply.Result.DONE ? "" : reply.text();
+            LOG.debug("Command {} to {}: {} {}", reply.commandId(), effect.agent(), reply.result(), reason);
             loop.accept(new ControlEvent.ReplyReceived(reply));
         } catch (MalformedEncodingException e) {
             LOG.error("Agent {} sent a malformed reply to {}", effect.agent(), effect.command(), e);
@@ -57,12 +57,12 @@ final class CommandSender {
         }
     }
 
-    private void lost(Effect.Send effect, Throwable cause) {
-        boolean delivered = !LineException.isUndelivered(cause);
-        OrderType type = effect.command().order().type();
+    private void onFailure(Effect.Send effect, Throwable cause) {
+        boolean delivered = !RequestFailedException.isUndelivered(cause);
+        CommandType type = effect.command().command().type();
         // Log the cause, because the history does not distinguish a slow agent from a broken connection. REPORT
         // commands repeat constantly, so they stay at DEBUG.
-        LOG.atLevel(delivered && type != OrderType.REPORT ? Level.INFO : Level.DEBUG)
+        LOG.atLevel(delivered && type != CommandType.REPORT ? Level.INFO : Level.DEBUG)
                 .log("Command {} to {} got no reply: {}", type, effect.agent(), cause.getMessage());
         loop.accept(new ControlEvent.CommandLost(effect.command().id(), delivered));
     }

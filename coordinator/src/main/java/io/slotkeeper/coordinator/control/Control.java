@@ -48,15 +48,15 @@ public final class Control implements CoordinatorOperations {
     private final LeaderDrill leaderDrill;
     private final Inbox inbox = new Inbox();
     private final ClusterLoad load = new ClusterLoad();
-    private final OperationEnds ends = new OperationEnds();
+    private final OperationEndListeners endListeners = new OperationEndListeners();
     private volatile ClusterState state = ClusterState.initial();
     private volatile ControlVerticle verticle;
     private volatile Supplier<Future<Void>> undeploy = Future::succeededFuture;
     private ConsensusLog log;
     private boolean busShared = true;
-    private LeaderCalls calls;
+    private LeaderForwarder forwarder;
     private LiveProgressCalls liveProgress;
-    private Patience patience;
+    private ElectionRetry retry;
 
     /**
      * Creates the component without starting the control loop.
@@ -76,22 +76,22 @@ public final class Control implements CoordinatorOperations {
 
     /** Returns the listener for the log. It buffers events that arrive before the start. */
     public ConsensusLog.Listener listener() {
-        return new LogEvents(inbox, this::heard);
+        return new LogEvents(inbox, this::onLogEvent);
     }
 
     /**
      * Processes an event of the log. Records replayed at startup arrive before this coordinator is the leader, and are
      * not logged again.
      */
-    private void heard(ControlEvent event) {
+    private void onLogEvent(ControlEvent event) {
         verticle.step(event);
         if (verticle.leading() || !busShared) {
-            ends.heard(event);
+            endListeners.onLogEvent(event);
         }
         if (verticle.leading()
                 && event instanceof ControlEvent.RecordApplied applied
                 && applied.outcome().rejection().isEmpty()) {
-            NoteLog.write(applied.record(), applied.outcome().state());
+            ControlEventLogger.write(applied.record(), applied.outcome().state());
         }
     }
 
@@ -99,11 +99,11 @@ public final class Control implements CoordinatorOperations {
     public Future<Void> start(ClusterBus bus, ConsensusLog consensus, SlotMapPublisher publisher) {
         log = consensus;
         busShared = bus.isEventBusShared();
-        patience = new Patience(bus.vertx());
-        calls = new LeaderCalls(bus.lines(), new AppliedPosition(() -> state.nextSequence(), patience));
-        liveProgress = new LiveProgressCalls(bus.lines());
+        retry = new ElectionRetry(bus.vertx());
+        forwarder = new LeaderForwarder(bus.transport(), new AppliedPosition(() -> state.nextSequence(), retry));
+        liveProgress = new LiveProgressCalls(bus.transport());
         ControlPorts ports = new ControlPorts(
-                id, this::coordinators, level, bus.lines(), inbox, consensus, publisher, next -> state = next);
+                id, this::coordinators, level, bus.transport(), inbox, consensus, publisher, next -> state = next);
         verticle = new ControlVerticle(new ControlLoop(options), ports, leaderDrill, metrics, load);
         bus.onLeft(this::memberLeft);
         coordinators().forEach(peer -> watch(bus, peer));
@@ -114,12 +114,12 @@ public final class Control implements CoordinatorOperations {
         });
         // Complete on the process's regular event loops, where the rest of the startup must run.
         return Future.fromCompletionStage(
-                        bus.carrier().deployVerticle(verticle).toCompletionStage(),
+                        bus.controlVertx().deployVerticle(verticle).toCompletionStage(),
                         bus.vertx().getOrCreateContext())
                 .onSuccess(deployment -> {
-                    undeploy = () -> bus.carrier().undeploy(deployment);
-                    calls.serve(id, this::askHere);
-                    liveProgress.serve(id, this::liveProgressHere);
+                    undeploy = () -> bus.controlVertx().undeploy(deployment);
+                    forwarder.serve(id, this::submitLocally);
+                    liveProgress.serve(id, this::localProgress);
                 })
                 .mapEmpty();
     }
@@ -134,7 +134,7 @@ public final class Control implements CoordinatorOperations {
      */
     private void watch(ClusterBus bus, String coordinator) {
         if (!coordinator.equals(id) && watched.add(coordinator)) {
-            bus.lines().watch(AddressNames.term(coordinator), () -> log.reconnect(coordinator));
+            bus.transport().onReachable(AddressNames.term(coordinator), () -> log.reconnect(coordinator));
         }
     }
 
@@ -159,13 +159,13 @@ public final class Control implements CoordinatorOperations {
      * Returns whether the control loop is the leader. If so, published changes belong to its own term and are not a
      * replay of the log.
      */
-    public boolean leads() {
+    public boolean isLeader() {
         return verticle.leading();
     }
 
     /** Returns whether agents are executing commands of this coordinator. Call it only after the start. */
-    public boolean isOrdering() {
-        return verticle.isOrdering();
+    public boolean hasCommandsInFlight() {
+        return verticle.hasCommandsInFlight();
     }
 
     @Override
@@ -187,27 +187,27 @@ public final class Control implements CoordinatorOperations {
     public Future<Optional<LiveProgress>> liveProgress() {
         boolean ask = !log.isLeader() && state.operations().current().isPresent();
         return leader().filter(leader -> ask && !leader.equals(id))
-                .map(leader -> liveProgress.ask(leader).recover(silence -> liveProgressHere()))
-                .orElseGet(this::liveProgressHere);
+                .map(leader -> liveProgress.ask(leader).recover(failure -> localProgress()))
+                .orElseGet(this::localProgress);
     }
 
-    private Future<Optional<LiveProgress>> liveProgressHere() {
+    private Future<Optional<LiveProgress>> localProgress() {
         return onLoop(() -> Future.succeededFuture(verticle.progress()));
     }
 
     @Override
     public void onOperationEnded(Consumer<Operation> listener) {
-        ends.listen(listener);
+        endListeners.add(listener);
     }
 
     /** Retries during a leader election, except for drills: the cluster is not healthy during an election. */
     @Override
     @SuppressWarnings("unchecked") // the result of a request and a refusal both have the request's result type
-    public <A extends Result> Future<A> ask(Request<A> request) {
+    public <A extends Result> Future<A> submit(Request<A> request) {
         return (Future<A>)
                 (request instanceof DrillRequest
-                        ? atLeader(request)
-                        : patience.until(() -> atLeader(request), Control::lacksLeader));
+                        ? submitToLeader(request)
+                        : retry.run(() -> submitToLeader(request), Control::lacksLeader));
     }
 
     /** Returns whether the request was refused for lack of a leader. Nothing was done then, so a retry is safe. */
@@ -215,20 +215,20 @@ public final class Control implements CoordinatorOperations {
         return result instanceof Result.Refused refused && refused.code() == RefusalCode.NOT_LEADER;
     }
 
-    private Future<Result> atLeader(Request<?> request) {
+    private Future<Result> submitToLeader(Request<?> request) {
         Optional<String> leader = leader();
         if (log.isLeader() || leader.filter(id::equals).isPresent()) {
-            return askHere(request);
+            return submitLocally(request);
         }
-        return leader.map(other -> calls.forward(other, request))
+        return leader.map(other -> forwarder.forward(other, request))
                 .orElseGet(() -> Future.succeededFuture(new Result.Refused(
                         RefusalCode.NOT_LEADER, "the coordinators have no leader at the moment; try again")));
     }
 
-    private Future<Result> askHere(Request<?> request) {
+    private Future<Result> submitLocally(Request<?> request) {
         return (request instanceof DrillRequest drill ? leaderDrill.refusal(drill) : Optional.<Result>empty())
                 .map(Future::succeededFuture)
-                .orElseGet(() -> onLoop(() -> verticle.ask(request)));
+                .orElseGet(() -> onLoop(() -> verticle.submit(request)));
     }
 
     /** Runs work on the control loop's context. The future completes on the caller's context, if the caller has one. */

@@ -101,7 +101,7 @@ final class ControlMetrics {
                 .increment();
     }
 
-    void loopLag(long millis) {
+    void recordLoopLag(long millis) {
         loopLagMillis.set(millis);
     }
 
@@ -113,7 +113,7 @@ final class ControlMetrics {
         commit.record(nanos, TimeUnit.NANOSECONDS);
     }
 
-    void noted(String code) {
+    void countEvent(String code) {
         count("slotkeeper.notes", "diagnoses and decisions not to act, by reason code", Tags.of("code", code));
     }
 
@@ -155,9 +155,9 @@ final class ControlMetrics {
     }
 
     private static List<Tags> findings(ClusterOverview overview) {
-        Stream<Tags> ofShards = overview.shards().stream().flatMap(status -> status.findings().stream()
+        Stream<Tags> shardFindings = overview.shards().stream().flatMap(status -> status.findings().stream()
                 .map(finding -> Tags.of("shard", status.shard().id(), "code", finding.code())));
-        Stream<Tags> ofAll = overview.warnings().stream().map(finding -> Tags.of("shard", "", "code", finding.code()));
-        return Stream.concat(ofShards, ofAll).toList();
+        Stream<Tags> clusterWarnings = overview.warnings().stream().map(finding -> Tags.of("shard", "", "code", finding.code()));
+        return Stream.concat(shardFindings, clusterWarnings).toList();
     }
 }

@@ -1,6 +1,6 @@
 package io.slotkeeper.coordinator.control;
 
-import io.slotkeeper.bus.line.Lines;
+import io.slotkeeper.bus.line.MessageTransport;
 import io.slotkeeper.coordinator.consensus.ConsensusLog;
 import io.slotkeeper.coordinator.publish.SlotMapPublisher;
 import io.slotkeeper.core.record.ClusterState;
@@ -25,7 +25,7 @@ record ControlPorts(
         String id,
         Supplier<Set<String>> peers,
         int level,
-        Lines lines,
+        MessageTransport lines,
         Inbox inbox,
         ConsensusLog log,
         SlotMapPublisher publisher,

@@ -1,7 +1,7 @@
 package io.slotkeeper.coordinator.control;
 
 import io.slotkeeper.bus.Heartbeats;
-import io.slotkeeper.bus.line.Rhythm;
+import io.slotkeeper.bus.line.PeriodicTimer;
 import io.slotkeeper.coordinator.load.ClusterLoad;
 import io.slotkeeper.core.context.ControlEvent;
 import io.slotkeeper.core.context.Effect;
@@ -63,15 +63,15 @@ final class ControlVerticle extends VerticleBase implements Effect.Handler {
     private final LeaderDrill leaderDrill;
     private final ControlMetrics metrics;
     private final ClusterLoad load;
-    private final PendingAnswers requests = new PendingAnswers();
+    private final PendingResults requests = new PendingResults();
     private final Map<Long, PrimaryActivated> unpublished = new HashMap<>();
     private final Map<String, Heartbeat> backlog = new LinkedHashMap<>();
-    private Announcements frames;
-    private Announcements notes;
+    private DeferredOutput frames;
+    private DeferredOutput logOutput;
     private final CommandSender commands;
     private NodeProber prober;
     private LeadershipCheck leadership;
-    private EarshotCheck earshot;
+    private LeaderConnectivityMonitor connectivity;
     private long nextRequest = 1;
     private long lastTickNanos;
     private long ticks;
@@ -90,27 +90,27 @@ final class ControlVerticle extends VerticleBase implements Effect.Handler {
 
     @Override
     public Future<?> start() {
-        frames = new Announcements(vertx, PROMOTION_MILLIS);
-        notes = new Announcements(vertx, RECOVERY_MILLIS);
+        frames = new DeferredOutput(vertx, PROMOTION_MILLIS);
+        logOutput = new DeferredOutput(vertx, RECOVERY_MILLIS);
         prober = new NodeProber(vertx, this::step);
-        leadership = new LeadershipCheck(ports.lines(), ports, this::later);
-        earshot = new EarshotCheck(ports);
+        leadership = new LeadershipCheck(ports.lines(), ports, this::enqueue);
+        connectivity = new LeaderConnectivityMonitor(ports);
         lastTickNanos = System.nanoTime();
-        Rhythm.start(vertx, TICK_MILLIS, this::tick);
+        PeriodicTimer.start(vertx, TICK_MILLIS, this::tick);
         ports.inbox().attach(context);
         leadership.serve();
-        earshot.serve();
+        connectivity.serve();
         load.listen(ports.lines());
         Heartbeats.listen(ports.lines(), this::onHeartbeat);
         return Future.succeededFuture();
     }
 
     private void onHeartbeat(Heartbeat heartbeat) {
-        heartbeat.load().ifPresent(load::told);
+        heartbeat.load().ifPresent(load::onReport);
         if (backlog.isEmpty() && System.nanoTime() - lastTickNanos < BEHIND_NANOS) {
             step(new ControlEvent.HeartbeatReceived(heartbeat));
         } else {
-            catchUp(heartbeat);
+            coalesce(heartbeat);
         }
     }
 
@@ -118,7 +118,7 @@ final class ControlVerticle extends VerticleBase implements Effect.Handler {
      * Coalesces the heartbeats that piled up while this process was stalled. Only the newest heartbeat of each agent is
      * processed.
      */
-    private void catchUp(Heartbeat heartbeat) {
+    private void coalesce(Heartbeat heartbeat) {
         if (backlog.isEmpty()) {
             context.runOnContext(v -> {
                 List<Heartbeat> newest = List.copyOf(backlog.values());
@@ -137,13 +137,13 @@ final class ControlVerticle extends VerticleBase implements Effect.Handler {
         long now = System.nanoTime();
         long lagMillis = Math.max(0, (now - lastTickNanos) / 1_000_000 - TICK_MILLIS);
         lastTickNanos = now;
-        metrics.loopLag(lagMillis);
-        load.delayed(lagMillis);
+        metrics.recordLoopLag(lagMillis);
+        load.recordLoopDelay(lagMillis);
         step(new ControlEvent.Tick(lagMillis));
         if (++ticks % TICKS_PER_OBSERVATION == 0) {
             ClusterOverview overview = loop.overview(Clock.now());
             metrics.observe(overview);
-            earshot.observe(overview, leading);
+            connectivity.observe(overview, leading);
             load.observe(overview, loop.state().history(), leading, ports.lines());
         }
     }
@@ -152,24 +152,24 @@ final class ControlVerticle extends VerticleBase implements Effect.Handler {
     void step(ControlEvent event) {
         if (event instanceof ControlEvent.LeadershipGained gained) {
             term = gained.term();
-            leads(true);
+            setLeading(true);
         } else if (event instanceof ControlEvent.LeadershipLost) {
-            leads(false);
+            setLeading(false);
         }
         List<Effect> effects = loop.step(event, Clock.now());
         // Proposals and commands go first, because other processes wait for them. Effects that only report come
         // afterwards.
         perform(effects, true);
-        frames.make(() -> publishChange(event));
+        frames.submit(() -> publishChange(event));
         if (endsElection(event)) {
             frames.release();
         }
         perform(effects, false);
     }
 
-    private void perform(List<Effect> effects, boolean waitedFor) {
+    private void perform(List<Effect> effects, boolean urgent) {
         for (Effect effect : effects) {
-            if (isWaitedFor(effect) == waitedFor) {
+            if (isUrgent(effect) == urgent) {
                 perform(effect);
             }
         }
@@ -180,12 +180,12 @@ final class ControlVerticle extends VerticleBase implements Effect.Handler {
                 && (applied.record() instanceof PrimaryActivated || applied.record() instanceof ElectionAborted);
     }
 
-    private void announceAll() {
+    private void flushOutput() {
         frames.release();
-        notes.release();
+        logOutput.release();
     }
 
-    private static boolean isWaitedFor(Effect effect) {
+    private static boolean isUrgent(Effect effect) {
         return effect instanceof Effect.Propose || effect instanceof Effect.Send;
     }
 
@@ -199,22 +199,22 @@ final class ControlVerticle extends VerticleBase implements Effect.Handler {
         } catch (RuntimeException e) {
             LOG.error("{} failed", effect, e);
             if (effect instanceof Effect.Propose propose) {
-                later(new ControlEvent.ProposalFailed(propose.record(), String.valueOf(e.getMessage())));
+                enqueue(new ControlEvent.ProposalFailed(propose.record(), String.valueOf(e.getMessage())));
             } else if (effect instanceof Effect.Send send) {
-                later(new ControlEvent.CommandLost(send.command().id(), true));
+                enqueue(new ControlEvent.CommandLost(send.command().id(), true));
             }
         }
     }
 
-    private void later(ControlEvent event) {
+    private void enqueue(ControlEvent event) {
         ports.inbox().put(() -> step(event));
     }
 
-    private void leads(boolean isLeader) {
-        announceAll();
+    private void setLeading(boolean isLeader) {
+        flushOutput();
         leading = isLeader;
         metrics.leads(isLeader);
-        NoteLog.leadership(isLeader, term);
+        ControlEventLogger.leadership(isLeader, term);
     }
 
     private void publishChange(ControlEvent event) {
@@ -230,7 +230,7 @@ final class ControlVerticle extends VerticleBase implements Effect.Handler {
             stateReplaced(replaced.state());
         } else if (event instanceof ControlEvent.LeadershipGained gained) {
             stateReplaced(gained.state());
-            ports.publisher().leads();
+            ports.publisher().onLeadershipGained();
         }
     }
 
@@ -243,7 +243,7 @@ final class ControlVerticle extends VerticleBase implements Effect.Handler {
     void published(long version, long micros) {
         PrimaryActivated activated = unpublished.remove(version);
         if (activated != null) {
-            notes.make(() -> metrics.phase("publish", micros));
+            logOutput.submit(() -> metrics.phase("publish", micros));
             // This causes one more commit, only for the history. Delay it until clients have switched to the new
             // primary.
             vertx.setTimer(
@@ -261,24 +261,24 @@ final class ControlVerticle extends VerticleBase implements Effect.Handler {
     }
 
     /** Returns whether any command is in flight. May be called from any thread. */
-    boolean isOrdering() {
-        return commands.isWaiting();
+    boolean hasCommandsInFlight() {
+        return commands.hasCommandsInFlight();
     }
 
     ClusterOverview overview() {
-        announceAll();
+        flushOutput();
         return loop.overview(Clock.now());
     }
 
     Optional<LiveProgress> progress() {
-        announceAll();
+        flushOutput();
         return loop.progress(Clock.now());
     }
 
     /** Submits a request to the control loop. Must be called on this verticle's context. */
-    Future<Result> ask(Request<?> request) {
+    Future<Result> submit(Request<?> request) {
         long id = nextRequest++;
-        Future<Result> answer = requests.await(id);
+        Future<Result> answer = requests.register(id);
         step(new ControlEvent.Requested(id, request));
         return answer;
     }
@@ -286,9 +286,9 @@ final class ControlVerticle extends VerticleBase implements Effect.Handler {
     @Override
     public void answer(Effect.Answer effect) {
         // Publish first, so that a client that has the response also sees the slot map that it refers to.
-        announceAll();
+        flushOutput();
         if (requests.answer(effect.requestId(), effect.result())) {
-            leaderDrill.make(vertx, effect.result(), ports.log());
+            leaderDrill.inject(vertx, effect.result(), ports.log());
         }
     }
 
@@ -299,12 +299,12 @@ final class ControlVerticle extends VerticleBase implements Effect.Handler {
             if (failure == null) {
                 metrics.committed(System.nanoTime() - proposed);
             } else {
-                later(new ControlEvent.ProposalFailed(effect.record(), String.valueOf(failure.getMessage())));
+                enqueue(new ControlEvent.ProposalFailed(effect.record(), String.valueOf(failure.getMessage())));
             }
         });
         if (effect.record() instanceof PrimaryElected) {
             frames.hold();
-            notes.hold();
+            logOutput.hold();
         }
     }
 
@@ -319,10 +319,10 @@ final class ControlVerticle extends VerticleBase implements Effect.Handler {
     }
 
     @Override
-    public void note(Effect.Note effect) {
+    public void reportEvent(Effect.ReportEvent effect) {
         record(state -> {
-            metrics.noted(effect.code());
-            NoteLog.write(effect, state);
+            metrics.countEvent(effect.code());
+            ControlEventLogger.write(effect, state);
         });
     }
 
@@ -330,14 +330,14 @@ final class ControlVerticle extends VerticleBase implements Effect.Handler {
     public void promoted(Effect.Promoted effect) {
         record(state -> {
             metrics.promoted(effect);
-            NoteLog.write(effect, state);
+            ControlEventLogger.write(effect, state);
         });
     }
 
     /** Defers an update of the log and the metrics, capturing the current state. */
     private void record(Consumer<ClusterState> recording) {
         ClusterState state = loop.state();
-        notes.make(() -> recording.accept(state));
+        logOutput.submit(() -> recording.accept(state));
     }
 
     @Override
@@ -357,7 +357,7 @@ final class ControlVerticle extends VerticleBase implements Effect.Handler {
 
     @Override
     public Future<?> stop() {
-        notes.release();
+        logOutput.release();
         requests.stop();
         return Future.succeededFuture();
     }

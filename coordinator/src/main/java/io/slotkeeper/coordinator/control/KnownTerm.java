@@ -1,6 +1,6 @@
 package io.slotkeeper.coordinator.control;
 
-import io.slotkeeper.bus.line.Lines;
+import io.slotkeeper.bus.line.MessageTransport;
 import io.slotkeeper.core.protocol.AddressNames;
 import io.slotkeeper.core.protocol.FeatureLevel;
 import io.vertx.core.Future;
@@ -17,8 +17,8 @@ public record KnownTerm(long term, int level) {
     private static final byte[] QUESTION = "level".getBytes(StandardCharsets.US_ASCII);
 
     /** Queries a coordinator. The future fails if the coordinator does not reply in time. */
-    public static Future<KnownTerm> ask(Lines lines, String coordinator, long timeoutMillis) {
-        return lines.ask(AddressNames.term(coordinator), QUESTION, timeoutMillis)
+    public static Future<KnownTerm> ask(MessageTransport lines, String coordinator, long timeoutMillis) {
+        return lines.request(AddressNames.term(coordinator), QUESTION, timeoutMillis)
                 .map(KnownTerm::of);
     }
 

@@ -20,9 +20,9 @@ import org.slf4j.LoggerFactory;
  */
 record LeaderDrill(String id, IntSupplier coordinators, DrillPermission permission) {
     private static final Logger LOG = LoggerFactory.getLogger(LeaderDrill.class);
-    private static final int SMALLEST_GROUP = 3;
+    private static final int MIN_GROUP_SIZE = 3;
     /** The delay before the process exits, so that the response is sent first. */
-    private static final long LAST_WORDS_MILLIS = 200;
+    private static final long EXIT_DELAY_MILLIS = 200;
     /** The exit code that a shell reports for a process killed by SIGKILL. */
     private static final int EXIT_CODE = 137;
 
@@ -31,16 +31,16 @@ record LeaderDrill(String id, IntSupplier coordinators, DrillPermission permissi
         return permission
                 .refusal(request.fault(), "coordinator " + id)
                 .map(text -> refused(RefusalCode.DRILL_NOT_ALLOWED, text))
-                .or(() -> tooFew(request));
+                .or(() -> refuseIfGroupTooSmall(request));
     }
 
-    private Optional<Result> tooFew(DrillRequest request) {
+    private Optional<Result> refuseIfGroupTooSmall(DrillRequest request) {
         boolean leaderless =
-                request.fault().target() == DrillFault.Target.LEADER && coordinators.getAsInt() < SMALLEST_GROUP;
+                request.fault().target() == DrillFault.Target.LEADER && coordinators.getAsInt() < MIN_GROUP_SIZE;
         return leaderless
                 ? Optional.of(refused(
                         RefusalCode.DRILL_NOT_POSSIBLE,
-                        "there is only one coordinator, so no other could take over as leader; this drill needs a group of" + " " + SMALLEST_GROUP))
+                        "there is only one coordinator, so no other could take over as leader; this drill needs a group of" + " " + MIN_GROUP_SIZE))
                 : Optional.empty();
     }
 
@@ -49,16 +49,16 @@ record LeaderDrill(String id, IntSupplier coordinators, DrillPermission permissi
     }
 
     /** Injects the fault of an accepted drill that targets the leader. Does nothing for any other result. */
-    void make(Vertx vertx, Result result, ConsensusLog log) {
-        if (!(result instanceof DrillResult.Begun begun) || begun.dryRun()) {
+    void inject(Vertx vertx, Result result, ConsensusLog log) {
+        if (!(result instanceof DrillResult.Started begun) || begun.dryRun()) {
             return;
         }
         if (begun.fault() == DrillFault.HAND_OVER) {
-            Blocking.call("drill-hand-over", log::handOver)
+            Blocking.call("drill-hand-over", log::transferLeadership)
                     .onFailure(e -> LOG.error("The drill could not transfer the leadership", e));
         } else if (begun.fault() == DrillFault.KILL_LEADER) {
             LOG.warn("Coordinator {} is exiting because of a kill-leader drill", id);
-            vertx.setTimer(LAST_WORDS_MILLIS, timer -> Runtime.getRuntime().halt(EXIT_CODE));
+            vertx.setTimer(EXIT_DELAY_MILLIS, timer -> Runtime.getRuntime().halt(EXIT_CODE));
         }
     }
 }

@@ -1,6 +1,6 @@
 package io.slotkeeper.coordinator.control;
 
-import io.slotkeeper.bus.line.Lines;
+import io.slotkeeper.bus.line.MessageTransport;
 import io.slotkeeper.coordinator.consensus.ConsensusLog;
 import io.slotkeeper.core.context.ControlEvent;
 import io.slotkeeper.core.context.Effect;
@@ -27,7 +27,7 @@ final class LeadershipCheck {
     private static final Logger LOG = LoggerFactory.getLogger(LeadershipCheck.class);
     private static final long TIMEOUT_MILLIS = 300;
 
-    private final Lines lines;
+    private final MessageTransport lines;
     private final ConsensusLog log;
     private final String self;
     private final int level;
@@ -36,7 +36,7 @@ final class LeadershipCheck {
     /** The feature levels that the other coordinators have reported, by ID. */
     private final Map<String, Integer> levels = new HashMap<>();
 
-    LeadershipCheck(Lines lines, ControlPorts ports, Consumer<ControlEvent> loop) {
+    LeadershipCheck(MessageTransport lines, ControlPorts ports, Consumer<ControlEvent> loop) {
         this.lines = lines;
         this.log = ports.log();
         this.self = ports.id();
@@ -47,26 +47,26 @@ final class LeadershipCheck {
 
     /** Starts answering other coordinators with this coordinator's term and feature level. */
     void serve() {
-        lines.answer(
+        lines.handleRequests(
                 AddressNames.term(self), question -> Future.succeededFuture(new KnownTerm(log.term(), level).encode()));
     }
 
     /** Queries the other coordinators, and reports the outcome to the control loop exactly once. */
     void confirm(Effect.ConfirmLeadership effect) {
         if (!log.isLeader() || log.term() != effect.term()) {
-            loop.accept(new ControlEvent.LeadershipDoubted(effect.round()));
+            loop.accept(new ControlEvent.LeadershipUnconfirmed(effect.round()));
             return;
         }
         List<String> others =
                 group.get().stream().filter(peer -> !peer.equals(self)).toList();
-        Count count = new Count(effect, others);
-        count.add(Answer.CONFIRMS);
+        Tally tally = new Tally(effect, others);
+        tally.add(Answer.CONFIRMS);
         for (String other : others) {
             KnownTerm.ask(lines, other, TIMEOUT_MILLIS)
                     .map(answer -> term(other, answer))
                     .onComplete(
-                            term -> count.add(term <= effect.term() ? Answer.CONFIRMS : Answer.DEPOSES),
-                            failure -> count.add(Answer.NONE));
+                            term -> tally.add(term <= effect.term() ? Answer.CONFIRMS : Answer.DEPOSES),
+                            failure -> tally.add(Answer.NONE));
         }
     }
 
@@ -89,16 +89,16 @@ final class LeadershipCheck {
     }
 
     /** Counts the replies of one round until the outcome is decided. */
-    private final class Count {
+    private final class Tally {
         private final Effect.ConfirmLeadership effect;
         private final List<String> others;
         private final int group;
         private int yes;
         private int no;
         private int higher;
-        private boolean told;
+        private boolean reported;
 
-        Count(Effect.ConfirmLeadership effect, List<String> others) {
+        Tally(Effect.ConfirmLeadership effect, List<String> others) {
             this.effect = effect;
             this.others = others;
             this.group = 1 + others.size();
@@ -108,14 +108,14 @@ final class LeadershipCheck {
             yes += answer == Answer.CONFIRMS ? 1 : 0;
             no += answer == Answer.CONFIRMS ? 0 : 1;
             higher += answer == Answer.DEPOSES ? 1 : 0;
-            if (!told && 2 * yes > group) {
-                told = true;
+            if (!reported && 2 * yes > group) {
+                reported = true;
                 loop.accept(new ControlEvent.LeadershipConfirmed(effect.round(), clusterLevel(others)));
-            } else if (!told && 2 * no >= group) {
-                told = true;
+            } else if (!reported && 2 * no >= group) {
+                reported = true;
                 LOG.debug("The leadership of term {} was not confirmed", effect.term());
-                resignIfOver();
-                loop.accept(new ControlEvent.LeadershipDoubted(effect.round()));
+                stepDownIfDeposed();
+                loop.accept(new ControlEvent.LeadershipUnconfirmed(effect.round()));
             }
         }
 
@@ -123,7 +123,7 @@ final class LeadershipCheck {
          * Steps down if the leadership is lost. Missing replies alone may be caused by the message connections, so the
          * Raft log must confirm the isolation.
          */
-        private void resignIfOver() {
+        private void stepDownIfDeposed() {
             if (log.isLeader() && log.term() == effect.term() && (2 * higher >= group || log.isIsolated())) {
                 LOG.warn(
                         "Stepping down as the leader of term {}: {}",
@@ -131,7 +131,7 @@ final class LeadershipCheck {
                         2 * higher >= group
                                 ? "most other coordinators know a higher term"
                                 : "a quorum of the coordinators is unreachable");
-                log.resign();
+                log.stepDown();
             }
         }
     }

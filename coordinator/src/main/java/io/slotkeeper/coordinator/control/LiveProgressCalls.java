@@ -1,6 +1,6 @@
 package io.slotkeeper.coordinator.control;
 
-import io.slotkeeper.bus.line.Lines;
+import io.slotkeeper.bus.line.MessageTransport;
 import io.slotkeeper.coordinator.JsonMessage;
 import io.slotkeeper.core.overview.LiveProgress;
 import io.vertx.core.Future;
@@ -9,20 +9,20 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * Fetches the progress of the running operation from the leader. Unlike {@link LeaderCalls}, this class does not wait
+ * Fetches the progress of the running operation from the leader. Unlike {@link LeaderForwarder}, this class does not wait
  * for the log to catch up: the numbers are only displayed, and being slightly ahead of the log is harmless.
  */
-record LiveProgressCalls(Lines lines) {
+record LiveProgressCalls(MessageTransport lines) {
     private static final long TIMEOUT_MILLIS = 500;
-    private static final byte[] NOTHING = {};
+    private static final byte[] EMPTY = {};
 
     private static String address(String coordinator) {
-        return LeaderCalls.address(coordinator, "progress");
+        return LeaderForwarder.address(coordinator, "progress");
     }
 
     /** Starts answering progress requests from other coordinators. */
     void serve(String self, Supplier<Future<Optional<LiveProgress>>> answer) {
-        lines.answer(address(self), question -> answer.get()
+        lines.handleRequests(address(self), question -> answer.get()
                 .map(live -> live.map(LiveProgressCalls::write).orElseGet(JsonObject::new))
                 .map(JsonMessage::encode));
     }
@@ -32,7 +32,7 @@ record LiveProgressCalls(Lines lines) {
      * within 500 ms.
      */
     Future<Optional<LiveProgress>> ask(String leader) {
-        return lines.ask(address(leader), NOTHING, TIMEOUT_MILLIS)
+        return lines.request(address(leader), EMPTY, TIMEOUT_MILLIS)
                 .map(JsonMessage::decode)
                 .map(json -> json.isEmpty() ? Optional.empty() : Optional.of(read(json)));
     }

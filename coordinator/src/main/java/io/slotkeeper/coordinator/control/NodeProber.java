@@ -9,18 +9,18 @@ import java.util.function.Consumer;
 
 /** Probes a node's address to find out which server, if any, responds there. */
 final class NodeProber {
-    private final RedisPing knock;
+    private final RedisPing ping;
     private final RunIdProbe runIds;
     private final Consumer<ControlEvent> loop;
 
     NodeProber(Vertx vertx, Consumer<ControlEvent> loop) {
-        this.knock = new RedisPing(vertx);
+        this.ping = new RedisPing(vertx);
         this.runIds = new RunIdProbe(vertx);
         this.loop = loop;
     }
 
     void probe(Node node) {
-        knock.at(node.host(), node.port(), node.id()).otherwise(Presence.NOBODY).onSuccess(found -> {
+        ping.probe(node.host(), node.port(), node.id()).otherwise(Presence.NOBODY).onSuccess(found -> {
             loop.accept(new ControlEvent.NodeProbed(node.id(), found, ""));
             if (found == Presence.ITSELF) {
                 runIds.of(node).onSuccess(runId -> loop.accept(new ControlEvent.NodeProbed(node.id(), found, runId)));

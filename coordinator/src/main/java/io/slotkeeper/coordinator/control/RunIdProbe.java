@@ -18,7 +18,7 @@ import java.util.regex.Pattern;
  */
 final class RunIdProbe {
     private static final int TIMEOUT_MILLIS = 400;
-    private static final int LONGEST_REPLY = 8192;
+    private static final int MAX_REPLY_BYTES = 8192;
     private static final Pattern RUN_ID = Pattern.compile("\nrun_id:([0-9a-f]{40})\r");
 
     private final NetClient client;
@@ -39,7 +39,7 @@ final class RunIdProbe {
             Matcher found = RUN_ID.matcher(reply.append(bytes.toString(StandardCharsets.ISO_8859_1)));
             if (found.find()) {
                 runId.tryComplete(found.group(1));
-            } else if (reply.charAt(0) != '$' || reply.length() > LONGEST_REPLY) {
+            } else if (reply.charAt(0) != '$' || reply.length() > MAX_REPLY_BYTES) {
                 runId.tryComplete("");
             }
         });

@@ -1,6 +1,6 @@
 package io.slotkeeper.coordinator.group;
 
-import io.slotkeeper.coordinator.consensus.Admission.Standing;
+import io.slotkeeper.coordinator.consensus.Admission.DirectoryState;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
@@ -63,35 +63,35 @@ final class AdmissionRules {
      * @param replace whether the operator has declared that it replaces a lost coordinator
      * @param others the other coordinators by ID, without those that did not respond
      */
-    static Verdict judge(Introduction self, boolean replace, Map<String, Introduction> others) {
-        return stranger(self, others.values()).orElseGet(() -> {
-            Optional<Introduction> member = member(others.values());
-            return switch (self.standing()) {
+    static Verdict decide(CoordinatorInfo self, boolean replace, Map<String, CoordinatorInfo> others) {
+        return checkCompatibility(self, others.values()).orElseGet(() -> {
+            Optional<CoordinatorInfo> member = member(others.values());
+            return switch (self.directoryState()) {
                 case MEMBER ->
                     member.flatMap(each ->
-                                    each.leads() ? dismissed(self, each) : leaderless(self, each, others.values()))
+                                    each.isLeader() ? checkAgainstLeader(self, each) : checkWithoutLeader(self, each, others.values()))
                             .orElseGet(() -> verdict(Step.ADMIT, "it has its Raft log"));
                 case EMPTY ->
-                    member.map(each -> outside(self, replace, each))
-                            .or(() -> disagreement(self, others.values()))
-                            .orElseGet(() -> founding(self, others));
+                    member.map(each -> decideForEmptyDirectory(self, replace, each))
+                            .or(() -> checkSamePeers(self, others.values()))
+                            .orElseGet(() -> bootstrap(self, others));
                 case REPLACING ->
                     member.map(each -> verdict(Step.ADMIT, "it is joining the group"))
                             .orElseGet(() -> waiting(self, others));
-                case READY -> disagreement(self, others.values()).orElseGet(() -> ready(self, others));
+                case READY -> checkSamePeers(self, others.values()).orElseGet(() -> ready(self, others));
             };
         });
     }
 
     /** Returns a voting member of an existing group. Prefers the leader, which has the most recent configuration. */
-    private static Optional<Introduction> member(Collection<Introduction> others) {
+    private static Optional<CoordinatorInfo> member(Collection<CoordinatorInfo> others) {
         return others.stream()
-                .filter(each -> each.standing() == Standing.MEMBER)
-                .min(Comparator.comparing(each -> !each.leads()));
+                .filter(each -> each.directoryState() == DirectoryState.MEMBER)
+                .min(Comparator.comparing(each -> !each.isLeader()));
     }
 
-    private static Optional<Verdict> stranger(Introduction self, Collection<Introduction> others) {
-        for (Introduction other : others) {
+    private static Optional<Verdict> checkCompatibility(CoordinatorInfo self, Collection<CoordinatorInfo> others) {
+        for (CoordinatorInfo other : others) {
             if (other.protocol() != self.protocol()) {
                 return Optional.of(verdict(
                         Step.REFUSE,
@@ -110,72 +110,72 @@ final class AdmissionRules {
 
     // --- a group exists ------------------------------------------------------------------------------------------
 
-    private static Optional<Verdict> dismissed(Introduction self, Introduction leader) {
-        String known = leader.peers().get(self.id());
-        if (known == null) {
+    private static Optional<Verdict> checkAgainstLeader(CoordinatorInfo self, CoordinatorInfo leader) {
+        String registeredAddress = leader.peers().get(self.id());
+        if (registeredAddress == null) {
             return Optional.of(verdict(
                     Step.REFUSE,
                     "it was removed from its group, which now consists of " + list(leader.peers()) + ". To add it again, empty its --data-dir, start it, and run `" + command(self) + "`"));
         }
-        return known.equals(address(self)) ? Optional.empty() : Optional.of(joining(self, leader));
+        return registeredAddress.equals(address(self)) ? Optional.empty() : Optional.of(joining(self, leader));
     }
 
     /**
      * Makes a coordinator with a changed address wait if the others can elect a leader without it. That leader would
      * never contact it at the new address.
      */
-    private static Optional<Verdict> leaderless(
-            Introduction self, Introduction member, Collection<Introduction> others) {
-        String known = member.peers().get(self.id());
-        long voters = others.stream().filter(each -> isWhereKnown(each, others)).count();
-        return known == null
-                        || known.equals(address(self))
+    private static Optional<Verdict> checkWithoutLeader(
+            CoordinatorInfo self, CoordinatorInfo member, Collection<CoordinatorInfo> others) {
+        String registeredAddress = member.peers().get(self.id());
+        long voters = others.stream().filter(each -> isAtRegisteredAddress(each, others)).count();
+        return registeredAddress == null
+                        || registeredAddress.equals(address(self))
                         || 2 * voters <= member.peers().size()
                 ? Optional.empty()
                 : Optional.of(verdict(
                         Step.WAIT,
-                        "its group has it registered at " + known + ", and has no leader yet that could add it at the new address"));
+                        "its group has it registered at " + registeredAddress + ", and has no leader yet that could add it at the new address"));
     }
 
-    private static boolean isWhereKnown(Introduction one, Collection<Introduction> others) {
-        return one.standing() == Standing.MEMBER
+    private static boolean isAtRegisteredAddress(CoordinatorInfo one, Collection<CoordinatorInfo> others) {
+        return one.directoryState() == DirectoryState.MEMBER
                 && others.stream()
-                        .filter(other -> other.standing() == Standing.MEMBER)
+                        .filter(other -> other.directoryState() == DirectoryState.MEMBER)
                         .allMatch(other -> address(one).equals(other.peers().get(one.id())));
     }
 
-    private static Verdict outside(Introduction self, boolean replace, Introduction member) {
-        String known = member.peers().get(self.id());
-        if (known != null && replace) {
+    private static Verdict decideForEmptyDirectory(CoordinatorInfo self, boolean replace, CoordinatorInfo member) {
+        String registeredAddress = member.peers().get(self.id());
+        if (registeredAddress != null && replace) {
             return new Verdict(Step.REPLACE, "it replaces a lost coordinator", Optional.of(member.group()));
         }
-        return address(self).equals(known)
+        return address(self).equals(registeredAddress)
                 ? verdict(
                         Step.REFUSE,
                         "the data directory is empty, but coordinator " + member.id() + " reports that the group already exists. If the disk of " + self.id() + " is permanently lost, start it once with --replace; otherwise set the right" + " --data-dir")
                 : joining(self, member);
     }
 
-    private static Verdict joining(Introduction self, Introduction member) {
-        String known = member.peers().get(self.id());
-        String why =
-                known == null ? "a group already exists: " + list(member.peers()) : "its group has it registered at " + known;
-        return new Verdict(Step.JOIN, why + "; to add it, run `" + command(self) + "`", Optional.of(member.group()));
+    private static Verdict joining(CoordinatorInfo self, CoordinatorInfo member) {
+        String registeredAddress = member.peers().get(self.id());
+        String reason =
+                registeredAddress == null ? "a group already exists: " + list(member.peers()) : "its group has it registered at " + registeredAddress;
+        return new Verdict(Step.JOIN, reason + "; to add it, run `" + command(self) + "`", Optional.of(member.group()));
     }
 
-    private static String command(Introduction self) {
+    private static String command(CoordinatorInfo self) {
         return "slotkeeper coordinator add " + self.id() + "=" + address(self);
     }
 
-    private static String address(Introduction self) {
+    private static String address(CoordinatorInfo self) {
         return self.peers().get(self.id());
     }
 
     // --- no group exists yet -------------------------------------------------------------------------------------
 
-    private static Optional<Verdict> disagreement(Introduction self, Collection<Introduction> others) {
+    private static Optional<Verdict> checkSamePeers(CoordinatorInfo self, Collection<CoordinatorInfo> others) {
         return others.stream()
-                .filter(other -> other.standing() != Standing.MEMBER)
+                .filter(other -> other.directoryState() != DirectoryState.MEMBER)
                 .filter(other -> !other.peers().equals(self.peers()))
                 .findFirst()
                 .map(other -> verdict(
@@ -185,7 +185,7 @@ final class AdmissionRules {
                                 + "; all coordinators of a new group must list the same ids and addresses"));
     }
 
-    private static Verdict founding(Introduction self, Map<String, Introduction> others) {
+    private static Verdict bootstrap(CoordinatorInfo self, Map<String, CoordinatorInfo> others) {
         String first = self.peers().keySet().iterator().next();
         if (others.size() < self.peers().size() - 1) {
             return waiting(self, others);
@@ -193,20 +193,20 @@ final class AdmissionRules {
         if (first.equals(self.id())) {
             return verdict(Step.ENTER, "all coordinators are running");
         }
-        Introduction founder = others.get(first);
+        CoordinatorInfo founder = others.get(first);
         return founder != null && !founder.group().isEmpty()
                 ? new Verdict(Step.ENTER, "the group has been created", Optional.of(founder.group()))
                 : waiting(self, others);
     }
 
-    private static Verdict ready(Introduction self, Map<String, Introduction> others) {
+    private static Verdict ready(CoordinatorInfo self, Map<String, CoordinatorInfo> others) {
         return others.size() == self.peers().size() - 1
-                        && others.values().stream().noneMatch(each -> each.standing() == Standing.EMPTY)
+                        && others.values().stream().noneMatch(each -> each.directoryState() == DirectoryState.EMPTY)
                 ? verdict(Step.ADMIT, "all coordinators are ready")
                 : waiting(self, others);
     }
 
-    private static Verdict waiting(Introduction self, Map<String, Introduction> others) {
+    private static Verdict waiting(CoordinatorInfo self, Map<String, CoordinatorInfo> others) {
         List<String> missing = self.peers().entrySet().stream()
                 .filter(peer -> !peer.getKey().equals(self.id()) && !others.containsKey(peer.getKey()))
                 .map(peer -> peer.getKey() + " (" + peer.getValue() + ")")

@@ -2,7 +2,7 @@ package io.slotkeeper.coordinator.group;
 
 import io.slotkeeper.bus.BusMember;
 import io.slotkeeper.bus.ClusterBus;
-import io.slotkeeper.bus.line.Lines;
+import io.slotkeeper.bus.line.MessageTransport;
 import io.slotkeeper.coordinator.JsonMessage;
 import io.slotkeeper.coordinator.Replacement;
 import io.slotkeeper.coordinator.consensus.Admission;
@@ -39,24 +39,24 @@ import org.slf4j.LoggerFactory;
 public final class CoordinatorGroup implements Admission {
     private static final Logger LOG = LoggerFactory.getLogger(CoordinatorGroup.class);
     private static final String PREFIX = "slotkeeper.internal.coordinator.";
-    private static final long ASK_MILLIS = 500;
-    private static final byte[] NOTHING = {};
-    private static final long LINES_NANOS = TimeUnit.SECONDS.toNanos(1);
-    private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+    private static final long QUERY_TIMEOUT_MILLIS = 500;
+    private static final byte[] EMPTY = {};
+    private static final long CONNECT_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(1);
+    private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
     /**
      * How long to wait for another member with the same ID to disappear. The membership service detects a dead process
      * within this time, even if its host is down.
      */
-    private static final long NAMESAKE_NANOS = TimeUnit.SECONDS.toNanos(12);
+    private static final long DUPLICATE_ID_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(12);
 
     private final ClusterBus bus;
     private final String id;
     private final SortedMap<String, String> peers;
     private final Replacement replacement;
-    private final Promise<String> dismissed = Promise.promise();
-    private volatile Standing standing = Standing.EMPTY;
+    private final Promise<String> removed = Promise.promise();
+    private volatile DirectoryState directoryState = DirectoryState.EMPTY;
     private volatile String group = "";
-    private volatile List<Voter> known = List.of();
+    private volatile List<Voter> recordedVoters = List.of();
     private volatile boolean invited;
     private volatile boolean cancelled;
     private volatile String waitingFor = "it is querying the other coordinators of its group";
@@ -92,13 +92,13 @@ public final class CoordinatorGroup implements Admission {
      * Returns a future that completes with a message for the operator when this coordinator has been removed from its
      * group.
      */
-    public Future<String> dismissed() {
-        return dismissed.future();
+    public Future<String> removed() {
+        return removed.future();
     }
 
     /** Records that the log is open. From now on, this coordinator handles voter changes while it is the leader. */
     public void opened(ConsensusLog opened) {
-        standing = opened.replacing() ? Standing.REPLACING : Standing.MEMBER;
+        directoryState = opened.isJoining() ? DirectoryState.REPLACING : DirectoryState.MEMBER;
         opened.preferAsLeader(this::present);
         log = Optional.of(opened);
     }
@@ -117,35 +117,35 @@ public final class CoordinatorGroup implements Admission {
 
     @Override
     public void admit(Candidate candidate) {
-        take(candidate);
-        requireSingleName();
-        if (replacement == Replacement.ONCE && standing != Standing.EMPTY && standing != Standing.REPLACING) {
+        loadState(candidate);
+        requireUniqueId();
+        if (replacement == Replacement.ONCE && directoryState != DirectoryState.EMPTY && directoryState != DirectoryState.REPLACING) {
             throw new IllegalStateException("--replace is for a coordinator whose data directory is lost, but the directory of " + id + " contains its Raft log; start it without --replace");
         }
         serve();
-        awaitLines();
+        awaitConnections();
         while (true) {
-            Map<String, Introduction> others = queryOthers();
-            Introduction self = introduction(peers, new TreeMap<>());
-            Verdict verdict = AdmissionRules.judge(self, replacement != Replacement.NEVER, others);
+            Map<String, CoordinatorInfo> otherStates = queryOthers();
+            CoordinatorInfo self = info(peers, new TreeMap<>());
+            Verdict verdict = AdmissionRules.decide(self, replacement != Replacement.NEVER, otherStates);
             switch (verdict.step()) {
                 case ADMIT -> {
-                    others.forEach((other, introduction) ->
-                            candidate.locate(other, introduction.peers().get(other)));
+                    otherStates.forEach((other, info) ->
+                            candidate.recordAddress(other, info.peers().get(other)));
                     waitingFor = "it is catching up with the other coordinators";
                     return;
                 }
                 case REFUSE ->
                     throw new IllegalStateException("coordinator " + id + " cannot start: " + verdict.text());
                 case ENTER -> {
-                    candidate.enter(verdict.group().orElseGet(() -> "slotkeeper-" + UUID.randomUUID()), Standing.READY);
+                    candidate.enter(verdict.group().orElseGet(() -> "slotkeeper-" + UUID.randomUUID()), DirectoryState.READY);
                     entered(candidate, verdict.text());
                 }
                 case REPLACE -> {
-                    String name = nameAmong(others);
+                    String name = replacementName(otherStates);
                     candidate.join(verdict.group().orElseThrow(), name);
                     entered(candidate, verdict.text());
-                    voteOf(new Voter(name, peers.get(id))).displace();
+                    registrationOf(new Voter(name, peers.get(id))).removeLostVoter();
                 }
                 case JOIN -> {
                     waitFor(verdict);
@@ -164,9 +164,9 @@ public final class CoordinatorGroup implements Admission {
      * Waits briefly until all known coordinators respond. The membership service is ready before the message
      * connections are. A coordinator with a changed address that got no replies would wrongly consider itself a member.
      */
-    private void awaitLines() {
-        long deadline = System.nanoTime() + LINES_NANOS;
-        while (standing == Standing.MEMBER && System.nanoTime() - deadline < 0 && !areAllAnswering()) {
+    private void awaitConnections() {
+        long deadline = System.nanoTime() + CONNECT_TIMEOUT_NANOS;
+        while (directoryState == DirectoryState.MEMBER && System.nanoTime() - deadline < 0 && !areAllAnswering()) {
             pause();
         }
     }
@@ -184,15 +184,15 @@ public final class CoordinatorGroup implements Admission {
                 .toList();
     }
 
-    private void take(Candidate candidate) {
+    private void loadState(Candidate candidate) {
         group = candidate.group().orElse("");
-        standing = candidate.standing();
-        known = candidate.voters();
+        directoryState = candidate.directoryState();
+        recordedVoters = candidate.voters();
     }
 
-    private void entered(Candidate candidate, String why) {
-        take(candidate);
-        LOG.info("Coordinator {} belongs to group {}: {}.", id, group, why);
+    private void entered(Candidate candidate, String reason) {
+        loadState(candidate);
+        LOG.info("Coordinator {} belongs to group {}: {}.", id, group, reason);
     }
 
     private void waitFor(Verdict verdict) {
@@ -207,9 +207,9 @@ public final class CoordinatorGroup implements Admission {
     }
 
     /** Returns the voter name of the lost coordinator, or a new name if this coordinator has a different address. */
-    private String nameAmong(Map<String, Introduction> others) {
-        return others.values().stream()
-                .filter(other -> other.standing() == Standing.MEMBER)
+    private String replacementName(Map<String, CoordinatorInfo> otherStates) {
+        return otherStates.values().stream()
+                .filter(other -> other.directoryState() == DirectoryState.MEMBER)
                 .filter(other -> peers.get(id).equals(other.peers().get(id)))
                 .map(other -> other.names().getOrDefault(id, id))
                 .findFirst()
@@ -217,8 +217,8 @@ public final class CoordinatorGroup implements Admission {
     }
 
     /** Fails if another running coordinator has the same ID, because two processes with one ID would vote twice. */
-    private void requireSingleName() {
-        long deadline = System.nanoTime() + NAMESAKE_NANOS;
+    private void requireUniqueId() {
+        long deadline = System.nanoTime() + DUPLICATE_ID_TIMEOUT_NANOS;
         while (Collections.frequency(present(), id) > 1) {
             // This coordinator does not answer requests yet, so any reply comes from the other process.
             boolean alive = await(ask(id)).isPresent();
@@ -231,15 +231,15 @@ public final class CoordinatorGroup implements Admission {
     }
 
     /** Queries the coordinators listed in {@code --peers} and those recorded in the data directory. */
-    private Map<String, Introduction> queryOthers() {
+    private Map<String, CoordinatorInfo> queryOthers() {
         TreeSet<String> ids = new TreeSet<>(peers.keySet());
-        known.forEach(voter -> ids.add(voter.id()));
+        recordedVoters.forEach(voter -> ids.add(voter.id()));
         ids.remove(id);
-        Map<String, Future<Optional<Introduction>>> asked = new TreeMap<>();
+        Map<String, Future<Optional<CoordinatorInfo>>> asked = new TreeMap<>();
         ids.forEach(peer -> asked.put(peer, ask(peer)));
-        Map<String, Introduction> answers = new TreeMap<>();
+        Map<String, CoordinatorInfo> answers = new TreeMap<>();
         asked.forEach(
-                (peer, answer) -> await(answer).ifPresent(introduction -> answers.put(peer, inOwnWords(introduction))));
+                (peer, answer) -> await(answer).ifPresent(info -> answers.put(peer, normalizeOwnAddress(info))));
         return answers;
     }
 
@@ -247,28 +247,28 @@ public final class CoordinatorGroup implements Admission {
      * Replaces this coordinator's address in a reply with its own spelling. The group may know the same host by another
      * name.
      */
-    private Introduction inOwnWords(Introduction other) {
+    private CoordinatorInfo normalizeOwnAddress(CoordinatorInfo other) {
         String here = peers.get(id);
         return other.peers().containsKey(id)
                         && SameAddress.of(here, other.peers().get(id))
-                ? other.with(id, here)
+                ? other.withPeerAddress(id, here)
                 : other;
     }
 
-    private Future<Optional<Introduction>> ask(String peer) {
-        return ask(bus.lines(), peer);
+    private Future<Optional<CoordinatorInfo>> ask(String peer) {
+        return ask(bus.transport(), peer);
     }
 
     /** Queries the state of another coordinator. The result is empty if that coordinator does not respond. */
-    static Future<Optional<Introduction>> ask(Lines lines, String peer) {
-        return lines.ask(address(peer, "introduction"), NOTHING, ASK_MILLIS)
-                .map(reply -> Introduction.of(JsonMessage.decode(reply)))
+    static Future<Optional<CoordinatorInfo>> ask(MessageTransport lines, String peer) {
+        return lines.request(address(peer, "introduction"), EMPTY, QUERY_TIMEOUT_MILLIS)
+                .map(reply -> CoordinatorInfo.of(JsonMessage.decode(reply)))
                 .otherwise(Optional.empty());
     }
 
     /** Returns the address at which a coordinator accepts one kind of group request. */
-    static String address(String coordinator, String what) {
-        return PREFIX + coordinator + "." + what;
+    static String address(String coordinator, String action) {
+        return PREFIX + coordinator + "." + action;
     }
 
     /**
@@ -277,17 +277,17 @@ public final class CoordinatorGroup implements Admission {
      * @throws IllegalStateException if the log fails first, or the wait is cancelled
      */
     public void rejoin(ConsensusLog opened) {
-        voteOf(opened.self()).claim(opened.failed().toCompletableFuture());
-        opened.replaced();
-        standing = Standing.MEMBER;
+        registrationOf(opened.self()).register(opened.failed().toCompletableFuture());
+        opened.markJoined();
+        directoryState = DirectoryState.MEMBER;
         LOG.info("Coordinator {} {} and is now a voter.", id, invited ? "was added" : "has replaced the lost coordinator");
     }
 
-    private VoteClaim voteOf(Voter self) {
-        return new VoteClaim(bus.lines(), self, this::queryOthers, why -> {
-            if (!waitingFor.equals(why)) {
-                waitingFor = why;
-                LOG.info("Coordinator {} cannot join the group yet and will retry: {}.", id, why);
+    private VoterRegistration registrationOf(Voter self) {
+        return new VoterRegistration(bus.transport(), self, this::queryOthers, reason -> {
+            if (!waitingFor.equals(reason)) {
+                waitingFor = reason;
+                LOG.info("Coordinator {} cannot join the group yet and will retry: {}.", id, reason);
             }
             pause();
         });
@@ -299,7 +299,7 @@ public final class CoordinatorGroup implements Admission {
 
     private void pause() {
         // Poll, because the awaited change happens on other coordinators.
-        LockSupport.parkNanos(PAUSE_NANOS);
+        LockSupport.parkNanos(POLL_NANOS);
         if (cancelled) {
             throw new IllegalStateException("coordinator " + id + " was stopped while it waited for its group");
         }
@@ -308,89 +308,89 @@ public final class CoordinatorGroup implements Admission {
     // --- handling requests ---------------------------------------------------------------------------------------
 
     private void serve() {
-        Lines lines = bus.lines();
-        lines.answer(
+        MessageTransport lines = bus.transport();
+        lines.handleRequests(
                 address(id, "introduction"),
                 question ->
-                        Future.succeededFuture(JsonMessage.encode(introduction().toJson())));
-        lines.answer(
+                        Future.succeededFuture(JsonMessage.encode(info().toJson())));
+        lines.handleRequests(
                 address(id, "expel"),
-                message -> changeHere("Removing", message, (leading, voter) -> leading.expel(voter.id())));
-        lines.answer(address(id, "include"), message -> changeHere("Adding", message, this::include));
-        lines.answer(address(id, "invite"), message -> invite());
-        lines.answer(address(id, "dismiss"), message -> leave());
+                message -> changeVoters("Removing", message, (leaderLog, voter) -> leaderLog.removeVoter(voter.id())));
+        lines.handleRequests(address(id, "include"), message -> changeVoters("Adding", message, this::addVoter));
+        lines.handleRequests(address(id, "invite"), message -> onInvited());
+        lines.handleRequests(address(id, "dismiss"), message -> onRemoved());
     }
 
     /**
      * Adds a voter. A new voter name is refused while a rollback must stay possible. This includes the replacement of a
      * lost coordinator at a different address.
      */
-    private void include(ConsensusLog leading, Voter voter) {
-        if (!voter.name().equals(voter.id()) && !leading.voters().contains(voter)) {
-            WayBack.obstacle(bus.lines(), leading.voters()).ifPresent(why -> {
-                throw new IllegalStateException(why);
+    private void addVoter(ConsensusLog leaderLog, Voter voter) {
+        if (!voter.name().equals(voter.id()) && !leaderLog.voters().contains(voter)) {
+            RollbackCheck.refusalReason(bus.transport(), leaderLog.voters()).ifPresent(reason -> {
+                throw new IllegalStateException(reason);
             });
         }
-        leading.include(voter);
+        leaderLog.addVoter(voter);
     }
 
-    private Future<byte[]> invite() {
-        if (standing == Standing.MEMBER && log.isPresent()) {
+    private Future<byte[]> onInvited() {
+        if (directoryState == DirectoryState.MEMBER && log.isPresent()) {
             return Future.failedFuture(
                     new IllegalStateException(
                             id
                                     + " was started while there was no leader, and considers itself a member: restart it, then add it"));
         }
         invited = true;
-        return Future.succeededFuture(NOTHING);
+        return Future.succeededFuture(EMPTY);
     }
 
     /**
      * Records this coordinator's removal. The shutdown is signalled in the same event-loop turn as the reply to the
      * leader, and not earlier.
      */
-    private Future<byte[]> leave() {
-        Callable<byte[]> note = () -> {
-            log.ifPresent(ConsensusLog::dismissed);
-            return NOTHING;
+    private Future<byte[]> onRemoved() {
+        Callable<byte[]> markRemoved = () -> {
+            log.ifPresent(ConsensusLog::markRemoved);
+            return EMPTY;
         };
         return bus.vertx()
-                .executeBlocking(note, false)
+                .executeBlocking(markRemoved, false)
                 .onSuccess(
-                        noted -> dismissed.tryComplete(
+                        marked -> removed.tryComplete(
                                 "Coordinator " + id
                                         + " was removed from its group by `slotkeeper coordinator remove` and is no longer needed."));
     }
 
-    private Introduction introduction() {
-        List<Voter> voters = log.filter(opened -> !opened.replacing())
+    private CoordinatorInfo info() {
+        List<Voter> voters = log.filter(opened -> !opened.isJoining())
                 .map(ConsensusLog::voters)
-                .orElse(known);
+                .orElse(recordedVoters);
         return voters.isEmpty()
-                ? introduction(peers, new TreeMap<>())
-                : introduction(byId(voters, Voter::address), byId(voters, Voter::name))
-                        .with(id, peers.get(id));
+                ? info(peers, new TreeMap<>())
+                : info(byId(voters, Voter::address), byId(voters, Voter::name))
+                        .withPeerAddress(id, peers.get(id));
     }
 
-    private Introduction introduction(SortedMap<String, String> addresses, SortedMap<String, String> names) {
+    private CoordinatorInfo info(SortedMap<String, String> addresses, SortedMap<String, String> names) {
         String leader = log.flatMap(ConsensusLog::leader).orElse("");
-        return new Introduction(id, Introduction.PROTOCOL, addresses, names, standing, group, leader);
+        return new CoordinatorInfo(id, CoordinatorInfo.PROTOCOL, addresses, names, directoryState, group, leader);
     }
 
     private static SortedMap<String, String> byId(List<Voter> voters, Function<Voter, String> value) {
         return voters.stream().collect(Collectors.toMap(Voter::id, value, (a, b) -> b, TreeMap::new));
     }
 
-    private Future<byte[]> changeHere(String what, byte[] message, BiConsumer<ConsensusLog, Voter> change) {
+    private Future<byte[]> changeVoters(String action, byte[] message, BiConsumer<ConsensusLog, Voter> change) {
         JsonObject body = JsonMessage.decode(message);
         // An earlier release sends no name, and uses the ID as the voter name.
         Voter voter = new Voter(body.getString("name", body.getString("id")), body.getString("address"));
         Callable<byte[]> work = () -> {
-            ConsensusLog leading = log.filter(ConsensusLog::isLeader)
+            ConsensusLog leaderLog = log.filter(ConsensusLog::isLeader)
                     .orElseThrow(() -> new IllegalStateException(id + " is not the leader"));
-            LOG.info("{} coordinator {} at {}.", what, voter.id(), voter.address());
-            change.accept(leading, voter);
-            return NOTHING;
+            LOG.info("{} coordinator {} at {}.", action, voter.id(), voter.address());
+            change.accept(leaderLog, voter);
+            return EMPTY;
         };
         return bus.vertx().executeBlocking(work, false);
     }

@@ -11,10 +11,10 @@ public interface GroupOperations {
      * @param address the Raft address as {@code host:port}
      * @param votes true if the coordinator is a voter, false if it is waiting to be added
      */
-    record Listed(String id, String address, boolean votes) {}
+    record ListedCoordinator(String id, String address, boolean votes) {}
 
     /** Returns the members of the group and the coordinators that are waiting to be added, sorted by ID. */
-    Future<List<Listed>> list();
+    Future<List<ListedCoordinator>> list();
 
     /** Executes the change on the leader. Waits up to three seconds for a leader to be elected. */
     Future<GroupChangeResult> request(GroupChange change);

@@ -20,7 +20,7 @@ import java.util.stream.Collectors;
  */
 public final class GroupView {
     private volatile Supplier<List<Voter>> voters;
-    private volatile Function<Voter, Member> look;
+    private volatile Function<Voter, Member> toMember;
 
     /**
      * One coordinator of the group.
@@ -34,34 +34,34 @@ public final class GroupView {
     /**
      * Creates the view.
      *
-     * @param first the voters to show until the log is available
+     * @param initialVoters the voters to show until the log is available
      */
-    public GroupView(List<Voter> first) {
-        this.voters = () -> first;
-        this.look = voter -> new Member(voter.id(), true, Optional.empty());
+    public GroupView(List<Voter> initialVoters) {
+        this.voters = () -> initialVoters;
+        this.toMember = voter -> new Member(voter.id(), true, Optional.empty());
     }
 
     /** Switches to the voters from the log, and starts exchanging HTTP ports with the other coordinators. */
-    public Neighbours start(ClusterBus bus, ConsensusLog log, int httpPort) {
+    public PeerAddresses start(ClusterBus bus, ConsensusLog log, int httpPort) {
         Voter self = log.self();
         Address own = new Address(host(self), httpPort);
-        Neighbours neighbours = new Neighbours(bus.vertx(), bus.lines(), AddressNames.HTTP, self.id(), own);
-        neighbours.start();
-        look = voter -> {
+        PeerAddresses peerAddresses = new PeerAddresses(bus.vertx(), bus.transport(), AddressNames.HTTP, self.id(), own);
+        peerAddresses.start();
+        toMember = voter -> {
             if (voter.id().equals(self.id())) {
                 return new Member(self.id(), true, Optional.of(own));
             }
             // Take the host from the log, so that a process that impersonates a coordinator cannot redirect browsers.
-            Optional<Address> http = neighbours.port(voter.id()).stream()
+            Optional<Address> http = peerAddresses.port(voter.id()).stream()
                     .mapToObj(port -> new Address(host(voter), port))
                     .findFirst();
             // The membership service can split for 30 s when its oldest member exits, while messages and the log keep
             // working.
-            boolean present = neighbours.isHeard(voter.id()) || present(bus).contains(voter.id());
+            boolean present = peerAddresses.hasAnnouncedRecently(voter.id()) || present(bus).contains(voter.id());
             return new Member(voter.id(), present, http);
         };
         voters = log::voters;
-        return neighbours;
+        return peerAddresses;
     }
 
     private static Set<String> present(ClusterBus bus) {
@@ -80,12 +80,12 @@ public final class GroupView {
     public List<Member> members() {
         return voters.get().stream()
                 .sorted(Comparator.comparing(Voter::id))
-                .map(look)
+                .map(toMember)
                 .toList();
     }
 
     /** Returns the unreachable coordinators and the consequences, or empty if all are present. */
-    public Optional<Absence> absence() {
-        return Absence.of(members());
+    public Optional<MissingCoordinators> missingCoordinators() {
+        return MissingCoordinators.of(members());
     }
 }

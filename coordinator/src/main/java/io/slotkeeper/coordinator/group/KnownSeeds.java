@@ -23,7 +23,7 @@ public final class KnownSeeds {
     private KnownSeeds() {}
 
     /** Returns the given seeds together with the saved seeds. */
-    public static List<String> with(List<String> seeds, Path dataDir) {
+    public static List<String> mergeWithSaved(List<String> seeds, Path dataDir) {
         Set<String> all = new TreeSet<>(seeds);
         Path file = dataDir.resolve(FILE);
         if (Files.exists(file)) {
@@ -37,7 +37,7 @@ public final class KnownSeeds {
     }
 
     /** Saves the seeds whenever another coordinator joins. The data directory must be open. */
-    public static void keep(ClusterBus bus, Path dataDir) {
+    public static void saveOnJoin(ClusterBus bus, Path dataDir) {
         Path file = dataDir.resolve(FILE);
         bus.onJoined(member -> {
             if (member.role() == BusMember.Role.COORDINATOR) {

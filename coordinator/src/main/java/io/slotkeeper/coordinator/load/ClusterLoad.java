@@ -1,7 +1,7 @@
 package io.slotkeeper.coordinator.load;
 
-import io.slotkeeper.bus.line.Lines;
-import io.slotkeeper.coordinator.load.LastHour.Figure;
+import io.slotkeeper.bus.line.MessageTransport;
+import io.slotkeeper.coordinator.load.LastHour.Metric;
 import io.slotkeeper.core.overview.ClusterOverview;
 import io.slotkeeper.core.overview.NodeStatus;
 import io.slotkeeper.core.overview.ShardStatus;
@@ -27,50 +27,50 @@ import java.util.function.Predicate;
  */
 public final class ClusterLoad {
     /** How long a load report stays valid. Agents send one every two seconds. */
-    private static final long COUNTS_FOR_NANOS = TimeUnit.SECONDS.toNanos(10);
+    private static final long EXPIRY_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     private static final String PLANNED = "SWITCHOVER_REQUESTED";
 
-    private final Map<String, Heard> nodes = new ConcurrentHashMap<>();
+    private final Map<String, Sample> nodes = new ConcurrentHashMap<>();
     private final LastHour hour = new LastHour();
     private long lastSequence;
     private long delayMillis;
 
-    private record Heard(NodeLoad load, long nanos) {
-        boolean counts() {
-            return System.nanoTime() - nanos <= COUNTS_FOR_NANOS;
+    private record Sample(NodeLoad load, long nanos) {
+        boolean isValid() {
+            return System.nanoTime() - nanos <= EXPIRY_NANOS;
         }
     }
 
     /** Starts receiving the control loop delay that the leader broadcasts. */
-    public void listen(Lines lines) {
-        lines.hear(AddressNames.LEADER_DELAY, this::leaderTold);
+    public void listen(MessageTransport lines) {
+        lines.subscribe(AddressNames.LEADER_DELAY, this::onLeaderDelay);
     }
 
     /** Records the load measurement from a heartbeat. */
-    public void told(NodeLoad load) {
-        nodes.put(load.agent(), new Heard(load, System.nanoTime()));
+    public void onReport(NodeLoad load) {
+        nodes.put(load.agent(), new Sample(load, System.nanoTime()));
     }
 
-    private void leaderTold(byte[] message) {
+    private void onLeaderDelay(byte[] message) {
         String delay = new String(message, StandardCharsets.US_ASCII);
         if (delay.matches("[0-9]{1,15}")) {
-            add(Figure.LEADER_DELAY_MILLIS, Long.parseLong(delay), System.currentTimeMillis());
+            add(Metric.LEADER_DELAY_MILLIS, Long.parseLong(delay), System.currentTimeMillis());
         }
     }
 
     /** Records a delay of this coordinator's control loop. */
-    public void delayed(long millis) {
+    public void recordLoopDelay(long millis) {
         delayMillis = Math.max(delayMillis, millis);
     }
 
     /**
      * Samples the cluster-wide metrics. Called once per second.
      *
-     * @param leads whether this coordinator is the leader; the leader broadcasts the delay of its control loop
+     * @param isLeader whether this coordinator is the leader; the leader broadcasts the delay of its control loop
      */
-    public void observe(ClusterOverview overview, List<HistoryEntry> history, boolean leads, Lines lines) {
-        if (leads) {
+    public void observe(ClusterOverview overview, List<HistoryEntry> history, boolean isLeader, MessageTransport lines) {
+        if (isLeader) {
             lines.send(AddressNames.LEADER_DELAY, Long.toString(delayMillis).getBytes(StandardCharsets.US_ASCII));
         }
         delayMillis = 0;
@@ -81,22 +81,22 @@ public final class ClusterLoad {
                 .max()
                 .orElse(-1);
         if (lag >= 0) {
-            add(Figure.LAG_BYTES, lag, now);
+            add(Metric.LAG_BYTES, lag, now);
         }
         Predicate<NodeStatus> primary = node -> node.role().equals("primary");
         if (overview.nodes().stream().anyMatch(primary)) {
             long keys = overview.nodes().stream()
                     .filter(primary)
-                    .flatMap(node -> node.view().stream())
+                    .flatMap(node -> node.reportedState().stream())
                     .mapToLong(view -> view.keys())
                     .sum();
-            add(Figure.KEYS, keys, now);
+            add(Metric.KEYS, keys, now);
         }
-        sum(overview, primary, NodeLoad.MEMORY_BYTES).ifPresent(sum -> add(Figure.MEMORY_BYTES, sum, now));
+        sum(overview, primary, NodeLoad.MEMORY_BYTES).ifPresent(sum -> add(Metric.MEMORY_BYTES, sum, now));
         sum(overview, primary, NodeLoad.OPERATIONS_PER_SECOND)
-                .ifPresent(sum -> add(Figure.OPERATIONS_PER_SECOND, sum, now));
-        sum(overview, node -> true, NodeLoad.CLIENTS).ifPresent(sum -> add(Figure.CLIENTS, sum, now));
-        nodes.values().removeIf(heard -> !heard.counts());
+                .ifPresent(sum -> add(Metric.OPERATIONS_PER_SECOND, sum, now));
+        sum(overview, node -> true, NodeLoad.CLIENTS).ifPresent(sum -> add(Metric.CLIENTS, sum, now));
+        nodes.values().removeIf(sample -> !sample.isValid());
     }
 
     /**
@@ -108,22 +108,22 @@ public final class ClusterLoad {
             HistoryEntry entry = history.get(i);
             if (entry.event().equals(RecordType.PRIMARY_ACTIVATED.name())
                     && !entry.code().equals(PLANNED)) {
-                add(Figure.FAILOVERS, 1, entry.atMillis());
+                add(Metric.FAILOVERS, 1, entry.atMillis());
             }
         }
         lastSequence = history.isEmpty() ? 0 : history.get(history.size() - 1).sequence();
     }
 
-    private void add(Figure figure, long value, long atMillis) {
-        hour.add(figure, value, atMillis, System.currentTimeMillis());
+    private void add(Metric metric, long value, long atMillis) {
+        hour.add(metric, value, atMillis, System.currentTimeMillis());
     }
 
     /** Sums a metric over the selected nodes. Returns empty if no agent has reported the metric. */
-    private OptionalLong sum(ClusterOverview overview, Predicate<NodeStatus> which, String figure) {
+    private OptionalLong sum(ClusterOverview overview, Predicate<NodeStatus> filter, String metric) {
         List<Long> values = overview.nodes().stream()
-                .filter(which)
+                .filter(filter)
                 .flatMap(node -> of(node.agent()).stream())
-                .flatMap(load -> Optional.ofNullable(load.figures().get(figure)).stream())
+                .flatMap(load -> Optional.ofNullable(load.stats().get(metric)).stream())
                 .toList();
         return values.isEmpty()
                 ? OptionalLong.empty()
@@ -132,7 +132,7 @@ public final class ClusterLoad {
 
     /** Returns the load that an agent has reported for its node in the last ten seconds. */
     public Optional<NodeLoad> of(String agent) {
-        return Optional.ofNullable(nodes.get(agent)).filter(Heard::counts).map(Heard::load);
+        return Optional.ofNullable(nodes.get(agent)).filter(Sample::isValid).map(Sample::load);
     }
 
     public LastHour hour() {

@@ -17,33 +17,33 @@ public final class LastHour {
     public static final long UNKNOWN = -1;
 
     /** How the samples within one step are aggregated. */
-    private enum Reading {
+    private enum Aggregation {
         SUM,
-        MOST,
+        MAX,
         MEAN
     }
 
     /** The metrics that are stored. */
-    public enum Figure {
+    public enum Metric {
         /** Completed failovers. Switchovers are planned, and are not counted. */
-        FAILOVERS(Reading.SUM),
+        FAILOVERS(Aggregation.SUM),
         /** The largest replication lag of any replica. */
-        LAG_BYTES(Reading.MOST),
+        LAG_BYTES(Aggregation.MAX),
         /** The memory usage of all primaries. */
-        MEMORY_BYTES(Reading.MEAN),
+        MEMORY_BYTES(Aggregation.MEAN),
         /** The number of keys on all primaries. */
-        KEYS(Reading.MEAN),
+        KEYS(Aggregation.MEAN),
         /** The commands per second on all primaries. */
-        OPERATIONS_PER_SECOND(Reading.MEAN),
+        OPERATIONS_PER_SECOND(Aggregation.MEAN),
         /** The client connections on all nodes. */
-        CLIENTS(Reading.MEAN),
+        CLIENTS(Aggregation.MEAN),
         /** The delay of the leader's control loop. Unknown while there is no leader. */
-        LEADER_DELAY_MILLIS(Reading.MOST);
+        LEADER_DELAY_MILLIS(Aggregation.MAX);
 
-        private final Reading reading;
+        private final Aggregation aggregation;
 
-        Figure(Reading reading) {
-            this.reading = reading;
+        Metric(Aggregation aggregation) {
+            this.aggregation = aggregation;
         }
     }
 
@@ -51,38 +51,38 @@ public final class LastHour {
     private static final class Ring {
         private final long[] steps = new long[STEPS];
         private final long[] values = new long[STEPS];
-        private final int[] readings = new int[STEPS];
+        private final int[] sampleCounts = new int[STEPS];
 
-        void add(long step, long value, Reading how) {
-            int place = (int) (step % STEPS);
-            if (steps[place] != step) {
-                steps[place] = step;
-                values[place] = 0;
-                readings[place] = 0;
+        void add(long step, long value, Aggregation aggregation) {
+            int index = (int) (step % STEPS);
+            if (steps[index] != step) {
+                steps[index] = step;
+                values[index] = 0;
+                sampleCounts[index] = 0;
             }
-            readings[place]++;
-            values[place] = how == Reading.MOST ? Math.max(values[place], value) : values[place] + value;
+            sampleCounts[index]++;
+            values[index] = aggregation == Aggregation.MAX ? Math.max(values[index], value) : values[index] + value;
         }
 
-        long get(long step, Reading how) {
-            int place = (int) (step % STEPS);
-            if (steps[place] != step || readings[place] == 0) {
+        long get(long step, Aggregation aggregation) {
+            int index = (int) (step % STEPS);
+            if (steps[index] != step || sampleCounts[index] == 0) {
                 return UNKNOWN;
             }
-            return how == Reading.MEAN ? values[place] / readings[place] : values[place];
+            return aggregation == Aggregation.MEAN ? values[index] / sampleCounts[index] : values[index];
         }
     }
 
-    private final Map<Figure, Ring> rings = new EnumMap<>(Figure.class);
+    private final Map<Metric, Ring> rings = new EnumMap<>(Metric.class);
 
     public LastHour() {
-        Arrays.stream(Figure.values()).forEach(figure -> rings.put(figure, new Ring()));
+        Arrays.stream(Metric.values()).forEach(metric -> rings.put(metric, new Ring()));
     }
 
     /** Adds a sample, which must not be negative. A sample that is older than an hour is ignored. */
-    public synchronized void add(Figure figure, long value, long atMillis, long nowMillis) {
+    public synchronized void add(Metric metric, long value, long atMillis, long nowMillis) {
         if (atMillis / STEP_MILLIS > nowMillis / STEP_MILLIS - STEPS) {
-            rings.get(figure).add(atMillis / STEP_MILLIS, value, figure.reading);
+            rings.get(metric).add(atMillis / STEP_MILLIS, value, metric.aggregation);
         }
     }
 
@@ -92,11 +92,11 @@ public final class LastHour {
      *
      * @return {@link #STEPS} values
      */
-    public synchronized long[] values(Figure figure, long nowMillis) {
+    public synchronized long[] values(Metric metric, long nowMillis) {
         long[] values = new long[STEPS];
         long first = nowMillis / STEP_MILLIS - STEPS + 1;
         for (int i = 0; i < STEPS; i++) {
-            values[i] = rings.get(figure).get(first + i, figure.reading);
+            values[i] = rings.get(metric).get(first + i, metric.aggregation);
         }
         return values;
     }

@@ -28,16 +28,16 @@ import org.slf4j.LoggerFactory;
  */
 public final class Notifications implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Notifications.class);
-    private static final long LOOK_MILLIS = 500;
+    private static final long POLL_MILLIS = 500;
     private static final long OVERLAP_MILLIS = 15_000;
     /** The backoff before each retry. */
-    private static final List<Long> PAUSES_MILLIS = List.of(1_000L, 5_000L, 15_000L, 60_000L);
+    private static final List<Long> BACKOFF_MILLIS = List.of(1_000L, 5_000L, 15_000L, 60_000L);
 
     private final NotifyOptions options;
     private final Supplier<ClusterState> state;
-    private final BooleanSupplier leads;
+    private final BooleanSupplier isLeader;
     private final MeterRegistry registry;
-    private final List<Long> pauses;
+    private final List<Long> backoffMillis;
     private final List<Delivery> deliveries = new ArrayList<>();
     private final List<Thread> threads = new ArrayList<>();
 
@@ -45,26 +45,26 @@ public final class Notifications implements AutoCloseable {
      * Creates the sender without starting it.
      *
      * @param state supplies the last applied state
-     * @param leads whether this coordinator is the leader
+     * @param isLeader whether this coordinator is the leader
      */
     public Notifications(
-            NotifyOptions options, Supplier<ClusterState> state, BooleanSupplier leads, MeterRegistry registry) {
-        this(options, state, leads, registry, PAUSES_MILLIS);
+            NotifyOptions options, Supplier<ClusterState> state, BooleanSupplier isLeader, MeterRegistry registry) {
+        this(options, state, isLeader, registry, BACKOFF_MILLIS);
     }
 
     Notifications(
             NotifyOptions options,
             Supplier<ClusterState> state,
-            BooleanSupplier leads,
+            BooleanSupplier isLeader,
             MeterRegistry registry,
-            List<Long> pauses) {
+            List<Long> backoffMillis) {
         this.options = options;
         this.state = state;
-        this.leads = leads;
+        this.isLeader = isLeader;
         this.registry = registry;
-        this.pauses = pauses;
+        this.backoffMillis = backoffMillis;
         options.webhook().map(Webhook::new).ifPresent(deliveries::add);
-        options.command().map(Program::new).ifPresent(deliveries::add);
+        options.command().map(ProgramDelivery::new).ifPresent(deliveries::add);
     }
 
     /** Starts one thread for each configured destination. */
@@ -85,18 +85,18 @@ public final class Notifications implements AutoCloseable {
     }
 
     private void run(Delivery delivery) {
-        OptionalLong told = OptionalLong.empty();
+        OptionalLong lastSequence = OptionalLong.empty();
         try {
             while (true) {
                 // Each poll sends all events that were added since the previous poll.
-                TimeUnit.MILLISECONDS.sleep(LOOK_MILLIS);
-                if (leads.getAsBoolean()) {
-                    told = OptionalLong.of(tellNews(delivery, told));
-                } else if (told.isPresent()) {
+                TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
+                if (isLeader.getAsBoolean()) {
+                    lastSequence = OptionalLong.of(sendNewEvents(delivery, lastSequence));
+                } else if (lastSequence.isPresent()) {
                     // Send the backlog after losing the leadership: events that waited for a slow destination may be
                     // too old for the next leader.
-                    tellNews(delivery, told);
-                    told = OptionalLong.empty();
+                    sendNewEvents(delivery, lastSequence);
+                    lastSequence = OptionalLong.empty();
                 }
             }
         } catch (InterruptedException e) {
@@ -107,16 +107,16 @@ public final class Notifications implements AutoCloseable {
     /**
      * Sends the events that were added since the last call.
      *
-     * @param told the sequence number of the last processed event; empty if this coordinator has just become the leader
+     * @param lastSequence the sequence number of the last processed event; empty if this coordinator has just become the leader
      * @return the sequence number of the newest event
      */
-    private long tellNews(Delivery delivery, OptionalLong told) throws InterruptedException {
+    private long sendNewEvents(Delivery delivery, OptionalLong lastSequence) throws InterruptedException {
         ClusterState now = state.get();
         long since = System.currentTimeMillis() - OVERLAP_MILLIS;
-        long newest = told.orElse(0);
+        long newest = lastSequence.orElse(0);
         for (HistoryEntry entry : now.history()) {
-            boolean news = told.isEmpty() ? entry.atMillis() >= since : entry.sequence() > newest;
-            if (news && options.codes().contains(entry.code())) {
+            boolean isNew = lastSequence.isEmpty() ? entry.atMillis() >= since : entry.sequence() > newest;
+            if (isNew && options.codes().contains(entry.code())) {
                 byte[] json = JsonText.write(ApiJson.historyEntry(entry).put("cluster", now.clusterId()));
                 deliver(delivery, entry, new String(json, StandardCharsets.UTF_8));
             }
@@ -132,14 +132,14 @@ public final class Notifications implements AutoCloseable {
                 counter("delivered").increment();
                 return;
             } catch (IOException | IllegalArgumentException e) {
-                if (attempt == pauses.size()) {
+                if (attempt == backoffMillis.size()) {
                     LOG.warn("Dropped notification {} after {} attempts: {}", entry.code(), attempt + 1, e.getMessage());
                     counter("lost").increment();
                     return;
                 }
                 LOG.info("Could not deliver notification {}, and will retry: {}", entry.code(), e.getMessage());
                 // Back off, so that the receiver has time to recover.
-                TimeUnit.MILLISECONDS.sleep(pauses.get(attempt));
+                TimeUnit.MILLISECONDS.sleep(backoffMillis.get(attempt));
             }
         }
     }

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
  */
 public record NotifyOptions(Optional<Path> webhook, Optional<Path> command, Set<String> codes) {
     /** The default codes: events that may need the operator's immediate attention, and the recovery from them. */
-    public static final Set<String> USUAL = Stream.concat(
+    public static final Set<String> DEFAULT_CODES = Stream.concat(
                     Stream.of(
                             "PRIMARY_CRASHED",
                             "PRIMARY_HUNG",

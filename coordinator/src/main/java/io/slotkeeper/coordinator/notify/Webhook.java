@@ -20,14 +20,14 @@ import java.util.Objects;
  * messages name only its host.
  */
 final class Webhook implements Delivery {
-    private static final Duration PATIENCE = Duration.ofSeconds(10);
-    private static final int FIRST_REFUSAL = 300;
+    private static final Duration TIMEOUT = Duration.ofSeconds(10);
+    private static final int FIRST_FAILURE_STATUS = 300;
 
     private final Path file;
     /** Uses HTTP/1.1, because some servers close the connection when offered HTTP/2 without TLS. */
     private final HttpClient client = HttpClient.newBuilder()
             .version(HttpClient.Version.HTTP_1_1)
-            .connectTimeout(PATIENCE)
+            .connectTimeout(TIMEOUT)
             .build();
 
     Webhook(Path file) {
@@ -49,12 +49,12 @@ final class Webhook implements Delivery {
             }
         } catch (IllegalArgumentException | MalformedEncodingException e) {
             // Drop the cause, because its message would reveal the URL.
-            throw wrong(file);
+            throw invalidUrl(file);
         }
-        throw wrong(file);
+        throw invalidUrl(file);
     }
 
-    private static IllegalArgumentException wrong(Path file) {
+    private static IllegalArgumentException invalidUrl(Path file) {
         return new IllegalArgumentException(
                 file + " must contain one line with a URL that begins with https:// or http://");
     }
@@ -63,7 +63,7 @@ final class Webhook implements Delivery {
     public void deliver(String json) throws IOException, InterruptedException {
         URI address = address(file);
         HttpRequest.Builder request = HttpRequest.newBuilder(withoutLogin(address))
-                .timeout(PATIENCE)
+                .timeout(TIMEOUT)
                 .header("Content-Type", "application/json")
                 .POST(HttpRequest.BodyPublishers.ofString(json));
         if (address.getRawUserInfo() != null) {
@@ -75,7 +75,7 @@ final class Webhook implements Delivery {
                     client.send(request.build(), HttpResponse.BodyHandlers.ofInputStream());
             response.body().close();
             int status = response.statusCode();
-            if (status >= FIRST_REFUSAL) {
+            if (status >= FIRST_FAILURE_STATUS) {
                 throw new IOException("the server responded with status " + status);
             }
         } catch (IOException e) {

@@ -48,7 +48,7 @@ public final class ChangeLog {
     }
 
     /** Drops all changes and restarts the log at a version whose preceding changes are unknown. */
-    public void beginAt(long version) {
+    public void resetTo(long version) {
         for (int i = 0; i < ring.length(); i++) {
             ring.set(i, null);
         }

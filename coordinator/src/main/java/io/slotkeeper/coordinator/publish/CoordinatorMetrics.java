@@ -60,7 +60,7 @@ public final class CoordinatorMetrics {
         (frame.type() == MapFrame.Type.CHANGE ? changes : snapshots).increment();
     }
 
-    void taken(MapFrame frame) {
+    void flushed(MapFrame frame) {
         bufferedBytes.addAndGet(-frame.bytes().length());
     }
 

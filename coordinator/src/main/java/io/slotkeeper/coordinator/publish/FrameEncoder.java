@@ -77,7 +77,7 @@ public final class FrameEncoder {
                 .put("host", node.host())
                 .put("port", node.port())
                 .put("zone", node.zone());
-        map.outsideOf(node)
+        map.externalAddressOf(node)
                 .ifPresent(address ->
                         json.putObject("outside").put("host", address.host()).put("port", address.port()));
         return json;

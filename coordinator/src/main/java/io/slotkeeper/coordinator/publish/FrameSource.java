@@ -14,10 +14,10 @@ interface FrameSource {
     boolean reachesBackTo(long version);
 
     /** Returns whether this coordinator is the leader, in which case no client can have a newer version. */
-    boolean authoritative();
+    boolean isAuthoritative();
 
     /** Returns whether this coordinator is in contact with a leader, and therefore receives new versions. */
-    boolean inTouch();
+    boolean hasLeaderContact();
 
     /** Returns a snapshot frame of the newest map. */
     MapFrame snapshot();

@@ -10,26 +10,26 @@ import java.util.function.LongConsumer;
 final class Publication {
     private final AtomicInteger groupsLeft;
     private final long startNanos;
-    private final LongConsumer served;
+    private final LongConsumer onComplete;
 
     /**
      * Starts tracking one change.
      *
      * @param groups the number of groups; with 0, the callback runs immediately
-     * @param served receives the elapsed nanoseconds, on the event loop of the last group
+     * @param onComplete receives the elapsed nanoseconds, on the event loop of the last group
      */
-    Publication(int groups, long startNanos, LongConsumer served) {
+    Publication(int groups, long startNanos, LongConsumer onComplete) {
         this.groupsLeft = new AtomicInteger(groups);
         this.startNanos = startNanos;
-        this.served = served;
+        this.onComplete = onComplete;
         if (groups == 0) {
-            served.accept(System.nanoTime() - startNanos);
+            onComplete.accept(System.nanoTime() - startNanos);
         }
     }
 
     void groupServed() {
         if (groupsLeft.decrementAndGet() == 0) {
-            served.accept(System.nanoTime() - startNanos);
+            onComplete.accept(System.nanoTime() - startNanos);
         }
     }
 }

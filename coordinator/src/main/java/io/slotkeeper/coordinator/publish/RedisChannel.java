@@ -1,6 +1,6 @@
 package io.slotkeeper.coordinator.publish;
 
-import io.slotkeeper.bus.line.Lines;
+import io.slotkeeper.bus.line.MessageTransport;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.map.ShardState;
@@ -24,20 +24,20 @@ import org.slf4j.LoggerFactory;
 public final class RedisChannel {
     private static final Logger LOG = LoggerFactory.getLogger(RedisChannel.class);
     private static final long TIMEOUT_MILLIS = 1000;
-    private static final int MOST_WAITING = 1000;
+    private static final int MAX_PENDING = 1000;
     private static final int ATTEMPTS = 3;
-    private static final long CALM_MILLIS = 50;
+    private static final long QUIET_PERIOD_MILLIS = 50;
     /**
      * The maximum number of quiet periods to wait. After that, changes are published even if the cluster is still busy.
      */
-    private static final int MOMENTS = 20;
+    private static final int MAX_QUIET_PERIODS = 20;
 
     private final Vertx vertx;
-    private final Lines lines;
+    private final MessageTransport lines;
     private final Supplier<SlotMap> map;
     private final List<MapFrame> held = new ArrayList<>();
     private Future<Void> last = Future.succeededFuture();
-    private boolean calm;
+    private boolean quiet;
     private int waiting;
 
     /**
@@ -45,7 +45,7 @@ public final class RedisChannel {
      *
      * @param map supplies the newest slot map
      */
-    public RedisChannel(Vertx vertx, Lines lines, Supplier<SlotMap> map) {
+    public RedisChannel(Vertx vertx, MessageTransport lines, Supplier<SlotMap> map) {
         this.vertx = vertx;
         this.lines = lines;
         this.map = map;
@@ -53,12 +53,12 @@ public final class RedisChannel {
 
     /** Queues a change for publishing, and returns immediately. */
     public void published(MapFrame frame) {
-        if (frame.type() == MapFrame.Type.CHANGE && waiting < MOST_WAITING) {
+        if (frame.type() == MapFrame.Type.CHANGE && waiting < MAX_PENDING) {
             waiting++;
-            calm = false;
+            quiet = false;
             held.add(frame);
             if (held.size() == 1) {
-                awaitCalm(MOMENTS);
+                awaitQuietPeriod(MAX_QUIET_PERIODS);
             }
         }
     }
@@ -67,15 +67,15 @@ public final class RedisChannel {
      * Delays publishing until no change has arrived for a short period and no shard is failing over. A failover needs
      * the CPU, and the coordinators' own streams deliver changes without this delay.
      */
-    private void awaitCalm(int moments) {
-        calm = true;
-        vertx.setTimer(CALM_MILLIS, timer -> {
-            if (moments > 1 && !(calm && map.get().shards().stream().noneMatch(RedisChannel::isFailingOver))) {
-                awaitCalm(moments - 1);
+    private void awaitQuietPeriod(int periodsLeft) {
+        quiet = true;
+        vertx.setTimer(QUIET_PERIOD_MILLIS, timer -> {
+            if (periodsLeft > 1 && !(quiet && map.get().shards().stream().noneMatch(RedisChannel::isFailingOver))) {
+                awaitQuietPeriod(periodsLeft - 1);
                 return;
             }
             for (MapFrame frame : held) {
-                last = last.transform(before -> ask(frame, publishers().iterator()))
+                last = last.transform(before -> publishVia(frame, publishers().iterator()))
                         .onComplete(done -> waiting--);
             }
             held.clear();
@@ -96,14 +96,14 @@ public final class RedisChannel {
         return Stream.concat(primaries, replicas).limit(ATTEMPTS).toList();
     }
 
-    private Future<Void> ask(MapFrame frame, Iterator<Node> publishers) {
+    private Future<Void> publishVia(MapFrame frame, Iterator<Node> publishers) {
         if (!publishers.hasNext()) {
             LOG.debug("No agent could publish version {} on the Redis Pub/Sub channel.", frame.version());
             return Future.succeededFuture();
         }
         String agent = publishers.next().agent();
-        return lines.ask(AddressNames.frames(agent), frame.bytes().getBytes(), TIMEOUT_MILLIS)
+        return lines.request(AddressNames.frames(agent), frame.bytes().getBytes(), TIMEOUT_MILLIS)
                 .<Void>mapEmpty()
-                .recover(failure -> ask(frame, publishers));
+                .recover(failure -> publishVia(frame, publishers));
     }
 }

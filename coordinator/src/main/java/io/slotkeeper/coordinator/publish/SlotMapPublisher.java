@@ -30,7 +30,7 @@ public final class SlotMapPublisher {
     private final ChangeLog log = new ChangeLog(ChangeLog.DEFAULT_CAPACITY);
     private final SnapshotCache snapshots = new SnapshotCache();
     private final List<SubscriberGroup> groups = new CopyOnWriteArrayList<>();
-    private final List<Runnable> followers = new CopyOnWriteArrayList<>();
+    private final List<Runnable> changeListeners = new CopyOnWriteArrayList<>();
     private final List<Consumer<MapFrame>> channels = new CopyOnWriteArrayList<>();
     private final FrameSource source = new Source();
     private final EventBus bus;
@@ -113,16 +113,16 @@ public final class SlotMapPublisher {
         }
         long start = System.nanoTime();
         current = map;
-        log.beginAt(map.version());
+        log.resetTo(map.version());
         distribute(snapshots.of(map), start);
     }
 
     private void distribute(MapFrame frame, long start) {
         metrics.version(frame.version());
-        List<SubscriberGroup> served = List.copyOf(groups);
-        Publication publication = new Publication(served.size(), start, nanos -> reached(frame.version(), nanos));
-        served.forEach(group -> group.wake(publication));
-        followers.forEach(Runnable::run);
+        List<SubscriberGroup> targets = List.copyOf(groups);
+        Publication publication = new Publication(targets.size(), start, nanos -> onDelivered(frame.version(), nanos));
+        targets.forEach(group -> group.wake(publication));
+        changeListeners.forEach(Runnable::run);
         boolean leading = isLeader.getAsBoolean();
         if (!busShared || leading) {
             putOnBus(frame);
@@ -132,7 +132,7 @@ public final class SlotMapPublisher {
         }
     }
 
-    private void reached(long version, long nanos) {
+    private void onDelivered(long version, long nanos) {
         metrics.publishTook(nanos);
         listener.published(version, TimeUnit.NANOSECONDS.toMicros(nanos));
     }
@@ -141,7 +141,7 @@ public final class SlotMapPublisher {
      * Publishes the newest map on the event bus when this coordinator becomes the leader. The previous leader may have
      * died between committing a change and publishing it.
      */
-    public void leads() {
+    public void onLeadershipGained() {
         putOnBus(snapshot());
     }
 
@@ -150,7 +150,7 @@ public final class SlotMapPublisher {
      * subscribers assume that their map is current while their stream is open. Must be called from one thread at a
      * time.
      */
-    public void inTouch(boolean now) {
+    public void setLeaderContact(boolean now) {
         if (now == hasLeaderContact) {
             return;
         }
@@ -159,7 +159,7 @@ public final class SlotMapPublisher {
             LOG.info("This coordinator has a leader again, and resumes streaming the slot map.");
         } else {
             LOG.warn("This coordinator has no leader. Closing its slot map streams, so that subscribers switch to other coordinators.");
-            groups.forEach(SubscriberGroup::touchLost);
+            groups.forEach(SubscriberGroup::onLeaderContactLost);
         }
     }
 
@@ -187,16 +187,16 @@ public final class SlotMapPublisher {
      * @param changed called on the publishing thread; must not block
      * @return an action that removes the listener
      */
-    public Runnable follow(Runnable changed) {
-        followers.add(changed);
-        return () -> followers.remove(changed);
+    public Runnable addChangeListener(Runnable changed) {
+        changeListeners.add(changed);
+        return () -> changeListeners.remove(changed);
     }
 
     /**
      * Adds a channel that receives every frame while this coordinator is the leader. The channel is called on the
      * publishing thread, and must not block.
      */
-    public void add(Consumer<MapFrame> channel) {
+    public void addChannel(Consumer<MapFrame> channel) {
         channels.add(channel);
     }
 
@@ -235,12 +235,12 @@ public final class SlotMapPublisher {
         }
 
         @Override
-        public boolean authoritative() {
+        public boolean isAuthoritative() {
             return isLeader.getAsBoolean();
         }
 
         @Override
-        public boolean inTouch() {
+        public boolean hasLeaderContact() {
             return hasLeaderContact;
         }
 

@@ -30,7 +30,7 @@ final class Subscriber {
      * The number of pings that may stay unanswered. With one ping every 10 s, a stream is closed 40 to 50 s after its
      * client stops responding. A client that pauses for 30 s is never disconnected.
      */
-    static final int UNANSWERED_PINGS = 3;
+    static final int MAX_UNANSWERED_PINGS = 3;
 
     private static final Logger LOG = LoggerFactory.getLogger(Subscriber.class);
     private static final short POLICY_VIOLATION = 1008;
@@ -60,7 +60,7 @@ final class Subscriber {
         socket.frameHandler(this::received);
         socket.pongHandler(pong -> unanswered = 0);
         socket.exceptionHandler(e -> LOG.debug("The stream to {} failed: {}", socket.remoteAddress(), e.toString()));
-        boolean ahead = since.isPresent() && since.getAsLong() > source.head() && !source.authoritative();
+        boolean ahead = since.isPresent() && since.getAsLong() > source.head() && !source.isAuthoritative();
         if (ahead || (since.isPresent() && source.reachesBackTo(since.getAsLong()))) {
             next = since.getAsLong() + 1;
             replaying = true;
@@ -76,7 +76,7 @@ final class Subscriber {
             return;
         }
         advancing = true;
-        while (!behind && next <= source.head() && hasRoom()) {
+        while (!behind && next <= source.head() && checkRoom()) {
             Optional<MapFrame> change = source.change(next);
             if (change.isPresent()) {
                 next++;
@@ -89,7 +89,7 @@ final class Subscriber {
         advancing = false;
     }
 
-    private boolean hasRoom() {
+    private boolean checkRoom() {
         if (buffered < BUFFER_LIMIT) {
             return true;
         }
@@ -107,13 +107,13 @@ final class Subscriber {
         buffered += frame.bytes().length();
         metrics.sending(frame);
         // The public Vert.x API cannot share the bytes of a text frame. Copying them is the only cost per subscriber.
-        socket.writeTextMessage(frame.text()).onComplete(done -> taken(frame));
+        socket.writeTextMessage(frame.text()).onComplete(done -> onFlushed(frame));
     }
 
     /** Called when a frame has been written to the socket, or the socket has closed. */
-    private void taken(MapFrame frame) {
+    private void onFlushed(MapFrame frame) {
         buffered -= frame.bytes().length();
-        metrics.taken(frame);
+        metrics.flushed(frame);
         if (closing || socket.isClosed()) {
             return;
         }
@@ -133,14 +133,14 @@ final class Subscriber {
     }
 
     /** Closes the stream because this coordinator has not caught up with the client's version. */
-    void sendElsewhere() {
+    void closeAsAhead() {
         close(
                 TRY_AGAIN_LATER,
                 "this coordinator is at version " + source.head() + " and does not have version " + (next - 1) + " yet; connect to another one");
     }
 
     /** Closes the stream because this coordinator has no leader and receives no changes. */
-    void touchLost() {
+    void closeWithoutLeader() {
         close(
                 TRY_AGAIN_LATER,
                 "this coordinator has no leader, and its map may be stale; connect to another one with since=" + (next - 1));
@@ -151,7 +151,7 @@ final class Subscriber {
         if (closing) {
             return;
         }
-        if (unanswered > UNANSWERED_PINGS) {
+        if (unanswered > MAX_UNANSWERED_PINGS) {
             close(GOING_AWAY, "no pong for more than 30 seconds; reconnect with since=" + (next - 1));
             return;
         }
@@ -171,7 +171,7 @@ final class Subscriber {
     }
 
     /** Closes the stream because this coordinator is stopping. */
-    void goAway() {
+    void closeOnShutdown() {
         close(GOING_AWAY, "this coordinator is stopping; reconnect to another with since=" + (next - 1));
     }
 

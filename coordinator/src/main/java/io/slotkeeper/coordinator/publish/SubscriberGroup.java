@@ -11,7 +11,7 @@ import java.util.Queue;
 import java.util.Set;
 
 /**
- * Serves the subscribers of one event loop. All methods except {@link #wake} and {@link #touchLost} must be called on
+ * Serves the subscribers of one event loop. All methods except {@link #wake} and {@link #onLeaderContactLost} must be called on
  * that loop.
  *
  * <p>A pass over the subscribers is split into slices, so that pings, new connections and requests are handled in
@@ -32,7 +32,7 @@ public final class SubscriberGroup {
     private final Set<Subscriber> subscribers = new LinkedHashSet<>();
     private final Queue<Publication> waiting = new ArrayDeque<>();
     private final long pingTimer;
-    private boolean passing;
+    private boolean passRunning;
 
     SubscriberGroup(Context context, FrameSource source, CoordinatorMetrics metrics, long pingMillis) {
         this.context = context;
@@ -56,12 +56,12 @@ public final class SubscriberGroup {
             metrics.unsubscribed();
         });
         subscriber.open(since);
-        if (!inTouch()) {
-            subscriber.touchLost();
+        if (!hasLeaderContact()) {
+            subscriber.closeWithoutLeader();
         } else if (subscriber.isAhead()) {
             context.owner().setTimer(CATCH_UP_MILLIS, timer -> {
                 if (subscribers.contains(subscriber) && subscriber.isAhead()) {
-                    subscriber.sendElsewhere();
+                    subscriber.closeAsAhead();
                 }
             });
         }
@@ -71,41 +71,41 @@ public final class SubscriberGroup {
      * Returns whether this coordinator is in contact with a leader. If not, a new subscriber gets the known map and is
      * then disconnected.
      */
-    public boolean inTouch() {
-        return source.inTouch();
+    public boolean hasLeaderContact() {
+        return source.hasLeaderContact();
     }
 
     /** Closes all streams, so that the clients switch to other coordinators. May be called from any thread. */
-    void touchLost() {
-        context.runOnContext(lost -> List.copyOf(subscribers).forEach(Subscriber::touchLost));
+    void onLeaderContactLost() {
+        context.runOnContext(lost -> List.copyOf(subscribers).forEach(Subscriber::closeWithoutLeader));
     }
 
     /** Sends new changes to all subscribers. May be called from any thread. */
     void wake(Publication publication) {
         context.runOnContext(woken -> {
             waiting.add(publication);
-            if (!passing) {
+            if (!passRunning) {
                 pass();
             }
         });
     }
 
     private void pass() {
-        passing = true;
-        List<Publication> served = List.copyOf(waiting);
+        passRunning = true;
+        List<Publication> publications = List.copyOf(waiting);
         waiting.clear();
-        slice(new ArrayList<>(subscribers), 0, served);
+        slice(new ArrayList<>(subscribers), 0, publications);
     }
 
-    private void slice(List<Subscriber> all, int from, List<Publication> served) {
+    private void slice(List<Subscriber> all, int from, List<Publication> publications) {
         int end = Math.min(all.size(), from + SLICE);
         all.subList(from, end).forEach(Subscriber::advance);
         if (end < all.size()) {
-            context.runOnContext(later -> slice(all, end, served));
+            context.runOnContext(later -> slice(all, end, publications));
             return;
         }
-        served.forEach(Publication::groupServed);
-        passing = false;
+        publications.forEach(Publication::groupServed);
+        passRunning = false;
         if (!waiting.isEmpty()) {
             pass();
         }
@@ -113,6 +113,6 @@ public final class SubscriberGroup {
 
     void close() {
         context.owner().cancelTimer(pingTimer);
-        List.copyOf(subscribers).forEach(Subscriber::goAway);
+        List.copyOf(subscribers).forEach(Subscriber::closeOnShutdown);
     }
 }

@@ -12,9 +12,9 @@ import java.util.List;
  */
 final class CommandReader implements CommandScanner.Listener {
     /** The maximum length of an argument. Longer arguments are truncated. */
-    private static final int LONGEST_WORD = 8 * 1024;
+    private static final int MAX_WORD_BYTES = 8 * 1024;
     /** The maximum total size of a command's arguments. Further arguments are dropped. */
-    private static final int MOST_BYTES = 32 * 1024;
+    private static final int MAX_COMMAND_BYTES = 32 * 1024;
 
     private final CommandScanner scanner = new CommandScanner(this);
     private final ByteArrayOutputStream word = new ByteArrayOutputStream(32);
@@ -55,7 +55,7 @@ final class CommandReader implements CommandScanner.Listener {
                 return at;
             }
             line.write(next);
-            if (line.size() > LONGEST_WORD) {
+            if (line.size() > MAX_WORD_BYTES) {
                 throw new IllegalArgumentException("too big inline request");
             }
         }
@@ -63,7 +63,7 @@ final class CommandReader implements CommandScanner.Listener {
     }
 
     @Override
-    public void wordBegins(int index, long length) {
+    public void onArgumentStart(int index, long length) {
         if (index == 0) {
             words = new ArrayList<>();
             kept = 0;
@@ -72,13 +72,13 @@ final class CommandReader implements CommandScanner.Listener {
     }
 
     @Override
-    public void part(byte[] bytes, int from, int count) {
-        word.write(bytes, from, Math.min(count, Math.min(LONGEST_WORD - word.size(), MOST_BYTES - kept)));
+    public void onArgumentBytes(byte[] bytes, int from, int count) {
+        word.write(bytes, from, Math.min(count, Math.min(MAX_WORD_BYTES - word.size(), MAX_COMMAND_BYTES - kept)));
     }
 
     @Override
-    public void wordEnds() {
-        if (kept < MOST_BYTES) {
+    public void onArgumentEnd() {
+        if (kept < MAX_COMMAND_BYTES) {
             words.add(word.toString(StandardCharsets.ISO_8859_1));
             // Count an overhead per argument, because empty arguments also use memory.
             kept += word.size() + Long.BYTES;
@@ -86,7 +86,7 @@ final class CommandReader implements CommandScanner.Listener {
     }
 
     @Override
-    public void commandEnds() {
+    public void onCommandEnd() {
         complete = words;
         words = new ArrayList<>();
     }

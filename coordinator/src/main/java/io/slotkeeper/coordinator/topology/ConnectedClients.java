@@ -11,52 +11,52 @@ import java.util.Set;
  * longest is disconnected. Subscribers are disconnected only if there are no other clients. Confined to one event loop.
  */
 final class ConnectedClients {
-    private final int most;
+    private final int maxClients;
     /** The clients without a subscription, least recently active first. */
-    private final Set<Client> askers = new LinkedHashSet<>();
+    private final Set<TopologyConnection> regularClients = new LinkedHashSet<>();
 
-    private final Set<Client> subscribers = new LinkedHashSet<>();
+    private final Set<TopologyConnection> subscribers = new LinkedHashSet<>();
 
-    ConnectedClients(int most) {
-        this.most = most;
+    ConnectedClients(int maxClients) {
+        this.maxClients = maxClients;
     }
 
     /** Adds a client, and evicts another one if the limit is reached. */
-    void add(Client client) {
-        if (size() >= most) {
-            Iterator<Client> silent = (askers.isEmpty() ? subscribers : askers).iterator();
-            Client first = silent.next();
-            silent.remove();
+    void add(TopologyConnection client) {
+        if (size() >= maxClients) {
+            Iterator<TopologyConnection> idlest = (regularClients.isEmpty() ? subscribers : regularClients).iterator();
+            TopologyConnection first = idlest.next();
+            idlest.remove();
             first.close();
         }
-        askers.add(client);
+        regularClients.add(client);
     }
 
     /** Marks a client as the most recently active. */
-    void heard(Client client) {
-        if (askers.remove(client) || subscribers.remove(client)) {
-            (client.isSubscribed() ? subscribers : askers).add(client);
+    void markActive(TopologyConnection client) {
+        if (regularClients.remove(client) || subscribers.remove(client)) {
+            (client.isSubscribed() ? subscribers : regularClients).add(client);
         }
     }
 
-    void remove(Client client) {
-        askers.remove(client);
+    void remove(TopologyConnection client) {
+        regularClients.remove(client);
         subscribers.remove(client);
     }
 
     int size() {
-        return askers.size() + subscribers.size();
+        return regularClients.size() + subscribers.size();
     }
 
     /** Returns a copy of the list of subscribers. */
-    List<Client> subscribers() {
+    List<TopologyConnection> subscribers() {
         return List.copyOf(subscribers);
     }
 
     /** Closes all connections. */
-    void disperse() {
-        List<Client> all = new ArrayList<>(askers);
+    void closeAll() {
+        List<TopologyConnection> all = new ArrayList<>(regularClients);
         all.addAll(subscribers);
-        all.forEach(Client::close);
+        all.forEach(TopologyConnection::close);
     }
 }

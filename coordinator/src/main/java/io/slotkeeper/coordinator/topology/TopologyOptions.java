@@ -14,7 +14,7 @@ import java.util.Objects;
  */
 public record TopologyOptions(int port, int outsidePort, boolean optional, AccessOptions access) {
     /** The default port of Redis Sentinel. */
-    private static final int USUAL_PORT = 26_379;
+    private static final int DEFAULT_PORT = 26_379;
 
     /** Options that disable the topology port. */
     public static final TopologyOptions OFF = new TopologyOptions(0, 0, true, AccessOptions.OPEN);
@@ -28,8 +28,8 @@ public record TopologyOptions(int port, int outsidePort, boolean optional, Acces
      *
      * @param port the configured port, or null to use the default port if it is free
      */
-    public static TopologyOptions wanted(Integer port) {
-        return new TopologyOptions(port == null ? USUAL_PORT : port, 0, port == null, AccessOptions.OPEN);
+    public static TopologyOptions forPort(Integer port) {
+        return new TopologyOptions(port == null ? DEFAULT_PORT : port, 0, port == null, AccessOptions.OPEN);
     }
 
     /** Returns a copy with a different port. */

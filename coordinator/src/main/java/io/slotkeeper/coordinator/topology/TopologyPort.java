@@ -1,7 +1,7 @@
 package io.slotkeeper.coordinator.topology;
 
 import io.slotkeeper.bus.access.Access;
-import io.slotkeeper.bus.line.Lines;
+import io.slotkeeper.bus.line.MessageTransport;
 import io.slotkeeper.coordinator.api.CoordinatorOperations;
 import io.slotkeeper.coordinator.publish.SlotMapPublisher;
 import io.slotkeeper.core.map.Address;
@@ -34,10 +34,10 @@ public final class TopologyPort {
      * @param operations provides the state of the nodes
      * @param publisher reports every change of the slot map
      * @param lines the connections to the other coordinators
-     * @param reachedAt the host name or address at which others reach this coordinator
+     * @param advertisedHost the host name or address at which others reach this coordinator
      */
     public record Sources(
-            CoordinatorOperations operations, SlotMapPublisher publisher, Lines lines, String reachedAt) {}
+            CoordinatorOperations operations, SlotMapPublisher publisher, MessageTransport lines, String advertisedHost) {}
 
     /**
      * Starts listening.
@@ -53,32 +53,32 @@ public final class TopologyPort {
                 .recover(failure -> opened.close().transform(closed -> Future.failedFuture(failure)));
     }
 
-    private Future<Void> open(Address at, boolean outside, TopologyOptions options, Sources sources) {
-        if (at.port() == 0) {
+    private Future<Void> open(Address address, boolean outside, TopologyOptions options, Sources sources) {
+        if (address.port() == 0) {
             return Future.succeededFuture();
         }
         return Access.open(vertx, options.access())
-                .compose(access -> vertx.deployVerticle(new TopologyVerticle(at, outside, access, sources))
+                .compose(access -> vertx.deployVerticle(new TopologyVerticle(address, outside, access, sources))
                         .onFailure(refused -> access.close()))
                 .onSuccess(deployments::add)
                 .<Void>mapEmpty()
                 .recover(failure ->
-                        refused(at, outside ? "--topology-outside-port" : "--topology-port", options, failure));
+                        refused(address, outside ? "--topology-outside-port" : "--topology-port", options, failure));
     }
 
-    private static Future<Void> refused(Address at, String flag, TopologyOptions options, Throwable failure) {
+    private static Future<Void> refused(Address address, String flag, TopologyOptions options, Throwable failure) {
         if (!(failure instanceof BindException)) {
             return Future.failedFuture(failure);
         }
-        if (options.optional() && at.port() == options.port()) {
+        if (options.optional() && address.port() == options.port()) {
             LOG.warn(
                     "{} is in use, so this coordinator has no topology port for Redis Cluster and Sentinel clients;" + " choose another port with {}, or set it to 0 to disable the port.",
-                    at,
+                    address,
                     flag);
             return Future.succeededFuture();
         }
         return Future.failedFuture(new IOException(
-                "cannot listen on " + at + " (" + failure.getMessage() + "); free that port, or choose another with "
+                "cannot listen on " + address + " (" + failure.getMessage() + "); free that port, or choose another with "
                         + flag,
                 failure));
     }

@@ -2,10 +2,10 @@ package io.slotkeeper.coordinator.topology;
 
 import com.sun.management.UnixOperatingSystemMXBean;
 import io.slotkeeper.bus.access.Access;
-import io.slotkeeper.coordinator.group.Neighbours;
-import io.slotkeeper.coordinator.topology.emulation.ClusterPicture;
+import io.slotkeeper.coordinator.group.PeerAddresses;
+import io.slotkeeper.coordinator.topology.emulation.TopologyView;
 import io.slotkeeper.coordinator.topology.emulation.CommandTable;
-import io.slotkeeper.coordinator.topology.emulation.Conversation;
+import io.slotkeeper.coordinator.topology.emulation.ClientSession;
 import io.slotkeeper.coordinator.topology.emulation.SentinelEvents;
 import io.slotkeeper.core.map.Address;
 import io.slotkeeper.core.map.SlotMap;
@@ -37,36 +37,36 @@ import org.slf4j.LoggerFactory;
  */
 final class TopologyVerticle extends VerticleBase {
     private static final Logger LOG = LoggerFactory.getLogger(TopologyVerticle.class);
-    private static final long LOOK_MILLIS = 1000;
-    private static final int MOST_CLIENTS = 10_000;
+    private static final long REFRESH_MILLIS = 1000;
+    private static final int MAX_CLIENTS = 10_000;
     /**
      * Clients may use at most a quarter of the file descriptors, because the log and the agent connections also need
      * some.
      */
-    private static final int SHARE_OF_FILES = 4;
+    private static final int FILE_DESCRIPTOR_DIVISOR = 4;
 
-    private final Address at;
+    private final Address address;
     private final boolean outside;
     private final Access access;
     private final TopologyPort.Sources sources;
-    private final ConnectedClients crowd = new ConnectedClients(mostClients());
+    private final ConnectedClients clients = new ConnectedClients(maxClients());
     private CommandTable commands;
-    private Optional<Neighbours> neighbours = Optional.empty();
+    private Optional<PeerAddresses> peerAddresses = Optional.empty();
     private NetServer server;
     private SlotMap map = SlotMap.empty();
-    private Observation observation = Observation.NONE;
-    private Future<?> looking = Future.succeededFuture();
-    private long lookedNanos = System.nanoTime() - TimeUnit.MILLISECONDS.toNanos(LOOK_MILLIS);
-    private long lastNumber;
-    private Runnable unfollow = () -> {};
+    private NodeHealthSummary health = NodeHealthSummary.NONE;
+    private Future<?> refreshing = Future.succeededFuture();
+    private long refreshedNanos = System.nanoTime() - TimeUnit.MILLISECONDS.toNanos(REFRESH_MILLIS);
+    private long lastClientId;
+    private Runnable unsubscribe = () -> {};
 
     /**
      * Creates the server for one port.
      *
      * @param outside whether the port serves clients that reach nodes at their outside addresses
      */
-    TopologyVerticle(Address at, boolean outside, Access access, TopologyPort.Sources sources) {
-        this.at = at;
+    TopologyVerticle(Address address, boolean outside, Access access, TopologyPort.Sources sources) {
+        this.address = address;
         this.outside = outside;
         this.access = access;
         this.sources = sources;
@@ -77,24 +77,24 @@ final class TopologyVerticle extends VerticleBase {
         commands = CommandTable.parse(resource("commands.txt"));
         map = sources.publisher().current();
         server = vertx.createNetServer(serverOptions()).connectHandler(this::connected);
-        return server.listen(at.port(), at.host()).onSuccess(listening -> {
-            unfollow = sources.publisher()
-                    .follow(() -> context.runOnContext(
-                            v -> changed(sources.publisher().current(), observation)));
-            changed(sources.publisher().current(), observation);
+        return server.listen(address.port(), address.host()).onSuccess(listening -> {
+            unsubscribe = sources.publisher()
+                    .addChangeListener(() -> context.runOnContext(
+                            v -> changed(sources.publisher().current(), health)));
+            changed(sources.publisher().current(), health);
             if (!outside) {
                 // The outside addresses of the other coordinators are unknown, so only the inside port lists them.
-                neighbours = Optional.of(new Neighbours(
+                peerAddresses = Optional.of(new PeerAddresses(
                         vertx,
                         sources.lines(),
                         AddressNames.TOPOLOGY,
                         sources.operations().id(),
-                        new Address(sources.reachedAt(), at.port())));
-                neighbours.get().start();
+                        new Address(sources.advertisedHost(), address.port())));
+                peerAddresses.get().start();
             }
-            vertx.setPeriodic(LOOK_MILLIS, tick -> {
-                if (crowd.size() > 0) {
-                    look();
+            vertx.setPeriodic(REFRESH_MILLIS, tick -> {
+                if (clients.size() > 0) {
+                    refresh();
                 }
             });
         });
@@ -115,10 +115,10 @@ final class TopologyVerticle extends VerticleBase {
         return options;
     }
 
-    private static int mostClients() {
+    private static int maxClients() {
         return ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean system
-                ? (int) Math.min(MOST_CLIENTS, Math.max(1, system.getMaxFileDescriptorCount() / SHARE_OF_FILES))
-                : MOST_CLIENTS;
+                ? (int) Math.min(MAX_CLIENTS, Math.max(1, system.getMaxFileDescriptorCount() / FILE_DESCRIPTOR_DIVISOR))
+                : MAX_CLIENTS;
     }
 
     // --- clients -------------------------------------------------------------------------------------------------
@@ -127,49 +127,49 @@ final class TopologyVerticle extends VerticleBase {
         socket.pause();
         Address here =
                 new Address(socket.localAddress().host(), socket.localAddress().port());
-        Conversation conversation =
-                new Conversation(++lastNumber, commands, new Passwords(access, socket.remoteAddress()));
-        Client client = new Client(socket, conversation, () -> picture(map, observation, here, socket.isSsl()));
-        client.onHeard(() -> crowd.heard(client));
-        crowd.add(client);
-        socket.closeHandler(closed -> crowd.remove(client));
+        ClientSession session =
+                new ClientSession(++lastClientId, commands, new PasswordAuthenticator(access, socket.remoteAddress()));
+        TopologyConnection client = new TopologyConnection(socket, session, () -> topologyView(map, health, here, socket.isSsl()));
+        client.onCommand(() -> clients.markActive(client));
+        clients.add(client);
+        socket.closeHandler(closed -> clients.remove(client));
         socket.exceptionHandler(e -> LOG.debug("The topology connection of {} failed: {}", socket.remoteAddress(), e.toString()));
         // Refresh first, so that the client's first reply is not older than what other clients get.
-        look().onComplete(looked -> client.listen());
+        refresh().onComplete(refreshed -> client.listen());
     }
 
-    private ClusterPicture picture(SlotMap of, Observation seen, Address here, boolean encrypted) {
-        List<Address> others = neighbours.map(Neighbours::addresses).orElse(List.of());
-        return new ClusterPicture(of, seen.down(), seen.serverVersion(), here, others, outside, encrypted);
+    private TopologyView topologyView(SlotMap slotMap, NodeHealthSummary nodeHealth, Address here, boolean encrypted) {
+        List<Address> others = peerAddresses.map(PeerAddresses::addresses).orElse(List.of());
+        return new TopologyView(slotMap, nodeHealth.down(), nodeHealth.serverVersion(), here, others, outside, encrypted);
     }
 
     // --- topology state ------------------------------------------------------------------------------------------
 
     /** Refreshes the node health, unless a refresh has just run or is in progress. */
-    private Future<?> look() {
-        if (looking.isComplete() && System.nanoTime() - lookedNanos > TimeUnit.MILLISECONDS.toNanos(LOOK_MILLIS) / 2) {
-            lookedNanos = System.nanoTime();
-            looking = sources.operations().overview().onSuccess(overview -> changed(map, Observation.of(overview)));
+    private Future<?> refresh() {
+        if (refreshing.isComplete() && System.nanoTime() - refreshedNanos > TimeUnit.MILLISECONDS.toNanos(REFRESH_MILLIS) / 2) {
+            refreshedNanos = System.nanoTime();
+            refreshing = sources.operations().overview().onSuccess(overview -> changed(map, NodeHealthSummary.of(overview)));
         }
-        return looking;
+        return refreshing;
     }
 
-    private void changed(SlotMap nextMap, Observation next) {
-        ClusterPicture before = picture(map, observation, at, false);
+    private void changed(SlotMap nextMap, NodeHealthSummary next) {
+        TopologyView before = topologyView(map, health, address, false);
         map = nextMap;
-        observation = next;
-        List<Client> subscribers = crowd.subscribers();
+        health = next;
+        List<TopologyConnection> subscribers = clients.subscribers();
         if (!subscribers.isEmpty()) {
-            SentinelEvents.between(before, picture(map, observation, at, false))
-                    .forEach(event -> subscribers.forEach(client -> client.tell(event)));
+            SentinelEvents.between(before, topologyView(map, health, address, false))
+                    .forEach(event -> subscribers.forEach(client -> client.sendEvent(event)));
         }
     }
 
     @Override
     public Future<?> stop() {
-        unfollow.run();
-        neighbours.ifPresent(Neighbours::stop);
-        crowd.disperse();
+        unsubscribe.run();
+        peerAddresses.ifPresent(PeerAddresses::stop);
+        clients.closeAll();
         access.close();
         return server.close();
     }

@@ -69,7 +69,7 @@ class DashboardAccessibilityTest {
             assertThat(browser.run(TWICE)).isEqualTo(List.of());
             assertThat(browser.all("main [role=status], dialog [role=status]")).hasSizeGreaterThan(1);
             for (String scheme : List.of("light", "dark")) {
-                browser.prefer(scheme);
+                browser.emulateColorScheme(scheme);
                 assertThat(browser.run(FAINT)).as(scheme).isEqualTo(List.of());
             }
 

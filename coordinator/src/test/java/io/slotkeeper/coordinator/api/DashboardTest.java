@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.slotkeeper.bus.access.AccessOptions;
-import io.slotkeeper.core.record.DecisionNoted;
+import io.slotkeeper.core.record.DecisionRecorded;
 import io.slotkeeper.testkit.Browser;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -128,7 +128,7 @@ class DashboardTest {
         needsABrowser();
         String markup = "<img src=x onerror=\"document.title='hacked'\"><b>bold</b>";
         try (RunningApi api = RunningApi.formed()) {
-            api.operations.apply(new DecisionNoted("s1", "NOTED", markup, 0));
+            api.operations.apply(new DecisionRecorded("s1", "NOTED", markup, 0));
             try (Browser browser = Browser.open(api.uri("/").toString())) {
                 soon().until(() -> browser.text().contains(markup));
                 assertThat(browser.all(".history img, .history b b")).isEmpty();

@@ -16,9 +16,9 @@ final class FakeGroup implements GroupOperations {
     final CompletableFuture<Promise<GroupChangeResult>> leaving = new CompletableFuture<>();
 
     @Override
-    public Future<List<Listed>> list() {
+    public Future<List<ListedCoordinator>> list() {
         return Future.succeededFuture(
-                List.of(new Listed("c1", "127.0.0.1:1", true), new Listed("c2", "127.0.0.1:2", false)));
+                List.of(new ListedCoordinator("c1", "127.0.0.1:1", true), new ListedCoordinator("c2", "127.0.0.1:2", false)));
     }
 
     @Override

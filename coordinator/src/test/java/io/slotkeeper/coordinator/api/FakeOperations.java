@@ -19,7 +19,7 @@ import io.slotkeeper.core.plan.ClusterSettings;
 import io.slotkeeper.core.plan.Placement;
 import io.slotkeeper.core.plan.SlotPlanner;
 import io.slotkeeper.core.protocol.DrillFault;
-import io.slotkeeper.core.protocol.ScanFigures;
+import io.slotkeeper.core.protocol.ScanStats;
 import io.slotkeeper.core.record.ApplyOutcome;
 import io.slotkeeper.core.record.ClusterInitialized;
 import io.slotkeeper.core.record.ClusterState;
@@ -28,15 +28,15 @@ import io.slotkeeper.core.record.ElectionKind;
 import io.slotkeeper.core.record.NodeRegistered;
 import io.slotkeeper.core.record.OperationChanged;
 import io.slotkeeper.core.record.OperationStarted;
-import io.slotkeeper.core.record.OperationTuned;
+import io.slotkeeper.core.record.OperationThrottled;
 import io.slotkeeper.core.record.PrimaryActivated;
 import io.slotkeeper.core.record.PrimaryElected;
 import io.slotkeeper.core.record.ShardFormed;
 import io.slotkeeper.core.record.ShardsPlanned;
 import io.slotkeeper.core.record.SlotMapRecord;
-import io.slotkeeper.core.request.CustodyRequest;
-import io.slotkeeper.core.request.CustodyResult;
-import io.slotkeeper.core.request.CustodyWish;
+import io.slotkeeper.core.request.ManagementRequest;
+import io.slotkeeper.core.request.ManagementResult;
+import io.slotkeeper.core.request.ManagementAction;
 import io.slotkeeper.core.request.DrillRequest;
 import io.slotkeeper.core.request.DrillResult;
 import io.slotkeeper.core.request.MaintenanceRequest;
@@ -206,7 +206,7 @@ public class FakeOperations implements CoordinatorOperations {
 
     @Override
     @SuppressWarnings("unchecked") // each kind has its own results
-    public synchronized <A extends Result> Future<A> ask(Request<A> request) {
+    public synchronized <A extends Result> Future<A> submit(Request<A> request) {
         if (request instanceof PromotionRequest promotion) {
             return (Future<A>) promote(promotion);
         }
@@ -216,7 +216,7 @@ public class FakeOperations implements CoordinatorOperations {
         if (request instanceof MaintenanceRequest maintenance) {
             return (Future<A>) maintenance(maintenance);
         }
-        return (Future<A>) (request instanceof DrillRequest drill ? drill(drill) : wish((CustodyRequest) request));
+        return (Future<A>) (request instanceof DrillRequest drill ? drill(drill) : wish((ManagementRequest) request));
     }
 
     /** Every plan and change is accepted as the log accepts it, and nothing comes of it. */
@@ -224,7 +224,7 @@ public class FakeOperations implements CoordinatorOperations {
         long id = state.operations().nextId();
         SlotMapRecord record;
         if (request instanceof OperationRequest.Start start) {
-            List<SlotMove> moves = start.isWeighing()
+            List<SlotMove> moves = start.isSizeQuery()
                     ? List.of(new SlotMove(start.slots(), "s1", ""))
                     : start.kind() == OperationKind.MOVE
                             ? SlotPlanner.move(state.map(), start.slots(), Optional.empty(), start.shard())
@@ -235,13 +235,13 @@ public class FakeOperations implements CoordinatorOperations {
                 return Future.succeededFuture(new OperationResult.Planned(
                         plan,
                         moves.stream()
-                                .map(move -> Optional.of(new ScanFigures(3, 300, SlotSet.empty(), 200)))
+                                .map(move -> Optional.of(new ScanStats(3, 300, SlotSet.empty(), 200)))
                                 .toList(),
                         moves.stream().map(move -> OptionalLong.of(200)).toList()));
             }
             record = new OperationStarted(id, plan, start.settings(), AT);
         } else {
-            OperationRequest.Steer steer = (OperationRequest.Steer) request;
+            OperationRequest.Control steer = (OperationRequest.Control) request;
             id = steer.id();
             Optional<Operation> found = state.operations().find(id);
             if (found.isEmpty()) {
@@ -249,7 +249,7 @@ public class FakeOperations implements CoordinatorOperations {
                         new Result.Refused(RefusalCode.UNKNOWN_OPERATION, "there is no operation " + id));
             }
             record = switch (steer.action()) {
-                case THROTTLE -> new OperationTuned(id, steer.keysPerSecond(), AT);
+                case THROTTLE -> new OperationThrottled(id, steer.keysPerSecond(), AT);
                 case PAUSE -> changed(found.get(), OperationState.PAUSED);
                 case RESUME -> changed(found.get(), OperationState.RUNNING);
                 case ABORT -> changed(found.get(), OperationState.ABORTING);
@@ -258,7 +258,7 @@ public class FakeOperations implements CoordinatorOperations {
         ApplyOutcome outcome = apply(record);
         Operation after = outcome.state().operations().find(id).orElseThrow();
         return Future.succeededFuture(outcome.rejection()
-                .<OperationResult>map(why -> new Result.Refused(RefusalCode.WRONG_STATE, why.text()))
+                .<OperationResult>map(reason -> new Result.Refused(RefusalCode.WRONG_STATE, reason.text()))
                 .orElse(new OperationResult.Accepted(after)));
     }
 
@@ -318,10 +318,10 @@ public class FakeOperations implements CoordinatorOperations {
     }
 
     /** Nothing is done; a node that nobody knows is refused. */
-    private Future<CustodyResult> wish(CustodyRequest request) {
+    private Future<ManagementResult> wish(ManagementRequest request) {
         return Future.succeededFuture(
-                request.wish() == CustodyWish.RELEASE
-                        ? new CustodyResult.Told("10.0.0.1:6379 gets back its settings.")
+                request.wish() == ManagementAction.RELEASE
+                        ? new ManagementResult.Accepted("10.0.0.1:6379 gets back its settings.")
                         : new Result.Refused(
                                 RefusalCode.ALREADY_IN_CHARGE, "Slotkeeper is in-charge; there is nothing to adopt"));
     }
@@ -332,7 +332,7 @@ public class FakeOperations implements CoordinatorOperations {
         return Future.succeededFuture(
                 unknown
                         ? new Result.Refused(RefusalCode.UNKNOWN_NODE, "there is no node; see /v1/nodes")
-                        : new DrillResult.Begun(
+                        : new DrillResult.Started(
                                 request.fault(), request.target() + " for " + request.forMillis(), request.dryRun()));
     }
 

@@ -6,14 +6,14 @@ import io.slotkeeper.core.overview.ClusterOverview;
 import io.slotkeeper.core.overview.LiveProgress;
 import io.slotkeeper.core.overview.NodeStatus;
 import io.slotkeeper.core.overview.ShardStatus;
-import io.slotkeeper.core.protocol.LooseEnds;
+import io.slotkeeper.core.protocol.TopologyAnomalies;
 import io.slotkeeper.core.protocol.NodeConfig;
 import io.slotkeeper.core.protocol.NodeProblem;
 import io.slotkeeper.core.protocol.NodeRole;
-import io.slotkeeper.core.protocol.NodeView;
+import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.slotkeeper.core.protocol.ProcessState;
-import io.slotkeeper.core.protocol.Redundancy;
-import io.slotkeeper.core.protocol.Resumed;
+import io.slotkeeper.core.protocol.ReplicaRequirement;
+import io.slotkeeper.core.protocol.ResumePoint;
 import io.slotkeeper.core.record.ClusterState;
 import io.slotkeeper.core.slot.SlotSet;
 import java.util.List;
@@ -60,8 +60,8 @@ record FakeOverview(ClusterState state) {
                 "");
     }
 
-    private static NodeView view(Node node) {
-        return new NodeView(
+    private static ReportedNodeState view(Node node) {
+        return new ReportedNodeState(
                 node.id(),
                 "run",
                 "7.0.15",
@@ -76,13 +76,13 @@ record FakeOverview(ClusterState state) {
                 SlotSet.empty(),
                 0,
                 2,
-                LooseEnds.NONE,
+                TopologyAnomalies.NONE,
                 true,
                 false,
                 false,
                 true,
                 NodeConfig.DEFAULTS,
-                Redundancy.NONE,
-                Resumed.UNKNOWN);
+                ReplicaRequirement.NONE,
+                ResumePoint.UNKNOWN);
     }
 }

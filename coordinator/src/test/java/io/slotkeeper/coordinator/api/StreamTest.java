@@ -220,7 +220,7 @@ class StreamTest {
         StreamClient old = connect(Optional.empty());
         awaitVersion(old, 4);
 
-        api.publisher.inTouch(false);
+        api.publisher.setLeaderContact(false);
 
         StreamClient fresh = connect(Optional.empty());
         for (StreamClient stream : List.of(old, fresh)) {
@@ -236,7 +236,7 @@ class StreamTest {
                     assertThat(e.getBody().toString()).contains("NOT_READY");
                 });
 
-        api.publisher.inTouch(true);
+        api.publisher.setLeaderContact(true);
 
         StreamClient back = connect(Optional.of(4L));
         awaitVersion(back, api.operations.change());
@@ -246,7 +246,7 @@ class StreamTest {
     void aNewLeaderTellsTheEventBusWhereItStands() {
         List<Object> bodies = new CopyOnWriteArrayList<>();
         api.vertx.eventBus().consumer("slotkeeper.slots", message -> bodies.add(message.body()));
-        api.publisher.leads();
+        api.publisher.onLeadershipGained();
         await().untilAsserted(() -> assertThat(bodies).singleElement().satisfies(body -> assertThat(body.toString())
                 .contains("snapshot", "\"version\":4")));
     }

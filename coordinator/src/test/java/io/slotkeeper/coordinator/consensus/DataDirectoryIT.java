@@ -68,7 +68,7 @@ class DataDirectoryIT {
         Path segment = only("log_inprogress_\\d+");
         byte[] sound = Files.readAllBytes(segment);
         int end = soundEnd(segment);
-        Path spare = data.resolve(SpareRoom.FILE);
+        Path spare = data.resolve(DiskReserve.FILE);
         Files.delete(spare);
         for (int position = 0; position < end; position++) {
             overwrite(segment, position, sound[position] ^ (1 << (position % 8)));
@@ -153,8 +153,8 @@ class DataDirectoryIT {
         damaged(
                 segment,
                 bytes -> {
-                    byte[] longer = Arrays.copyOf(bytes, Math.max(bytes.length, scan.soundLength() + entry.capacity()));
-                    System.arraycopy(entry.array(), 0, longer, scan.soundLength(), entry.capacity());
+                    byte[] longer = Arrays.copyOf(bytes, Math.max(bytes.length, scan.validLength() + entry.capacity()));
+                    System.arraycopy(entry.array(), 0, longer, scan.validLength(), entry.capacity());
                     return longer;
                 },
                 "record type 127 is not known to this release; start a newer slotkeeper");
@@ -268,7 +268,7 @@ class DataDirectoryIT {
 
     /** The last entry is the 50th record: what is beyond it are zeros. */
     private static int soundEnd(Path segment) throws IOException {
-        return SegmentScan.of(segment, 0).soundLength();
+        return SegmentScan.of(segment, 0).validLength();
     }
 
     private static byte[] otherDigit(byte[] digest) {

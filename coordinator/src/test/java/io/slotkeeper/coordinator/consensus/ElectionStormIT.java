@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
         matches = "[0-9]+",
         disabledReason = "a storm runs for -Dslotkeeper.storm.rounds")
 class ElectionStormIT {
-    private static final ConsensusTuning IMPATIENT = ConsensusTuning.DEFAULT.withSilenceMillis(15);
+    private static final ConsensusTuning IMPATIENT = ConsensusTuning.DEFAULT.withElectionTimeoutMillis(15);
     private static final Duration LONGEST = Duration.ofMinutes(1);
     /** All of them fit into the history. */
     private static final int RECORDS = 150;
@@ -57,7 +57,7 @@ class ElectionStormIT {
                 CompletionStage<Void> unused = leader.propose(LogGroup.note(number))
                         .thenRun(() -> acknowledged.add(LogGroup.note(number).text()));
                 if (number % 10 == 1) {
-                    leader.resign();
+                    leader.stepDown();
                 }
             });
             return proposed.get() >= RECORDS;

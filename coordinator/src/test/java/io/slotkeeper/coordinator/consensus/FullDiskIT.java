@@ -77,7 +77,7 @@ class FullDiskIT {
         assertThat(reason)
                 .contains("cannot be written any more", "No space left on device", "Make room")
                 .contains(directory.resolve(full).toString());
-        assertThat(directory.resolve(full).resolve(SpareRoom.FILE)).doesNotExist();
+        assertThat(directory.resolve(full).resolve(DiskReserve.FILE)).doesNotExist();
         group.stop(full);
 
         String next = group.awaitLeader();
@@ -89,7 +89,7 @@ class FullDiskIT {
         RatisConsensusLog returned = group.start(full);
         await().atMost(TIMEOUT).until(() -> returned.state().nextSequence() == end);
         assertThat(returned.failed().toCompletableFuture()).isNotDone();
-        assertThat(directory.resolve(full).resolve(SpareRoom.FILE)).isRegularFile();
+        assertThat(directory.resolve(full).resolve(DiskReserve.FILE)).isRegularFile();
     }
 
     /** The log has room in advance, and so notices nothing. A vote has none, and would cost the file that holds the term. */
@@ -126,7 +126,7 @@ class FullDiskIT {
         // As if whoever fills the disk took all that becomes free.
         Path disk = disks.get(full).path();
         Files.createLink(disk.resolve("room-of-vote"), vote);
-        Files.createLink(disk.resolve("room-of-spare"), directory.resolve(full).resolve(SpareRoom.FILE));
+        Files.createLink(disk.resolve("room-of-spare"), directory.resolve(full).resolve(DiskReserve.FILE));
         disks.get(full).fill();
 
         group.stop(leader);

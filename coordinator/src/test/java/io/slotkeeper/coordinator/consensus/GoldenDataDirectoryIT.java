@@ -8,7 +8,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.record.ClusterState;
-import io.slotkeeper.core.record.DecisionNoted;
+import io.slotkeeper.core.record.DecisionRecorded;
 import io.slotkeeper.core.record.HistoryEntry;
 import io.slotkeeper.core.record.Maintenance;
 import java.io.IOException;
@@ -106,7 +106,7 @@ class GoldenDataDirectoryIT {
     @Test
     void acceptsNewEntriesAndKeepsThemAcrossARestart() throws Exception {
         RatisConsensusLog log = open();
-        log.propose(new DecisionNoted("s1", "NOTE", "after the upgrade", 1))
+        log.propose(new DecisionRecorded("s1", "NOTE", "after the upgrade", 1))
                 .toCompletableFuture()
                 .get(20, TimeUnit.SECONDS);
         ClusterState written = log.state();
@@ -141,8 +141,8 @@ class GoldenDataDirectoryIT {
                         tuple("a2", "d1f6f679c69c520a146b17cf65874ef923626a4a", "127.0.0.1", 12617, "b"),
                         tuple("a3", "5bac3ae98e9ef7a9e3236f56ab47b76bd5154fb5", "127.0.0.1", 12966, "a"),
                         tuple("a4", "a694934114f8a20f74b5d2b9fad1be8bd691db75", "127.0.0.1", 11561, "b"));
-        assertThat(state.map().outside()).containsOnlyKeys("a1");
-        assertThat(state.map().outside().get("a1")).hasToString("redis-1.example.com:6379");
+        assertThat(state.map().externalAddresses()).containsOnlyKeys("a1");
+        assertThat(state.map().externalAddresses().get("a1")).hasToString("redis-1.example.com:6379");
         assertThat(state.map().migrations()).isEmpty();
         assertThat(state.elections()).isEmpty();
     }

@@ -1,6 +1,6 @@
 package io.slotkeeper.coordinator.consensus;
 
-import static io.slotkeeper.coordinator.consensus.GroupContact.PATIENCE_NANOS;
+import static io.slotkeeper.coordinator.consensus.LeaderContact.TIMEOUT_NANOS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
@@ -8,29 +8,29 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class GroupContactTest {
-    private final GroupContact contact = new GroupContact();
+    private final LeaderContact contact = new LeaderContact();
     private final List<Boolean> told = new ArrayList<>();
 
     @Test
     void electionsAndPausesOfTheProcessLoseNoTouch() {
-        contact.tell(told::add);
+        contact.setListener(told::add);
 
-        contact.look(false, 0);
-        contact.look(false, PATIENCE_NANOS - 1);
-        contact.look(true, PATIENCE_NANOS);
-        contact.look(false, 10 * PATIENCE_NANOS);
+        contact.update(false, 0);
+        contact.update(false, TIMEOUT_NANOS - 1);
+        contact.update(true, TIMEOUT_NANOS);
+        contact.update(false, 10 * TIMEOUT_NANOS);
 
         assertThat(told).containsExactly(true);
     }
 
     @Test
     void whoAsksLateHearsThatTouchIsLostAndThenThatItIsBack() {
-        contact.look(false, 0);
-        contact.look(false, PATIENCE_NANOS);
+        contact.update(false, 0);
+        contact.update(false, TIMEOUT_NANOS);
 
-        contact.tell(told::add);
-        contact.look(false, 2 * PATIENCE_NANOS);
-        contact.look(true, 3 * PATIENCE_NANOS);
+        contact.setListener(told::add);
+        contact.update(false, 2 * TIMEOUT_NANOS);
+        contact.update(true, 3 * TIMEOUT_NANOS);
 
         assertThat(told).containsExactly(false, true);
     }

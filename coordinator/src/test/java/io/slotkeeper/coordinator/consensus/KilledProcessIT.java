@@ -27,7 +27,7 @@ class KilledProcessIT {
 
     /** Runs until {@code count} more records are acknowledged, kills the process, reads what it said until then. */
     private long run(int port, long before, int count) throws Exception {
-        Process process = new ProcessBuilder(JavaCommand.likeThis(
+        Process process = new ProcessBuilder(JavaCommand.forMainClass(
                         ProposingProcess.class,
                         Integer.toString(port),
                         directory.resolve("data").toString()))

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.slotkeeper.core.plan.ClusterSettings;
-import io.slotkeeper.core.record.Charge;
+import io.slotkeeper.core.record.ManagementMode;
 import io.slotkeeper.core.record.ClusterInitialized;
 import io.slotkeeper.core.record.ClusterState;
 import java.nio.file.Path;
@@ -33,16 +33,16 @@ class LogBackupIT {
             String leader = three.awaitLeader();
             ConsensusLog log = three.running.get(leader);
             assertThat(log.state().history()).startsWith(state.history().get(0));
-            assertThat(log.state().maintenance().custody().charge()).isEqualTo(Charge.OBSERVING);
+            assertThat(log.state().maintenance().management().mode()).isEqualTo(ManagementMode.OBSERVING);
             LogGroup.commit(log, 3);
 
             String name = GroupManifest.read(three.options(leader).dataDir()).group();
             String lost = three.followerOf(leader);
             three.stop(lost);
             LogGroup.delete(three.options(lost).dataDir());
-            log.expel(lost);
+            log.removeVoter(lost);
             RatisConsensusLog replacement = three.startReplacement(lost, name);
-            log.include(replacement.self());
+            log.addVoter(replacement.self());
             Awaitility.await().atMost(30, TimeUnit.SECONDS).untilAsserted(() -> assertThat(replacement.state())
                     .isEqualTo(log.state()));
         }

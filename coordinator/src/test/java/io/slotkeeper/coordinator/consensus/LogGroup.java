@@ -1,7 +1,7 @@
 package io.slotkeeper.coordinator.consensus;
 
 import io.slotkeeper.bus.access.ClusterIdentity;
-import io.slotkeeper.core.record.DecisionNoted;
+import io.slotkeeper.core.record.DecisionRecorded;
 import io.slotkeeper.local.FreePorts;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -64,7 +64,7 @@ final class LogGroup implements AutoCloseable {
     /** The same, in a group of that name. */
     RatisConsensusLog startReplacement(String id, String name) {
         RecordingListener listener = new RecordingListener();
-        Admission replacing = candidate -> candidate.enter(name, Admission.Standing.REPLACING);
+        Admission replacing = candidate -> candidate.enter(name, Admission.DirectoryState.REPLACING);
         RatisConsensusLog log = RatisConsensusLog.open(options(id), replacing, listener, tuning);
         register(id, listener, log);
         return log;
@@ -146,8 +146,8 @@ final class LogGroup implements AutoCloseable {
         }
     }
 
-    static DecisionNoted note(int number) {
-        return new DecisionNoted("s1", "NOTE", "note " + number, number);
+    static DecisionRecorded note(int number) {
+        return new DecisionRecorded("s1", "NOTE", "note " + number, number);
     }
 
     @Override

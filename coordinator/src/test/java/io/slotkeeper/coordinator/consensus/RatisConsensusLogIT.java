@@ -60,7 +60,7 @@ class RatisConsensusLogIT {
             group.awaitLeader();
             await().until(() -> pauseMonitors() == 0);
 
-            first.include(
+            first.addVoter(
                     group.startAt("c2", "127.0.0.1:" + FreePorts.reserve()).self());
 
             await().until(() -> pauseMonitors() == 2);
@@ -122,7 +122,7 @@ class RatisConsensusLogIT {
     }
 
     private void assertFollowedAtOnce(Optional<ClusterIdentity> identity) throws Exception {
-        ConsensusTuning patient = ConsensusTuning.DEFAULT.withSilenceMillis(8_000);
+        ConsensusTuning patient = ConsensusTuning.DEFAULT.withElectionTimeoutMillis(8_000);
         try (LogGroup group = new LogGroup(directory, 3, patient, identity).startAll()) {
             String first = group.awaitLeader();
             String heir = group.followerOf(first);
@@ -165,11 +165,11 @@ class RatisConsensusLogIT {
         try (LogGroup group = new LogGroup(directory, 3, ConsensusTuning.DEFAULT).startAll()) {
             String leader = group.awaitLeader();
             LogGroup.commit(group.running.get(leader), 10);
-            String heir = group.running.get(leader).handOver().orElseThrow();
+            String heir = group.running.get(leader).transferLeadership().orElseThrow();
             await().atMost(Duration.ofSeconds(20))
                     .until(() -> group.running.get(heir).isLeader());
             assertThat(group.running.get(leader).isLeader()).isFalse();
-            assertThat(group.running.get(leader).handOver())
+            assertThat(group.running.get(leader).transferLeadership())
                     .as("a follower has nothing to hand over")
                     .isEmpty();
         }
@@ -185,11 +185,11 @@ class RatisConsensusLogIT {
             group.stop(lost);
             LogGroup.delete(group.options(lost).dataDir());
             RatisConsensusLog leading = group.running.get(leader);
-            leading.expel(lost);
+            leading.removeVoter(lost);
             RatisConsensusLog replacement = group.startReplacement(lost);
-            assertThat(replacement.replacing()).isTrue();
-            leading.include(replacement.self());
-            replacement.replaced();
+            assertThat(replacement.isJoining()).isTrue();
+            leading.addVoter(replacement.self());
+            replacement.markJoined();
             LogGroup.commit(leading, 5);
             await().atMost(Duration.ofSeconds(20))
                     .until(() -> replacement.state().nextSequence() == FIRST + 125);
@@ -197,7 +197,7 @@ class RatisConsensusLogIT {
             // Only with the vote of the new one.
             LogGroup.commit(leading, 5);
             group.stop(lost);
-            assertThat(group.start(lost).replacing()).isFalse();
+            assertThat(group.start(lost).isJoining()).isFalse();
         }
     }
 
@@ -213,12 +213,12 @@ class RatisConsensusLogIT {
             LogGroup.delete(group.options(lost).dataDir());
             // The change is in the leader's log only, which makes it the next leader too.
             group.stop(other);
-            assertThatThrownBy(() -> first.expel(lost)).isInstanceOf(IllegalStateException.class);
+            assertThatThrownBy(() -> first.removeVoter(lost)).isInstanceOf(IllegalStateException.class);
             group.start(other);
 
-            untilDone(group, leading -> leading.expel(lost));
+            untilDone(group, leading -> leading.removeVoter(lost));
             RatisConsensusLog replacement = group.startReplacement(lost);
-            untilDone(group, leading -> leading.include(replacement.self()));
+            untilDone(group, leading -> leading.addVoter(replacement.self()));
 
             await().atMost(Duration.ofSeconds(20))
                     .until(() -> replacement.voters().size() == 3);
@@ -231,7 +231,7 @@ class RatisConsensusLogIT {
             String leader = group.awaitLeader();
             RatisConsensusLog leading = group.running.get(leader);
 
-            assertThatThrownBy(() -> leading.expel(leader)).hasMessageContaining("the next leader");
+            assertThatThrownBy(() -> leading.removeVoter(leader)).hasMessageContaining("the next leader");
 
             assertThat(leading.voters()).hasSize(3);
             assertThat(leading.failed().toCompletableFuture()).isNotDone();
@@ -253,27 +253,27 @@ class RatisConsensusLogIT {
             LogGroup.commit(first, 120);
             for (String id : List.of("c2", "c3")) {
                 RatisConsensusLog added = group.startAt(id, "127.0.0.1:" + FreePorts.reserve());
-                assertThat(added.replacing()).isTrue();
-                first.include(added.self());
-                added.replaced();
+                assertThat(added.isJoining()).isTrue();
+                first.addVoter(added.self());
+                added.markJoined();
                 LogGroup.commit(first, 5);
             }
             group.stop("c2");
             RatisConsensusLog moved = group.startAt("c2", "127.0.0.1:" + FreePorts.reserve());
             assertThat(first.voters()).extracting(Voter::id).containsExactlyInAnyOrder("c1", "c2", "c3");
-            first.include(moved.self());
-            moved.replaced();
+            first.addVoter(moved.self());
+            moved.markJoined();
             // Nothing is committed without the one that has moved.
             group.stop("c3");
             LogGroup.commit(first, 5);
-            assertThat(first.hears("c2")).isTrue();
+            assertThat(first.isFollowerResponding("c2")).isTrue();
             group.start("c3");
-            assertThat(first.handOver()).isPresent();
+            assertThat(first.transferLeadership()).isPresent();
             String leader = group.awaitLeader();
             RatisConsensusLog leading = group.running.get(leader);
-            leading.expel("c1");
+            leading.removeVoter("c1");
             group.stop("c1");
-            leading.expel(group.followerOf(leader));
+            leading.removeVoter(group.followerOf(leader));
             LogGroup.commit(leading, 5);
             assertThat(leading.voters()).containsExactly(leading.self());
             assertThat(leading.state().nextSequence()).isEqualTo(FIRST + 140);
@@ -330,7 +330,7 @@ class RatisConsensusLogIT {
                 await().atMost(Duration.ofSeconds(30)).until(log::isIsolated);
                 assertThat(log.isLeader()).as("it does not notice by itself").isTrue();
 
-                log.resign();
+                log.stepDown();
                 await().atMost(Duration.ofSeconds(30)).until(() -> !log.isLeader());
                 assertThat(log.isIsolated()).isFalse();
                 assertThat(group.listeners.get(leader).events).contains("lost");

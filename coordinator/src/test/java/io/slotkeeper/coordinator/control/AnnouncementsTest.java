@@ -22,27 +22,27 @@ class AnnouncementsTest {
 
     @Test
     void whatIsHeldBackFollowsInOrder() {
-        Announcements announcements = new Announcements(vertx, 3_600_000);
-        announcements.make(() -> made.add("before"));
+        DeferredOutput announcements = new DeferredOutput(vertx, 3_600_000);
+        announcements.submit(() -> made.add("before"));
         announcements.hold();
-        announcements.make(() -> made.add("elected"));
-        announcements.make(() -> made.add("activated"));
+        announcements.submit(() -> made.add("elected"));
+        announcements.submit(() -> made.add("activated"));
         assertThat(made).containsExactly("before");
 
         announcements.release();
-        announcements.make(() -> made.add("after"));
+        announcements.submit(() -> made.add("after"));
 
         assertThat(made).containsExactly("before", "elected", "activated", "after");
     }
 
     @Test
     void aPromotionThatNeverEndsHoldsNothingBackForGood() {
-        Announcements announcements = new Announcements(vertx, 1);
+        DeferredOutput announcements = new DeferredOutput(vertx, 1);
         Promise<String> told = Promise.promise();
 
         vertx.runOnContext(now -> {
             announcements.hold();
-            announcements.make(() -> told.complete("elected"));
+            announcements.submit(() -> told.complete("elected"));
         });
 
         assertThat(RunningApi.await(told.future())).isEqualTo("elected");

@@ -29,7 +29,7 @@ class ControlMetricsTest {
         BuildInfo.current().bindTo(registry);
         new CoordinatorMetrics(registry);
         ControlMetrics metrics = new ControlMetrics(registry);
-        metrics.noted("AGENT_LOST");
+        metrics.countEvent("AGENT_LOST");
         metrics.promoted(
                 new Effect.Promoted("s1", 2, "PRIMARY_CRASHED", "promoted", Map.of("detectMicros", 1L, "epoch", 2L)));
         metrics.observe(new ClusterOverview(

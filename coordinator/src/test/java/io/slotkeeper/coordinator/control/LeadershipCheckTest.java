@@ -3,8 +3,8 @@ package io.slotkeeper.coordinator.control;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.slotkeeper.bus.line.LineStation;
-import io.slotkeeper.bus.line.Lines;
+import io.slotkeeper.bus.line.ConnectionManager;
+import io.slotkeeper.bus.line.MessageTransport;
 import io.slotkeeper.coordinator.consensus.ConsensusLog;
 import io.slotkeeper.core.context.ControlEvent;
 import io.slotkeeper.core.context.Effect;
@@ -30,10 +30,10 @@ import org.junit.jupiter.api.Test;
 /** Coordinator c1 leads in term 7, or believes so. */
 class LeadershipCheckTest {
     private static final ControlEvent CONFIRMED = new ControlEvent.LeadershipConfirmed(3, 0);
-    private static final ControlEvent DOUBTED = new ControlEvent.LeadershipDoubted(3);
+    private static final ControlEvent DOUBTED = new ControlEvent.LeadershipUnconfirmed(3);
 
     private final Vertx vertx = Vertx.vertx();
-    private final Lines lines = new LineStation(vertx).lines();
+    private final MessageTransport lines = new ConnectionManager(vertx).transport();
     private final BlockingQueue<ControlEvent> told = new LinkedBlockingQueue<>();
     private volatile boolean isolated;
     private final AtomicInteger resigned = new AtomicInteger();
@@ -79,7 +79,7 @@ class LeadershipCheckTest {
                 state -> {});
         new LeadershipCheck(lines, ports, told::add).serve();
 
-        assertThat(lines.ask(AddressNames.term("c1"), new byte[1], 1000).await())
+        assertThat(lines.request(AddressNames.term("c1"), new byte[1], 1000).await())
                 .isEqualTo(("7 " + FeatureLevel.LATEST).getBytes(US_ASCII));
     }
 
@@ -111,7 +111,7 @@ class LeadershipCheckTest {
 
     @Test
     void silenceOfTheOthersConfirmsNothing() {
-        lines.answer(
+        lines.handleRequests(
                 AddressNames.term("c2"), question -> Promise.<byte[]>promise().future());
         assertThat(check(new Leader(7, true), "c1", "c2", "c3")).isEqualTo(DOUBTED);
     }
@@ -138,7 +138,7 @@ class LeadershipCheckTest {
     }
 
     private void answers(String coordinator, String answer) {
-        lines.answer(AddressNames.term(coordinator), question -> Future.succeededFuture(answer.getBytes(US_ASCII)));
+        lines.handleRequests(AddressNames.term(coordinator), question -> Future.succeededFuture(answer.getBytes(US_ASCII)));
     }
 
     private ControlEvent check(ConsensusLog log, String... peers) {
@@ -184,7 +184,7 @@ class LeadershipCheckTest {
         }
 
         @Override
-        public void resign() {
+        public void stepDown() {
             resigned.incrementAndGet();
         }
 

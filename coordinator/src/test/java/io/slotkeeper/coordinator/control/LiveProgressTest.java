@@ -3,8 +3,8 @@ package io.slotkeeper.coordinator.control;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
-import io.slotkeeper.bus.line.LineStation;
-import io.slotkeeper.bus.line.Lines;
+import io.slotkeeper.bus.line.ConnectionManager;
+import io.slotkeeper.bus.line.MessageTransport;
 import io.slotkeeper.coordinator.api.FakeOperations;
 import io.slotkeeper.coordinator.api.RunningApi;
 import io.slotkeeper.coordinator.publish.CoordinatorMetrics;
@@ -34,7 +34,7 @@ class LiveProgressTest {
             new LiveProgress(1, 700, 70_000, 900, 50, 5000, 4000, "the agent of a3 is silent");
 
     private final Vertx vertx = Vertx.vertx();
-    private final Lines lines = new LineStation(vertx).lines();
+    private final MessageTransport lines = new ConnectionManager(vertx).transport();
     private final SimpleMeterRegistry registry = new SimpleMeterRegistry();
     private final Control follower = new Control(
             "c1", FeatureLevel.LATEST, ControlOptions.of(new ClusterSettings(1, 1)), DrillPermission.NONE, registry);

@@ -2,7 +2,7 @@ package io.slotkeeper.coordinator.control;
 
 import io.slotkeeper.bus.BusMember;
 import io.slotkeeper.bus.ClusterBus;
-import io.slotkeeper.bus.line.Lines;
+import io.slotkeeper.bus.line.MessageTransport;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.util.List;
@@ -10,9 +10,9 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /** The bus of a coordinator that meets nobody. */
-record LocalBus(Vertx vertx, Lines lines) implements ClusterBus {
+record LocalBus(Vertx vertx, MessageTransport transport) implements ClusterBus {
     @Override
-    public Vertx carrier() {
+    public Vertx controlVertx() {
         return vertx;
     }
 

@@ -12,27 +12,27 @@ import java.util.function.Supplier;
 /** The log of a coordinator that is alone: nobody to hand over to, to expel or to include. */
 interface LogOfOne extends ConsensusLog {
     @Override
-    default boolean caughtUp() {
+    default boolean hasCaughtUp() {
         return true;
     }
 
     @Override
-    default Optional<String> handOver() {
+    default Optional<String> transferLeadership() {
         return Optional.empty();
     }
 
     @Override
-    default Optional<String> handOverTo(String id) {
+    default Optional<String> transferLeadershipTo(String id) {
         return Optional.empty();
     }
 
     @Override
-    default void expel(String voter) {
+    default void removeVoter(String voter) {
         throw new UnsupportedOperationException("a group of one");
     }
 
     @Override
-    default void include(Voter voter) {
+    default void addVoter(Voter voter) {
         throw new UnsupportedOperationException("a group of one");
     }
 
@@ -52,27 +52,27 @@ interface LogOfOne extends ConsensusLog {
     }
 
     @Override
-    default boolean hears(String id) {
+    default boolean isFollowerResponding(String id) {
         return false;
     }
 
     @Override
-    default void dismissed() {
+    default void markRemoved() {
         throw new UnsupportedOperationException("a group of one");
     }
 
     @Override
-    default boolean replacing() {
+    default boolean isJoining() {
         return false;
     }
 
     @Override
-    default void replaced() {
+    default void markJoined() {
         throw new UnsupportedOperationException("nothing was lost");
     }
 
     @Override
-    default void watchContact(Consumer<Boolean> inTouch) {
+    default void watchLeaderContact(Consumer<Boolean> inTouch) {
         inTouch.accept(true);
     }
 
@@ -87,7 +87,7 @@ interface LogOfOne extends ConsensusLog {
     }
 
     @Override
-    default void resign() {
+    default void stepDown() {
         throw new UnsupportedOperationException("nobody else could lead");
     }
 

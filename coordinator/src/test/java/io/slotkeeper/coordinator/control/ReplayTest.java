@@ -3,7 +3,7 @@ package io.slotkeeper.coordinator.control;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
-import io.slotkeeper.bus.line.LineStation;
+import io.slotkeeper.bus.line.ConnectionManager;
 import io.slotkeeper.coordinator.api.FakeOperations;
 import io.slotkeeper.coordinator.api.RunningApi;
 import io.slotkeeper.coordinator.publish.CoordinatorMetrics;
@@ -37,7 +37,7 @@ class ReplayTest {
     private final Control control = new Control(
             "c1", FeatureLevel.LATEST, ControlOptions.of(new ClusterSettings(1, 1)), DrillPermission.NONE, registry);
     private final SlotMapPublisher publisher =
-            new SlotMapPublisher(vertx.eventBus(), control::leads, metrics, control::published);
+            new SlotMapPublisher(vertx.eventBus(), control::isLeader, metrics, control::published);
     private final LeadingLog log = new LeadingLog();
     private final List<Long> onBus = new CopyOnWriteArrayList<>();
 
@@ -55,7 +55,7 @@ class ReplayTest {
         log.switchOver();
         long before = log.state().map().version();
         control.listener().leadershipGained(2, log.state());
-        RunningApi.await(control.start(new LocalBus(vertx, new LineStation(vertx).lines()), log, publisher));
+        RunningApi.await(control.start(new LocalBus(vertx, new ConnectionManager(vertx).transport()), log, publisher));
 
         log.switchOver();
         long after = log.state().map().version();
@@ -77,7 +77,7 @@ class ReplayTest {
         log.form(1);
         log.end(log.rebalance());
         control.listener().leadershipGained(2, log.state());
-        RunningApi.await(control.start(new LocalBus(vertx, new LineStation(vertx).lines()), log, publisher));
+        RunningApi.await(control.start(new LocalBus(vertx, new ConnectionManager(vertx).transport()), log, publisher));
 
         log.end(log.rebalance());
 
@@ -95,7 +95,7 @@ class ReplayTest {
         }
 
         void switchOver() {
-            ask(new PromotionRequest(ElectionKind.SWITCHOVER, "s1", Optional.empty(), 1000));
+            submit(new PromotionRequest(ElectionKind.SWITCHOVER, "s1", Optional.empty(), 1000));
         }
 
         @Override

@@ -10,9 +10,9 @@ import io.slotkeeper.core.operation.OperationKind;
 import io.slotkeeper.core.plan.Placement;
 import io.slotkeeper.core.protocol.DrillFault;
 import io.slotkeeper.core.record.ElectionKind;
-import io.slotkeeper.core.request.CustodyRequest;
-import io.slotkeeper.core.request.CustodyResult;
-import io.slotkeeper.core.request.CustodyWish;
+import io.slotkeeper.core.request.ManagementRequest;
+import io.slotkeeper.core.request.ManagementResult;
+import io.slotkeeper.core.request.ManagementAction;
 import io.slotkeeper.core.request.DrillRequest;
 import io.slotkeeper.core.request.DrillResult;
 import io.slotkeeper.core.request.MaintenanceRequest;
@@ -62,7 +62,7 @@ class RequestFormTest {
                         new MaintenanceRequest.Drain("a1", 2000, true),
                         "{'drain':'a1','timeoutMillis':2000,'dryRun':true}"),
                 Arguments.of("upkeep", new MaintenanceRequest.Undrain("a1"), "{'undrain':'a1'}"),
-                Arguments.of("custody", new CustodyRequest(CustodyWish.ADOPT, true), "{'wish':'ADOPT','dryRun':true}"),
+                Arguments.of("custody", new ManagementRequest(ManagementAction.ADOPT, true), "{'wish':'ADOPT','dryRun':true}"),
                 Arguments.of(
                         "drill",
                         new DrillRequest(DrillFault.HANG, "a1", 5000, false),
@@ -73,26 +73,26 @@ class RequestFormTest {
         Result refused = new Result.Refused(RefusalCode.UNKNOWN_SHARD, "There is none.");
         String refusal = "{'code':'UNKNOWN_SHARD','text':'There is none.'}";
         return Stream.of(
-                Arguments.of(RequestForm.PROMOTION, refused, refusal),
-                Arguments.of(RequestForm.MAINTENANCE, refused, refusal),
-                Arguments.of(RequestForm.CUSTODY, refused, refusal),
-                Arguments.of(RequestForm.DRILL, refused, refusal),
+                Arguments.of(RequestCodec.PROMOTION, refused, refusal),
+                Arguments.of(RequestCodec.MAINTENANCE, refused, refusal),
+                Arguments.of(RequestCodec.CUSTODY, refused, refusal),
+                Arguments.of(RequestCodec.DRILL, refused, refusal),
                 Arguments.of(
-                        RequestForm.PROMOTION,
+                        RequestCodec.PROMOTION,
                         new PromotionResult.Promoted(43, NODE, 5123, 2001, ""),
                         "{'version':43,'tookMicros':5123,'blockedMicros':2001,'loss':''," + NODE_FIELDS + "}"),
                 Arguments.of(
-                        RequestForm.MAINTENANCE,
+                        RequestCodec.MAINTENANCE,
                         new MaintenanceResult.Done("s1", Optional.of(NODE.id()), 0, "It is done."),
                         "{'shard':'s1','node':'" + ID + "','leftMillis':0,'text':'It is done.'}"),
                 Arguments.of(
-                        RequestForm.MAINTENANCE,
+                        RequestCodec.MAINTENANCE,
                         new MaintenanceResult.Done("", Optional.empty(), 5000, "It is paused."),
                         "{'shard':'','node':null,'leftMillis':5000,'text':'It is paused.'}"),
-                Arguments.of(RequestForm.CUSTODY, new CustodyResult.Told("Three nodes."), "{'text':'Three nodes.'}"),
+                Arguments.of(RequestCodec.CUSTODY, new ManagementResult.Accepted("Three nodes."), "{'text':'Three nodes.'}"),
                 Arguments.of(
-                        RequestForm.DRILL,
-                        new DrillResult.Begun(DrillFault.HANG, "It hangs.", false),
+                        RequestCodec.DRILL,
+                        new DrillResult.Started(DrillFault.HANG, "It hangs.", false),
                         "{'fault':'HANG','text':'It hangs.','dryRun':false}"));
     }
 
@@ -107,7 +107,7 @@ class RequestFormTest {
     @ParameterizedTest
     @MethodSource("requests")
     void requestsAreThoseOfTheFirstRelease(String address, Request<?> request, String text) {
-        RequestForm form = RequestForm.of(request);
+        RequestCodec form = RequestCodec.of(request);
         assertThat(form.address()).isEqualTo(address);
         assertThat(form.readRequest(json(text))).isEqualTo(request);
         assertThat(sent(form.write(request)).getMap())
@@ -116,7 +116,7 @@ class RequestFormTest {
 
     @ParameterizedTest
     @MethodSource("results")
-    void resultsAreThoseOfTheFirstRelease(RequestForm form, Result result, String text) {
+    void resultsAreThoseOfTheFirstRelease(RequestCodec form, Result result, String text) {
         assertThat(form.readResult(json(text))).isEqualTo(result);
         assertThat(sent(form.write(result)).getMap())
                 .containsAllEntriesOf(json(text).getMap());
@@ -134,15 +134,15 @@ class RequestFormTest {
                 List.of("a1"),
                 MoveSettings.DEFAULTS,
                 true);
-        assertThat(bytes(RequestForm.OPERATION.write(start)))
+        assertThat(bytes(RequestCodec.OPERATION.write(start)))
                 .isEqualTo(
                         "01000000044d4f564500000001000000000000003f0000000273320000000452494e4700000001000000027332000000"
                                 + "03302e350000000100000002613100000000000000000000000001000000000000044c41535401");
-        assertThat(bytes(RequestForm.OPERATION.write(
-                        new OperationRequest.Steer(7, OperationRequest.Action.THROTTLE, 500))))
+        assertThat(bytes(RequestCodec.OPERATION.write(
+                        new OperationRequest.Control(7, OperationRequest.Action.THROTTLE, 500))))
                 .isEqualTo("020000000000000007000000085448524f54544c4500000000000001f4");
         Result refused = new Result.Refused(RefusalCode.WRONG_STATE, "No.");
-        assertThat(bytes(RequestForm.OPERATION.write(refused)))
+        assertThat(bytes(RequestCodec.OPERATION.write(refused)))
                 .isEqualTo("030000000b57524f4e475f5354415445000000034e6f2e");
     }
 
@@ -156,7 +156,7 @@ class RequestFormTest {
                 new MaintenanceRequest.Declare("user:app", Optional.of("on"), true),
                 new MaintenanceRequest.Declare("setting:save", Optional.empty(), false),
                 new MaintenanceRequest.Declare("setting:maxmemory", Optional.of("1"), false, true, true),
-                new OperationRequest.Steer(7, OperationRequest.Action.ABORT, 0),
+                new OperationRequest.Control(7, OperationRequest.Action.ABORT, 0),
                 new OperationRequest.Start(
                         OperationKind.MOVE,
                         SlotSet.parse("0-63"),
@@ -171,7 +171,7 @@ class RequestFormTest {
     @ParameterizedTest
     @MethodSource("laterRequests")
     void othersAreReadAsTheyWereWritten(Request<?> request) {
-        RequestForm form = RequestForm.of(request);
+        RequestCodec form = RequestCodec.of(request);
         assertThat(form.readRequest(form.write(request).copy())).isEqualTo(request);
     }
 
@@ -179,21 +179,21 @@ class RequestFormTest {
     @Test
     void aLeaderOfTheFirstReleaseRefusesADryRun() {
         PromotionRequest request = new PromotionRequest(ElectionKind.FAILOVER, "s1", Optional.empty(), 2000, true);
-        JsonObject written = RequestForm.PROMOTION.write(request);
+        JsonObject written = RequestCodec.PROMOTION.write(request);
         assertThat(Stream.of(ElectionKind.values()).map(ElectionKind::name)).doesNotContain(written.getString("kind"));
-        assertThat(RequestForm.PROMOTION.readRequest(written)).isEqualTo(request);
+        assertThat(RequestCodec.PROMOTION.readRequest(written)).isEqualTo(request);
     }
 
     /** A leader of 0.2 would ignore the flag and declare it. */
     @Test
     void aCheckDoesNotLookLikeADeclaration() {
         Request<?> check = new MaintenanceRequest.Declare("user:app", Optional.of("+get"), false, false, true);
-        assertThat(RequestForm.MAINTENANCE.write(check).fieldNames()).doesNotContain("declare");
+        assertThat(RequestCodec.MAINTENANCE.write(check).fieldNames()).doesNotContain("declare");
     }
 
     @Test
     void whatALaterReleaseAsksForIsRefused() {
-        assertThatThrownBy(() -> RequestForm.MAINTENANCE.readRequest(json("{'polish':'a1'}")))
+        assertThatThrownBy(() -> RequestCodec.MAINTENANCE.readRequest(json("{'polish':'a1'}")))
                 .isInstanceOf(IllegalArgumentException.class);
     }
 }

@@ -16,9 +16,9 @@ class AbsenceTest {
     @Test
     void whoIsAwayIsNamedAndHowManyAreNeeded() {
         assertThat(absence(3, 1))
-                .contains(new Absence(false, "Coordinator c1 is away: start it again. Failovers need 2 of the 3."));
+                .contains(new MissingCoordinators(false, "Coordinator c1 is away: start it again. Failovers need 2 of the 3."));
         assertThat(absence(5, 2)).hasValueSatisfying(two -> {
-            assertThat(two.decisive()).isFalse();
+            assertThat(two.quorumLost()).isFalse();
             assertThat(two.text()).contains("c1, c2 are away", "3 of the 5");
         });
     }
@@ -26,13 +26,13 @@ class AbsenceTest {
     @Test
     void withoutAMajorityNobodyDecides() {
         assertThat(absence(3, 2)).hasValueSatisfying(two -> {
-            assertThat(two.decisive()).isTrue();
+            assertThat(two.quorumLost()).isTrue();
             assertThat(two.text()).contains("c1, c2 are away: start them again", "nobody fails over");
         });
     }
 
-    private static Optional<Absence> absence(int group, int away) {
-        return Absence.of(IntStream.rangeClosed(1, group)
+    private static Optional<MissingCoordinators> absence(int group, int away) {
+        return MissingCoordinators.of(IntStream.rangeClosed(1, group)
                 .mapToObj(i -> new GroupView.Member("c" + i, i > away, Optional.empty()))
                 .toList());
     }

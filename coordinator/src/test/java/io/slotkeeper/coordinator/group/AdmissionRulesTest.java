@@ -2,7 +2,7 @@ package io.slotkeeper.coordinator.group;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.slotkeeper.coordinator.consensus.Admission.Standing;
+import io.slotkeeper.coordinator.consensus.Admission.DirectoryState;
 import io.slotkeeper.coordinator.group.AdmissionRules.Step;
 import io.slotkeeper.coordinator.group.AdmissionRules.Verdict;
 import io.vertx.core.json.JsonObject;
@@ -43,50 +43,50 @@ class AdmissionRulesTest {
         "c1, READY, false, READY, READY, ADMIT",
         "c1, READY, false, MEMBER, MEMBER, ADMIT",
     })
-    void theTable(String id, Standing standing, boolean replace, String second, String third, Step step) {
-        Map<String, Introduction> others = new TreeMap<>();
+    void theTable(String id, DirectoryState standing, boolean replace, String second, String third, Step step) {
+        Map<String, CoordinatorInfo> others = new TreeMap<>();
         String[] rest = PEERS.keySet().stream().filter(each -> !each.equals(id)).toArray(String[]::new);
         add(others, rest[0], second);
         add(others, rest[1], third);
-        assertThat(AdmissionRules.judge(of(id, standing), replace, others).step())
+        assertThat(AdmissionRules.decide(of(id, standing), replace, others).step())
                 .isEqualTo(step);
     }
 
-    private static void add(Map<String, Introduction> others, String id, String standing) {
+    private static void add(Map<String, CoordinatorInfo> others, String id, String standing) {
         if (!standing.equals("-")) {
-            others.put(id, of(id, Standing.valueOf(standing)));
+            others.put(id, of(id, DirectoryState.valueOf(standing)));
         }
     }
 
-    private static Introduction of(String id, Standing standing) {
-        return new Introduction(
-                id, Introduction.PROTOCOL, PEERS, NAMES, standing, standing == Standing.EMPTY ? "" : "g", "");
+    private static CoordinatorInfo of(String id, DirectoryState standing) {
+        return new CoordinatorInfo(
+                id, CoordinatorInfo.PROTOCOL, PEERS, NAMES, standing, standing == DirectoryState.EMPTY ? "" : "g", "");
     }
 
     @Test
     void whoWaitsSaysForWhom() {
-        Verdict verdict = AdmissionRules.judge(of("c1", Standing.EMPTY), false, Map.of("c2", of("c2", Standing.EMPTY)));
+        Verdict verdict = AdmissionRules.decide(of("c1", DirectoryState.EMPTY), false, Map.of("c2", of("c2", DirectoryState.EMPTY)));
         assertThat(verdict.text()).contains("c3 (h3:6701)").doesNotContain("c2 (");
     }
 
     @Test
     void whoEntersTakesTheGroupOfTheFirst() {
-        Map<String, Introduction> others = Map.of("c1", of("c1", Standing.READY), "c3", of("c3", Standing.EMPTY));
-        assertThat(AdmissionRules.judge(of("c2", Standing.EMPTY), false, others).group())
+        Map<String, CoordinatorInfo> others = Map.of("c1", of("c1", DirectoryState.READY), "c3", of("c3", DirectoryState.EMPTY));
+        assertThat(AdmissionRules.decide(of("c2", DirectoryState.EMPTY), false, others).group())
                 .contains("g");
     }
 
     @Test
     void aGroupThatExistsIsNotEnteredWithALostDisk() {
         Verdict verdict =
-                AdmissionRules.judge(of("c2", Standing.EMPTY), false, Map.of("c1", of("c1", Standing.MEMBER)));
+                AdmissionRules.decide(of("c2", DirectoryState.EMPTY), false, Map.of("c1", of("c1", DirectoryState.MEMBER)));
         assertThat(verdict.text()).contains("--replace").contains("--data-dir").contains("c1");
     }
 
     @Test
     void aNewGroupAgreesOnItsPeers() {
-        Introduction other = of("c2", Standing.EMPTY).with("c3", "elsewhere:6701");
-        Verdict verdict = AdmissionRules.judge(of("c1", Standing.EMPTY), false, Map.of("c2", other));
+        CoordinatorInfo other = of("c2", DirectoryState.EMPTY).withPeerAddress("c3", "elsewhere:6701");
+        Verdict verdict = AdmissionRules.decide(of("c1", DirectoryState.EMPTY), false, Map.of("c2", other));
         assertThat(verdict.step()).isEqualTo(Step.REFUSE);
         assertThat(verdict.text())
                 .contains("c3=elsewhere:6701")
@@ -110,14 +110,14 @@ class AdmissionRulesTest {
         "MEMBER, false, h9:6701, false, ADMIT",
         "MEMBER, false, h3:6701, true, ADMIT",
     })
-    void whoeverCameOrWentSince(Standing standing, boolean replace, String known, boolean leads, Step step) {
+    void whoeverCameOrWentSince(DirectoryState standing, boolean replace, String known, boolean leads, Step step) {
         TreeMap<String, String> group = new TreeMap<>(Map.of("c1", "h1:6701", "c4", "h4:6701"));
         if (!known.equals("-")) {
             group.put("c3", known);
         }
-        Introduction member =
-                new Introduction("c1", Introduction.PROTOCOL, group, NAMES, Standing.MEMBER, "g", leads ? "c1" : "c4");
-        Verdict verdict = AdmissionRules.judge(of("c3", standing), replace, Map.of("c1", member));
+        CoordinatorInfo member =
+                new CoordinatorInfo("c1", CoordinatorInfo.PROTOCOL, group, NAMES, DirectoryState.MEMBER, "g", leads ? "c1" : "c4");
+        Verdict verdict = AdmissionRules.decide(of("c3", standing), replace, Map.of("c1", member));
         assertThat(verdict.step()).as(verdict.text()).isEqualTo(step);
         if (step == Step.JOIN) {
             assertThat(verdict.text()).contains("`slotkeeper coordinator add c3=h3:6701`");
@@ -134,37 +134,37 @@ class AdmissionRulesTest {
         "h3:6701, c1 c2, h2:6701, ADMIT",
     })
     void whoHasMovedLetsTheOthersElectALeader(String known, String there, String second, Step step) {
-        Map<String, Introduction> others = new TreeMap<>();
+        Map<String, CoordinatorInfo> others = new TreeMap<>();
         for (String id : there.split(" ", -1)) {
-            others.put(id, of(id, Standing.MEMBER).with("c3", known));
+            others.put(id, of(id, DirectoryState.MEMBER).withPeerAddress("c3", known));
         }
-        others.computeIfPresent("c2", (id, other) -> other.with("c2", second));
-        Verdict verdict = AdmissionRules.judge(of("c3", Standing.MEMBER), false, others);
+        others.computeIfPresent("c2", (id, other) -> other.withPeerAddress("c2", second));
+        Verdict verdict = AdmissionRules.decide(of("c3", DirectoryState.MEMBER), false, others);
         assertThat(verdict.step()).as(verdict.text()).isEqualTo(step);
     }
 
     @Test
     void anotherProtocolIsRefused() {
-        Introduction other = new Introduction("c2", Introduction.PROTOCOL + 1, PEERS, NAMES, Standing.MEMBER, "g", "");
-        Verdict verdict = AdmissionRules.judge(of("c1", Standing.MEMBER), false, Map.of("c2", other));
+        CoordinatorInfo other = new CoordinatorInfo("c2", CoordinatorInfo.PROTOCOL + 1, PEERS, NAMES, DirectoryState.MEMBER, "g", "");
+        Verdict verdict = AdmissionRules.decide(of("c1", DirectoryState.MEMBER), false, Map.of("c2", other));
         assertThat(verdict.step()).isEqualTo(Step.REFUSE);
         assertThat(verdict.text()).contains("protocol 2").contains("run coordinators of one release");
     }
 
     @Test
     void theDirectoryOfAnotherClusterIsRefused() {
-        Introduction other = new Introduction("c2", Introduction.PROTOCOL, PEERS, NAMES, Standing.MEMBER, "h", "");
-        Verdict verdict = AdmissionRules.judge(of("c1", Standing.MEMBER), false, Map.of("c2", other));
+        CoordinatorInfo other = new CoordinatorInfo("c2", CoordinatorInfo.PROTOCOL, PEERS, NAMES, DirectoryState.MEMBER, "h", "");
+        Verdict verdict = AdmissionRules.decide(of("c1", DirectoryState.MEMBER), false, Map.of("c2", other));
         assertThat(verdict.step()).isEqualTo(Step.REFUSE);
         assertThat(verdict.text()).contains("of another cluster");
     }
 
     @Test
     void anIntroductionSurvivesItsEncoding() {
-        Introduction introduction = new Introduction("c2", 1, PEERS, NAMES, Standing.READY, "g", "c1");
-        assertThat(Introduction.of(introduction.toJson())).contains(introduction);
-        assertThat(Introduction.of(new JsonObject().put("id", "c2"))).isEmpty();
-        assertThat(Introduction.of(introduction.toJson().put("standing", "LATER")))
+        CoordinatorInfo introduction = new CoordinatorInfo("c2", 1, PEERS, NAMES, DirectoryState.READY, "g", "c1");
+        assertThat(CoordinatorInfo.of(introduction.toJson())).contains(introduction);
+        assertThat(CoordinatorInfo.of(new JsonObject().put("id", "c2"))).isEmpty();
+        assertThat(CoordinatorInfo.of(introduction.toJson().put("standing", "LATER")))
                 .isEmpty();
     }
 }

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.slotkeeper.bus.ClusterBus;
-import io.slotkeeper.bus.line.LineStation;
-import io.slotkeeper.bus.line.Lines;
+import io.slotkeeper.bus.line.ConnectionManager;
+import io.slotkeeper.bus.line.MessageTransport;
 import io.slotkeeper.coordinator.consensus.ConsensusLog;
 import io.slotkeeper.coordinator.consensus.Voter;
 import io.slotkeeper.core.codec.BinaryOutput;
@@ -32,13 +32,13 @@ class GroupViewTest {
     /** Real members split by chance only. */
     @Test
     void aCoordinatorThatMembershipHasLostIsNotAwayWhileItIsHeard() {
-        Lines lines = new LineStation(vertx).lines();
+        MessageTransport lines = new ConnectionManager(vertx).transport();
         GroupView view = new GroupView(VOTERS);
         view.start(
                 answering(ClusterBus.class, Map.of("vertx", vertx, "lines", lines, "members", List.of())),
                 answering(ConsensusLog.class, Map.of("self", VOTERS.get(0), "voters", VOTERS)),
                 8080);
-        assertThat(view.absence()).isPresent();
+        assertThat(view.missingCoordinators()).isPresent();
 
         byte[] told = new BinaryOutput()
                 .putText("c2")
@@ -47,10 +47,10 @@ class GroupViewTest {
                 .toByteArray();
         await().until(() -> {
             lines.send(AddressNames.HTTP, told);
-            return view.absence().isEmpty();
+            return view.missingCoordinators().isEmpty();
         });
 
-        await().atMost(Duration.ofSeconds(30)).until(() -> view.absence().isPresent());
+        await().atMost(Duration.ofSeconds(30)).until(() -> view.missingCoordinators().isPresent());
     }
 
     private static <T> T answering(Class<T> type, Map<String, Object> answers) {

@@ -3,9 +3,9 @@ package io.slotkeeper.coordinator.group;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.slotkeeper.bus.line.LineStation;
-import io.slotkeeper.bus.line.Lines;
-import io.slotkeeper.coordinator.consensus.Admission.Standing;
+import io.slotkeeper.bus.line.ConnectionManager;
+import io.slotkeeper.bus.line.MessageTransport;
+import io.slotkeeper.coordinator.consensus.Admission.DirectoryState;
 import io.slotkeeper.coordinator.consensus.Voter;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -22,7 +22,7 @@ class VoteClaimTest {
     private static final Voter SELF = new Voter("c2", "127.0.0.1:2");
 
     private final Vertx vertx = Vertx.vertx();
-    private final Lines lines = new LineStation(vertx).lines();
+    private final MessageTransport lines = new ConnectionManager(vertx).transport();
     private final Map<String, String> group = new TreeMap<>(Map.of("c1", "127.0.0.1:1", "c2", SELF.address()));
     private final List<String> asked = new CopyOnWriteArrayList<>();
     private final List<String> pauses = new ArrayList<>();
@@ -36,7 +36,7 @@ class VoteClaimTest {
     @Test
     void theLostOneIsDisplacedUntilALeaderHasConfirmedIt() {
         leaderAnswers("expel", 2);
-        claim(() -> group.remove("c2")).displace();
+        claim(() -> group.remove("c2")).removeLostVoter();
         assertThat(asked).containsExactly("expel", "expel", "expel");
         assertThat(pauses).containsExactly("not now", "not now");
     }
@@ -46,9 +46,9 @@ class VoteClaimTest {
         group.remove("c2");
         leaderAnswers("expel", 0);
         leaderAnswers("include", 0);
-        VoteClaim claim = claim(() -> {});
-        claim.displace();
-        claim.claim(new CompletableFuture<>());
+        VoterRegistration claim = claim(() -> {});
+        claim.removeLostVoter();
+        claim.register(new CompletableFuture<>());
         assertThat(asked).containsExactly("include");
     }
 
@@ -58,7 +58,7 @@ class VoteClaimTest {
         group.remove("c2");
         leaderAnswers("expel", 0);
         leaderAnswers("include", 1);
-        claim(() -> group.put("c2", SELF.address())).claim(new CompletableFuture<>());
+        claim(() -> group.put("c2", SELF.address())).register(new CompletableFuture<>());
         assertThat(asked).containsExactly("include", "include");
     }
 
@@ -67,27 +67,27 @@ class VoteClaimTest {
         group.remove("c2");
         leaderAnswers("include", Integer.MAX_VALUE);
         CompletableFuture<String> logFailed = new CompletableFuture<>();
-        VoteClaim claim = claim(() -> logFailed.complete("its server has stopped"));
-        assertThatThrownBy(() -> claim.claim(logFailed))
+        VoterRegistration claim = claim(() -> logFailed.complete("its server has stopped"));
+        assertThatThrownBy(() -> claim.register(logFailed))
                 .hasMessage("coordinator c2 got no vote: its server has stopped");
     }
 
     private void leaderAnswers(String what, int refusals) {
-        lines.answer(CoordinatorGroup.address("c1", what), message -> {
+        lines.handleRequests(CoordinatorGroup.address("c1", what), message -> {
             asked.add(what);
             return asked.size() <= refusals ? Future.failedFuture("not now") : Future.succeededFuture(new byte[0]);
         });
     }
 
-    private VoteClaim claim(Runnable meanwhile) {
-        return new VoteClaim(lines, SELF, () -> Map.of("c1", leader()), why -> {
-            pauses.add(why);
+    private VoterRegistration claim(Runnable meanwhile) {
+        return new VoterRegistration(lines, SELF, () -> Map.of("c1", leader()), reason -> {
+            pauses.add(reason);
             meanwhile.run();
         });
     }
 
-    private Introduction leader() {
-        return new Introduction(
-                "c1", Introduction.PROTOCOL, new TreeMap<>(group), new TreeMap<>(), Standing.MEMBER, "test", "c1");
+    private CoordinatorInfo leader() {
+        return new CoordinatorInfo(
+                "c1", CoordinatorInfo.PROTOCOL, new TreeMap<>(group), new TreeMap<>(), DirectoryState.MEMBER, "test", "c1");
     }
 }

@@ -2,7 +2,7 @@ package io.slotkeeper.coordinator.load;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.slotkeeper.coordinator.load.LastHour.Figure;
+import io.slotkeeper.coordinator.load.LastHour.Metric;
 import org.junit.jupiter.api.Test;
 
 class LastHourTest {
@@ -14,30 +14,30 @@ class LastHourTest {
     @Test
     void readingsWithinOneStepBecomeOneValue() {
         for (long value : new long[] {10, 40, 10}) {
-            hour.add(Figure.FAILOVERS, value, NOW, NOW);
-            hour.add(Figure.LAG_BYTES, value, NOW, NOW);
-            hour.add(Figure.KEYS, value, NOW, NOW);
+            hour.add(Metric.FAILOVERS, value, NOW, NOW);
+            hour.add(Metric.LAG_BYTES, value, NOW, NOW);
+            hour.add(Metric.KEYS, value, NOW, NOW);
         }
-        assertThat(hour.values(Figure.FAILOVERS, NOW)[LAST]).as("the sum").isEqualTo(60);
-        assertThat(hour.values(Figure.LAG_BYTES, NOW)[LAST]).as("the most").isEqualTo(40);
-        assertThat(hour.values(Figure.KEYS, NOW)[LAST]).as("the mean").isEqualTo(20);
-        assertThat(hour.values(Figure.KEYS, NOW)[LAST - 1]).as("unknown").isEqualTo(LastHour.UNKNOWN);
+        assertThat(hour.values(Metric.FAILOVERS, NOW)[LAST]).as("the sum").isEqualTo(60);
+        assertThat(hour.values(Metric.LAG_BYTES, NOW)[LAST]).as("the most").isEqualTo(40);
+        assertThat(hour.values(Metric.KEYS, NOW)[LAST]).as("the mean").isEqualTo(20);
+        assertThat(hour.values(Metric.KEYS, NOW)[LAST - 1]).as("unknown").isEqualTo(LastHour.UNKNOWN);
     }
 
     @Test
     void afterAnHourAValueIsGoneAndItsPlaceTaken() {
-        hour.add(Figure.KEYS, 7, NOW, NOW);
+        hour.add(Metric.KEYS, 7, NOW, NOW);
         long later = NOW + LAST * LastHour.STEP_MILLIS;
-        assertThat(hour.values(Figure.KEYS, later)[0]).isEqualTo(7);
+        assertThat(hour.values(Metric.KEYS, later)[0]).isEqualTo(7);
         long tooLate = later + LastHour.STEP_MILLIS;
-        assertThat(hour.values(Figure.KEYS, tooLate)).containsOnly(LastHour.UNKNOWN);
-        hour.add(Figure.KEYS, 9, tooLate, tooLate);
-        assertThat(hour.values(Figure.KEYS, tooLate)[LAST]).isEqualTo(9);
+        assertThat(hour.values(Metric.KEYS, tooLate)).containsOnly(LastHour.UNKNOWN);
+        hour.add(Metric.KEYS, 9, tooLate, tooLate);
+        assertThat(hour.values(Metric.KEYS, tooLate)[LAST]).isEqualTo(9);
     }
 
     @Test
     void whatIsOlderThanAnHourIsPassedOver() {
-        hour.add(Figure.FAILOVERS, 1, NOW - LastHour.STEPS * LastHour.STEP_MILLIS, NOW);
-        assertThat(hour.values(Figure.FAILOVERS, NOW)).containsOnly(LastHour.UNKNOWN);
+        hour.add(Metric.FAILOVERS, 1, NOW - LastHour.STEPS * LastHour.STEP_MILLIS, NOW);
+        assertThat(hour.values(Metric.FAILOVERS, NOW)).containsOnly(LastHour.UNKNOWN);
     }
 }

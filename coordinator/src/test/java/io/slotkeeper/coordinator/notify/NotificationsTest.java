@@ -9,7 +9,7 @@ import com.sun.net.httpserver.HttpHandler;
 import com.sun.net.httpserver.HttpServer;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.slotkeeper.core.record.ClusterState;
-import io.slotkeeper.core.record.DecisionNoted;
+import io.slotkeeper.core.record.DecisionRecorded;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -83,7 +83,7 @@ class NotificationsTest {
     }
 
     private void happens(String code, long atMillis) {
-        state = new DecisionNoted("s1", code, "It is \"so\".", atMillis)
+        state = new DecisionRecorded("s1", code, "It is \"so\".", atMillis)
                 .applyTo(state)
                 .state();
     }

@@ -40,7 +40,7 @@ class ChangeLogTest {
     @Test
     void itForgetsWhatCameBeforeAReplacement() {
         log.append(change(1));
-        log.beginAt(40);
+        log.resetTo(40);
         assertThat(log.change(1)).isEmpty();
         assertThat(log.reachesBackTo(39)).isFalse();
         log.append(change(41));

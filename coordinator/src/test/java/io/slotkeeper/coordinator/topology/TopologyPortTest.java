@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.slotkeeper.bus.access.AccessOptions;
-import io.slotkeeper.bus.line.Lines;
+import io.slotkeeper.bus.line.MessageTransport;
 import io.slotkeeper.bus.line.Series;
 import io.slotkeeper.coordinator.api.RunningApi;
 import io.slotkeeper.core.map.Address;
-import io.slotkeeper.core.record.OutsideAddressChanged;
+import io.slotkeeper.core.record.ExternalAddressChanged;
 import io.slotkeeper.local.FreePorts;
 import io.vertx.core.Future;
 import java.io.ByteArrayOutputStream;
@@ -59,7 +59,7 @@ class TopologyPortTest {
     }
 
     private void startOpen() {
-        assertThat(start(TopologyOptions.wanted(port))).isTrue();
+        assertThat(start(TopologyOptions.forPort(port))).isTrue();
     }
 
     private Socket connect() throws IOException {
@@ -185,8 +185,8 @@ class TopologyPortTest {
     @Test
     void clientsOutsideHaveAPortOfTheirOwn() throws IOException {
         int outsidePort = FreePorts.reserve();
-        start(TopologyOptions.wanted(port).withOutsidePort(outsidePort));
-        api.operations.apply(new OutsideAddressChanged("a1", Optional.of(new Address("redis.example", 31_000)), 1));
+        start(TopologyOptions.forPort(port).withOutsidePort(outsidePort));
+        api.operations.apply(new ExternalAddressChanged("a1", Optional.of(new Address("redis.example", 31_000)), 1));
         Socket inside = connect();
         send(inside, "GET bar|");
         assertThat(readUntil(inside, "|")).isEqualTo("-MOVED 5061 127.0.0.1:7000|");
@@ -203,7 +203,7 @@ class TopologyPortTest {
         Files.writeString(secrets.resolve("password"), "\uFEFFnew é \r\n");
         Files.writeString(secrets.resolve("also-accepted"), "old");
         Files.writeString(secrets.resolve(".hidden"), "hidden");
-        start(TopologyOptions.wanted(port)
+        start(TopologyOptions.forPort(port)
                 .withAccess(new AccessOptions(Optional.empty(), Optional.empty(), Optional.of(secrets))));
         Socket socket = connect();
         send(socket, "CLUSTER SLOTS|AUTH hidden|AUTH old|PING|*3|$4|AUTH|$3|app|$6|new Ã©|");
@@ -215,7 +215,7 @@ class TopologyPortTest {
     @Test
     void withoutPasswordsATokenOfTheApiCounts() throws IOException {
         Path tokens = Files.writeString(dir.resolve("tokens"), "read 0123456789abcdef0123\n");
-        start(TopologyOptions.wanted(port).withAccess(new AccessOptions(Optional.of(tokens), Optional.empty())));
+        start(TopologyOptions.forPort(port).withAccess(new AccessOptions(Optional.of(tokens), Optional.empty())));
         Socket socket = connect();
         send(socket, "PING|AUTH 0123456789abcdef0123|PING|");
         assertThat(readUntil(socket, "+PONG|")).isEqualTo("-NOAUTH Authentication required.|+OK|+PONG|");
@@ -226,7 +226,7 @@ class TopologyPortTest {
         try (ServerSocket taken = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
             assertThat(start(new TopologyOptions(taken.getLocalPort(), 0, true, AccessOptions.OPEN)))
                     .isFalse();
-            assertThatThrownBy(() -> start(TopologyOptions.wanted(port)))
+            assertThatThrownBy(() -> start(TopologyOptions.forPort(port)))
                     .rootCause()
                     .hasMessageContaining("in use");
         }
@@ -234,14 +234,14 @@ class TopologyPortTest {
     }
 
     /** Alone in its group. */
-    private static final class NoNeighbours implements Lines {
+    private static final class NoNeighbours implements MessageTransport {
         @Override
-        public Registration hear(String address, Consumer<byte[]> listener) {
+        public Registration subscribe(String address, Consumer<byte[]> listener) {
             return () -> {};
         }
 
         @Override
-        public void hearSeries(String address, Supplier<Consumer<byte[]>> listeners) {
+        public void subscribeSeries(String address, Supplier<Consumer<byte[]>> listeners) {
             // Nobody sends one.
         }
 
@@ -251,7 +251,7 @@ class TopologyPortTest {
         }
 
         @Override
-        public Registration answer(String address, Function<byte[], Future<byte[]>> answers) {
+        public Registration handleRequests(String address, Function<byte[], Future<byte[]>> answers) {
             return () -> {};
         }
 
@@ -261,12 +261,12 @@ class TopologyPortTest {
         }
 
         @Override
-        public Future<byte[]> ask(String address, byte[] question, long timeoutMillis) {
+        public Future<byte[]> request(String address, byte[] question, long timeoutMillis) {
             return Future.failedFuture("nobody answers");
         }
 
         @Override
-        public void watch(String address, Runnable arrived) {
+        public void onReachable(String address, Runnable arrived) {
             // Nobody will come.
         }
     }

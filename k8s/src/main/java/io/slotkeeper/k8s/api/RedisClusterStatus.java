@@ -67,7 +67,7 @@ public record RedisClusterStatus(
     }
 
     /** Returns a copy with a different list of users. */
-    public RedisClusterStatus withUsers(List<String> others) {
+    public RedisClusterStatus withUsers(List<String> newUsers) {
         return new RedisClusterStatus(
                 observedGeneration,
                 replicas,
@@ -77,7 +77,7 @@ public record RedisClusterStatus(
                 shards,
                 update,
                 operation,
-                others,
+                newUsers,
                 lastBackup,
                 conditions);
     }

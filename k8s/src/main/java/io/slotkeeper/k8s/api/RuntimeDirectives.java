@@ -19,7 +19,7 @@ public final class RuntimeDirectives {
      * Maps each directive to its server default. The default is left empty if it differs between servers, or if the
      * agents set another value.
      */
-    private static final Map<String, String> USUAL = table("""
+    private static final Map<String, String> SERVER_DEFAULTS = table("""
             acllog-max-len 128
             active-expire-effort 1
             activedefrag
@@ -91,13 +91,13 @@ public final class RuntimeDirectives {
     }
 
     /** Returns whether a directive can be changed at runtime. */
-    public static boolean contain(String directive) {
-        return USUAL.containsKey(directive);
+    public static boolean contains(String directive) {
+        return SERVER_DEFAULTS.containsKey(directive);
     }
 
     /** Returns the names of all directives that can be changed at runtime. */
     static Set<String> all() {
-        return USUAL.keySet();
+        return SERVER_DEFAULTS.keySet();
     }
 
     /**
@@ -107,12 +107,12 @@ public final class RuntimeDirectives {
      * @param argument the argument in {@code redis.conf} syntax; empty if the line has been removed
      * @return empty if only a restart is certain to have that effect
      */
-    public static Optional<String> value(String directive, Optional<String> argument) {
-        String usual = USUAL.getOrDefault(directive, "");
+    public static Optional<String> configSetValue(String directive, Optional<String> argument) {
+        String serverDefault = SERVER_DEFAULTS.getOrDefault(directive, "");
         if (argument.isEmpty()) {
-            return usual.isEmpty() ? Optional.empty() : unquoted(usual);
+            return serverDefault.isEmpty() ? Optional.empty() : unquoted(serverDefault);
         }
-        return unquoted(argument.get()).map(text -> directive.equals(BY_CLASS) ? usual + " " + text : text);
+        return unquoted(argument.get()).map(text -> directive.equals(BY_CLASS) ? serverDefault + " " + text : text);
     }
 
     /**

@@ -39,18 +39,18 @@ public final class UnsafeValues {
                             + " name; use ACL rules to restrict it for other users"));
 
     /** A case-insensitive pattern of the rejected values, and the reason for rejecting them. */
-    private record Rule(Pattern unsafe, String why) {
-        Rule(String unsafe, String why) {
-            this(Pattern.compile(unsafe, Pattern.CASE_INSENSITIVE), why);
+    private record Rule(Pattern unsafe, String reason) {
+        Rule(String unsafe, String reason) {
+            this(Pattern.compile(unsafe, Pattern.CASE_INSENSITIVE), reason);
         }
     }
 
     private UnsafeValues() {}
 
     /** Returns the reason why a directive must not have this value, or empty if the value is safe. */
-    public static Optional<String> why(String directive, String value) {
+    public static Optional<String> reason(String directive, String value) {
         return Optional.ofNullable(RULES.get(directive))
                 .filter(rule -> rule.unsafe.matcher(value.strip()).matches())
-                .map(Rule::why);
+                .map(Rule::reason);
     }
 }

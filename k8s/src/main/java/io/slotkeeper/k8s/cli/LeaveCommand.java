@@ -40,15 +40,15 @@ import picocli.CommandLine.Spec;
                         + " the preStop hook of a pod. Exits with code 1 if the node may still be a primary.")
 final class LeaveCommand implements Callable<Integer> {
     private static final ObjectMapper JSON = new ObjectMapper();
-    private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(300);
-    private static final int UNKNOWN = 404;
+    private static final long RETRY_DELAY_NANOS = TimeUnit.MILLISECONDS.toNanos(300);
+    private static final int NOT_FOUND = 404;
     /**
      * The command gives up if no coordinator answers for this long. The coordinators are then stopping too, or could
      * not complete a switchover in time.
      */
-    private static final Duration SILENCE = Duration.ofSeconds(5);
+    private static final Duration UNREACHABLE_TIMEOUT = Duration.ofSeconds(5);
 
-    private static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(10);
+    private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(10);
 
     @Spec
     CommandSpec spec;
@@ -104,35 +104,35 @@ final class LeaveCommand implements Callable<Integer> {
     private int leave() {
         CoordinatorClient client = new CoordinatorClient(
                 coordinators, ClientAccess.read(apiTokenFile, System.getenv(ClientAccess.VARIABLE), null));
-        long begin = System.nanoTime();
-        long answered = begin;
+        long startNanos = System.nanoTime();
+        long lastResponseNanos = startNanos;
         String failure = "";
-        while (System.nanoTime() - begin < timeout.toNanos() && System.nanoTime() - answered < SILENCE.toNanos()) {
+        while (System.nanoTime() - startNanos < timeout.toNanos() && System.nanoTime() - lastResponseNanos < UNREACHABLE_TIMEOUT.toNanos()) {
             try {
-                client.post("/v1/nodes/" + name + "/drain", "{}", ANSWER_TIMEOUT);
+                client.post("/v1/nodes/" + name + "/drain", "{}", RESPONSE_TIMEOUT);
                 Terminal.of(spec).message(name + " may be stopped");
                 return ExitCode.OK.code();
             } catch (ProblemException e) {
-                if (e.status() == UNKNOWN) {
+                if (e.status() == NOT_FOUND) {
                     Terminal.of(spec).message("the coordinators do not know " + name + ", so it is not the primary of any shard");
                     return ExitCode.OK.code();
                 }
-                answered = System.nanoTime();
+                lastResponseNanos = System.nanoTime();
                 failure = ": " + e.getMessage();
-                if (isAlone(client)) {
+                if (isPrimaryWithoutReplicas(client)) {
                     break;
                 }
             } catch (CommandFailure e) {
                 failure = ": " + e.getMessage();
             }
             // Retry after a pause: the coordinators may be back by then, or the shard may have stabilised.
-            LockSupport.parkNanos(PAUSE_NANOS);
+            LockSupport.parkNanos(RETRY_DELAY_NANOS);
         }
         throw new CommandFailure(ExitCode.FAILED, name + " may still be the primary of a shard" + failure);
     }
 
     /** Returns whether the node is a primary without any replica. Retrying cannot help in that case. */
-    private boolean isAlone(CoordinatorClient client) {
+    private boolean isPrimaryWithoutReplicas(CoordinatorClient client) {
         JsonNode node = read(client.get("/v1/nodes/" + name));
         return node.path("role").asText().equals("primary")
                 && read(client.get("/v1/shards/" + node.path("shard").asText()))

@@ -89,7 +89,7 @@ final class OperatorCommand implements Callable<Integer> {
         try (OperatorProcess operator = new OperatorProcess(client, options())) {
             start(operator, server);
             terminal.message("operator is running against the API server " + server.getMasterUrl() + "; press Ctrl-C to stop it");
-            CompletableFuture.anyOf(signal.received(), operator.lost()).join();
+            CompletableFuture.anyOf(signal.received(), operator.leadershipLost()).join();
             if (!signal.isStopped()) {
                 throw new CommandFailure(
                         ExitCode.FAILED,
@@ -107,18 +107,18 @@ final class OperatorCommand implements Callable<Integer> {
         } catch (RuntimeException e) {
             throw new CommandFailure(
                     ExitCode.FAILED,
-                    "The Kubernetes operator cannot start with the API server " + server.getMasterUrl() + ": " + OperatorProcess.rootText(e) + ". Install the CRD and the RBAC rules from deploy/kubernetes first; see docs/kubernetes.md.",
+                    "The Kubernetes operator cannot start with the API server " + server.getMasterUrl() + ": " + OperatorProcess.rootCauseMessage(e) + ". Install the CRD and the RBAC rules from deploy/kubernetes first; see docs/kubernetes.md.",
                     e);
         }
     }
 
     private OperatorOptions options() {
-        Images usual = Images.ofRelease(Images.VERSION);
+        Images defaults = Images.ofRelease(Images.VERSION);
         return new OperatorOptions(
                 Set.copyOf(namespaces),
                 new Images(
-                        Optional.ofNullable(coordinatorImage).orElse(usual.coordinator()),
-                        Optional.ofNullable(agentImage).orElse(usual.agent())),
+                        Optional.ofNullable(coordinatorImage).orElse(defaults.coordinator()),
+                        Optional.ofNullable(agentImage).orElse(defaults.agent())),
                 Optional.ofNullable(leaseNamespace),
                 httpPort);
     }

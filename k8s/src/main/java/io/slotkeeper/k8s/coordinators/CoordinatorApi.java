@@ -45,7 +45,7 @@ public interface CoordinatorApi {
      * @param migration the settings for the slot migration, if the operation migrates slots
      * @throws CoordinatorsException if the request was refused or its outcome is unknown
      */
-    void begin(String kind, String shard, List<String> nodes, MigrationSpec migration);
+    void startOperation(String kind, String shard, List<String> nodes, MigrationSpec migration);
 
     /**
      * Creates or updates a managed ACL user on all nodes. Safe to repeat.

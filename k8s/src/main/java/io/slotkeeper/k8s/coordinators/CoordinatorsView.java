@@ -58,21 +58,21 @@ public record CoordinatorsView(
      * @param primary whether the slot map lists the node as a primary
      * @param up whether the server responds and its agent sends heartbeats
      * @param linkUp whether the node is a replica whose replication link is up
-     * @param keys the key count when the node last responded; 0 if it has never responded; or {@link #UNCOUNTED}
+     * @param keys the key count when the node last responded; 0 if it has never responded; or {@link #UNKNOWN_KEY_COUNT}
      */
     public record Node(String agent, Optional<String> shard, boolean primary, boolean up, boolean linkUp, long keys) {
         /**
          * The key count of a node that has responded before or is loading its data, but whose keys the leader has not
          * counted.
          */
-        public static final long UNCOUNTED = -1;
+        public static final long UNKNOWN_KEY_COUNT = -1;
 
         /**
          * Returns whether the node {@linkplain #holdsStrayKeys holds stray keys}, or is in no shard and has an unknown
          * key count.
          */
         public boolean mayHoldStrayKeys() {
-            return holdsStrayKeys() || (shard.isEmpty() && keys == UNCOUNTED);
+            return holdsStrayKeys() || (shard.isEmpty() && keys == UNKNOWN_KEY_COUNT);
         }
 
         /**
@@ -84,7 +84,7 @@ public record CoordinatorsView(
         }
 
         /** Returns whether the node is up and is either a primary or a replica that is in sync. */
-        public boolean well() {
+        public boolean isHealthy() {
             return up && (primary || linkUp);
         }
     }
@@ -116,7 +116,7 @@ public record CoordinatorsView(
         }
 
         /** Returns whether the operation has neither completed nor been aborted. */
-        public boolean isUnderWay() {
+        public boolean isInProgress() {
             return !state.equals("done") && !state.equals("aborted");
         }
     }
@@ -137,15 +137,15 @@ public record CoordinatorsView(
     }
 
     /** Returns whether the primary of a shard is known to be serving and to hold all data that its replicas hold. */
-    public boolean hasSoundPrimary(String shard) {
-        return primaryIsUp(shard, Set.of(Impact.NONE));
+    public boolean hasHealthyPrimary(String shard) {
+        return isPrimaryUp(shard, Set.of(Impact.NONE));
     }
 
     private boolean hasUndisputedData(String shard) {
-        return primaryIsUp(shard, Set.of(Impact.NONE, Impact.PRIMARY_DEGRADED));
+        return isPrimaryUp(shard, Set.of(Impact.NONE, Impact.PRIMARY_DEGRADED));
     }
 
-    private boolean primaryIsUp(String shard, Set<Impact> tolerated) {
+    private boolean isPrimaryUp(String shard, Set<Impact> tolerated) {
         return shards.stream()
                         .filter(each -> each.id().equals(shard) && each.isActive())
                         .anyMatch(each ->
@@ -158,7 +158,7 @@ public record CoordinatorsView(
         return leader.isPresent()
                 && node(agent)
                         .filter(node -> node.shard()
-                                .map(shard -> node.well() && hasUndisputedData(shard))
+                                .map(shard -> node.isHealthy() && hasUndisputedData(shard))
                                 .orElse(node.up()))
                         .isPresent();
     }

@@ -29,8 +29,8 @@ import java.util.Optional;
 /** Implements {@link CoordinatorApi} with the REST API that docs/protocol.md describes. */
 public final class RestCoordinators implements CoordinatorApi {
     private static final ObjectMapper JSON = new ObjectMapper();
-    private static final int PAUSE_MILLIS = 2000;
-    private static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(15);
+    private static final int SWITCHOVER_TIMEOUT_MILLIS = 2000;
+    private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(15);
 
     /** This finding is ignored: every finding blocks a rolling update, but only the update can resolve this one. */
     private static final String BOOT_GUARD_MISSING = "BOOT_GUARD_MISSING";
@@ -45,7 +45,7 @@ public final class RestCoordinators implements CoordinatorApi {
      */
     public RestCoordinators(Map<String, URI> addresses, Optional<String> token) {
         this.client = new CoordinatorClient(List.copyOf(addresses.values()), new ClientAccess(token, Optional.empty()));
-        Iterator<CoordinatorClient> each = client.each().iterator();
+        Iterator<CoordinatorClient> each = client.perCoordinator().iterator();
         addresses.keySet().forEach(id -> byId.put(id, each.next()));
     }
 
@@ -57,11 +57,11 @@ public final class RestCoordinators implements CoordinatorApi {
      */
     @Override
     public CoordinatorsView view() {
-        Deque<String> unasked = new ArrayDeque<>(byId.keySet());
+        Deque<String> remaining = new ArrayDeque<>(byId.keySet());
         List<String> failures = new ArrayList<>();
-        Optional<CoordinatorsView> hearsay = Optional.empty();
-        while (!unasked.isEmpty()) {
-            String id = unasked.remove();
+        Optional<CoordinatorsView> followerView = Optional.empty();
+        while (!remaining.isEmpty()) {
+            String id = remaining.remove();
             try {
                 JsonNode status = statusOf(id);
                 Optional<String> leader = text(status, "leader");
@@ -72,13 +72,13 @@ public final class RestCoordinators implements CoordinatorApi {
                 if (view.leader().isPresent()) {
                     return view;
                 }
-                hearsay = hearsay.or(() -> Optional.of(view));
-                leader.filter(unasked::remove).ifPresent(unasked::addFirst);
+                followerView = followerView.or(() -> Optional.of(view));
+                leader.filter(remaining::remove).ifPresent(remaining::addFirst);
             } catch (JsonProcessingException | CommandFailure | CoordinatorsException e) {
                 failures.add(e.getMessage());
             }
         }
-        return hearsay.orElseThrow(
+        return followerView.orElseThrow(
                 () -> new CoordinatorsException(CoordinatorsException.UNREACHABLE, failures.get(0), null));
     }
 
@@ -97,12 +97,12 @@ public final class RestCoordinators implements CoordinatorApi {
 
     @Override
     public void switchover(String shard) {
-        post("/v1/shards/" + shard + "/switchover", JSON.createObjectNode().put("timeoutMillis", PAUSE_MILLIS));
+        post("/v1/shards/" + shard + "/switchover", JSON.createObjectNode().put("timeoutMillis", SWITCHOVER_TIMEOUT_MILLIS));
     }
 
     @Override
     public void switchover(String shard, String to) {
-        ObjectNode body = JSON.createObjectNode().put("timeoutMillis", PAUSE_MILLIS);
+        ObjectNode body = JSON.createObjectNode().put("timeoutMillis", SWITCHOVER_TIMEOUT_MILLIS);
         post("/v1/shards/" + shard + "/switchover", body.put("to", to));
     }
 
@@ -112,7 +112,7 @@ public final class RestCoordinators implements CoordinatorApi {
     }
 
     @Override
-    public void begin(String kind, String shard, List<String> nodes, MigrationSpec migration) {
+    public void startOperation(String kind, String shard, List<String> nodes, MigrationSpec migration) {
         ObjectNode body = JSON.createObjectNode()
                 .put("kind", kind)
                 .put("keysPerSecond", migration.keysPerSecond())
@@ -149,7 +149,7 @@ public final class RestCoordinators implements CoordinatorApi {
 
     private void post(String path, ObjectNode body) {
         try {
-            client.post(path, body.toString(), ANSWER_TIMEOUT);
+            client.post(path, body.toString(), RESPONSE_TIMEOUT);
         } catch (ProblemException e) {
             throw new CoordinatorsException(code(e), e.getMessage(), e);
         } catch (CommandFailure e) {
@@ -222,7 +222,7 @@ public final class RestCoordinators implements CoordinatorApi {
                 json.path("process").asText().equals("up")
                         && json.path("agentAlive").asBoolean(),
                 json.path("linkUp").asBoolean(),
-                json.path("keys").asLong(hasRun ? Node.UNCOUNTED : 0));
+                json.path("keys").asLong(hasRun ? Node.UNKNOWN_KEY_COUNT : 0));
     }
 
     private static Optional<String> text(JsonNode json, String field) {

@@ -75,7 +75,7 @@ public final class InstallFiles {
                 new Images("{{ .Values.images.coordinator }}", "{{ .Values.images.agent }}"));
         for (HasMetadata resource : withValues.resources()) {
             if (resource instanceof Deployment deployment) {
-                addPlaces(deployment.getSpec().getTemplate().getSpec());
+                addPlaceholders(deployment.getSpec().getTemplate().getSpec());
             }
             files.put(CHART + "templates/" + fileName(resource), template(resource));
         }
@@ -119,15 +119,15 @@ public final class InstallFiles {
      * Inserts template placeholders for the values that are not strings. The plain manifests have the defaults of
      * values.yaml there.
      */
-    private static void addPlaces(PodSpec pod) {
-        pod.setAdditionalProperty("imagePullSecrets", place("imagePullSecrets"));
-        pod.setAdditionalProperty("tolerations", place("tolerations"));
+    private static void addPlaceholders(PodSpec pod) {
+        pod.setAdditionalProperty("imagePullSecrets", placeholder("imagePullSecrets"));
+        pod.setAdditionalProperty("tolerations", placeholder("tolerations"));
         Container operator = pod.getContainers().get(0);
         operator.setResources(null);
-        operator.setAdditionalProperty("resources", place("resources"));
+        operator.setAdditionalProperty("resources", placeholder("resources"));
     }
 
-    private static String place(String value) {
+    private static String placeholder(String value) {
         return "{{ toJson .Values." + value + " }}";
     }
 

@@ -35,35 +35,35 @@ record Installation(String namespace, String operatorImage, Images images) {
     static final String MEMORY_LIMIT = "512Mi";
     private static final String RBAC = "rbac.authorization.k8s.io";
     private static final int REPLICAS = 2;
-    private static final int HTTP = 8080;
-    private static final long USER = 999;
+    private static final int HTTP_PORT = 8080;
+    private static final long USER_ID = 999;
     /** Sorted, so that every build generates identical files. */
     private static final Map<String, String> LABELS = Collections.unmodifiableMap(new TreeMap<>(
             Map.of("app.kubernetes.io/name", ResourceNames.MANAGER, "app.kubernetes.io/part-of", "slotkeeper")));
 
     List<HasMetadata> resources() {
         return List.of(
-                new ServiceAccountBuilder().withMetadata(at(namespace)).build(),
+                new ServiceAccountBuilder().withMetadata(metadata(namespace)).build(),
                 new ClusterRoleBuilder()
-                        .withMetadata(at(null))
-                        .withRules(OperatorRights.everywhere())
+                        .withMetadata(metadata(null))
+                        .withRules(OperatorRights.clusterRules())
                         .build(),
                 new ClusterRoleBindingBuilder()
-                        .withMetadata(at(null))
+                        .withMetadata(metadata(null))
                         .withNewRoleRef(RBAC, "ClusterRole", ResourceNames.MANAGER)
-                        .withSubjects(operator())
+                        .withSubjects(serviceAccountSubject())
                         .build(),
                 new RoleBuilder()
-                        .withMetadata(at(namespace))
-                        .withRules(OperatorRights.atHome())
+                        .withMetadata(metadata(namespace))
+                        .withRules(OperatorRights.leaderElectionRules())
                         .build(),
                 new RoleBindingBuilder()
-                        .withMetadata(at(namespace))
+                        .withMetadata(metadata(namespace))
                         .withNewRoleRef(RBAC, "Role", ResourceNames.MANAGER)
-                        .withSubjects(operator())
+                        .withSubjects(serviceAccountSubject())
                         .build(),
-                forUsers("view", OperatorRights.toView()),
-                forUsers("edit", OperatorRights.toEdit()),
+                aggregatedRole("view", OperatorRights.viewRules()),
+                aggregatedRole("edit", OperatorRights.editRules()),
                 deployment());
     }
 
@@ -71,7 +71,7 @@ record Installation(String namespace, String operatorImage, Images images) {
      * Returns a ClusterRole that Kubernetes aggregates into the built-in role of the given name and into the broader
      * built-in roles. Users who have such a role in a namespace get these rules there.
      */
-    private static ClusterRole forUsers(String role, List<PolicyRule> rules) {
+    private static ClusterRole aggregatedRole(String role, List<PolicyRule> rules) {
         return new ClusterRoleBuilder()
                 .withNewMetadata()
                 .withName("slotkeeper-" + role)
@@ -82,7 +82,7 @@ record Installation(String namespace, String operatorImage, Images images) {
                 .build();
     }
 
-    private Subject operator() {
+    private Subject serviceAccountSubject() {
         return new SubjectBuilder()
                 .withKind("ServiceAccount")
                 .withName(ResourceNames.MANAGER)
@@ -90,7 +90,7 @@ record Installation(String namespace, String operatorImage, Images images) {
                 .build();
     }
 
-    private static ObjectMeta at(String namespace) {
+    private static ObjectMeta metadata(String namespace) {
         return new ObjectMetaBuilder()
                 .withName(ResourceNames.MANAGER)
                 .withNamespace(namespace)
@@ -100,7 +100,7 @@ record Installation(String namespace, String operatorImage, Images images) {
 
     private Deployment deployment() {
         return new DeploymentBuilder()
-                .withMetadata(at(namespace))
+                .withMetadata(metadata(namespace))
                 .withNewSpec()
                 .withReplicas(REPLICAS)
                 .withNewSelector()
@@ -114,7 +114,7 @@ record Installation(String namespace, String operatorImage, Images images) {
                 .withServiceAccountName(ResourceNames.MANAGER)
                 .withNewSecurityContext()
                 .withRunAsNonRoot(true)
-                .withRunAsUser(USER)
+                .withRunAsUser(USER_ID)
                 .withNewSeccompProfile()
                 .withType("RuntimeDefault")
                 .endSeccompProfile()
@@ -127,10 +127,10 @@ record Installation(String namespace, String operatorImage, Images images) {
                         "--coordinator-image=" + images.coordinator(),
                         "--agent-image=" + images.agent(),
                         "--lease-namespace=" + namespace,
-                        "--http-port=" + HTTP)
+                        "--http-port=" + HTTP_PORT)
                 .addNewPort()
                 .withName("http")
-                .withContainerPort(HTTP)
+                .withContainerPort(HTTP_PORT)
                 .endPort()
                 .withNewResources()
                 .addToRequests("cpu", new Quantity(CPU))
@@ -140,14 +140,14 @@ record Installation(String namespace, String operatorImage, Images images) {
                 .withNewLivenessProbe()
                 .withNewHttpGet()
                 .withPath("/health/live")
-                .withNewPort(HTTP)
+                .withNewPort(HTTP_PORT)
                 .endHttpGet()
                 .endLivenessProbe()
                 // An instance that is waiting to be elected already runs its watches, so it is ready too.
                 .withNewReadinessProbe()
                 .withNewHttpGet()
                 .withPath("/health/ready")
-                .withNewPort(HTTP)
+                .withNewPort(HTTP_PORT)
                 .endHttpGet()
                 .endReadinessProbe()
                 .withNewSecurityContext()

@@ -18,7 +18,7 @@ public final class OperatorRights {
     private OperatorRights() {}
 
     /** Returns the rules for every watched namespace. */
-    public static List<PolicyRule> everywhere() {
+    public static List<PolicyRule> clusterRules() {
         return List.of(
                 rule("slotkeeper.io", List.of("redisclusters"), "get", "list", "watch"),
                 rule("slotkeeper.io", List.of("redisclusters/status"), "patch"),
@@ -47,12 +47,12 @@ public final class OperatorRights {
      * Returns the rules for leader election in the operator's own namespace. JOSDK checks for the {@code update}
      * permission but then uses {@code patch}.
      */
-    public static List<PolicyRule> atHome() {
+    public static List<PolicyRule> leaderElectionRules() {
         return List.of(rule("coordination.k8s.io", List.of("leases"), "get", "create", "update", "patch"));
     }
 
     /** Returns the rules for users who have the {@code view} role in a namespace. */
-    static List<PolicyRule> toView() {
+    static List<PolicyRule> viewRules() {
         return List.of(rule(
                 "slotkeeper.io",
                 List.of("redisclusters", "redisclusters/status", "redisclusters/scale"),
@@ -62,7 +62,7 @@ public final class OperatorRights {
     }
 
     /** Returns the additional rules for users who have the {@code edit} role in a namespace. */
-    static List<PolicyRule> toEdit() {
+    static List<PolicyRule> editRules() {
         return List.of(
                 rule(
                         "slotkeeper.io",

@@ -21,7 +21,7 @@ import io.fabric8.kubernetes.client.dsl.base.ResourceDefinitionContext;
 import io.slotkeeper.k8s.api.RedisCluster;
 import io.slotkeeper.k8s.api.RedisClusterStatus;
 import io.slotkeeper.k8s.render.ResourceNames;
-import io.slotkeeper.k8s.roll.Roll.ReplacePod;
+import io.slotkeeper.k8s.roll.RollPlan.ReplacePod;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
@@ -65,16 +65,16 @@ public final class Applier {
     }
 
     /** Applies a resource if it is missing or differs from the desired state. */
-    void apply(HasMetadata wanted, LiveResources live) {
-        Optional<HasMetadata> there = live.find(wanted);
-        if (there.isEmpty() || Drift.differs(wanted, there.get())) {
+    void apply(HasMetadata desired, LiveResources live) {
+        Optional<HasMetadata> existing = live.find(desired);
+        if (existing.isEmpty() || Drift.differs(desired, existing.get())) {
             LOG.info(
                     "{} {}/{} is being {}.",
-                    wanted.getKind(),
-                    wanted.getMetadata().getNamespace(),
-                    wanted.getMetadata().getName(),
-                    there.isEmpty() ? "created" : "updated");
-            client.resource(wanted).patch(APPLY);
+                    desired.getKind(),
+                    desired.getMetadata().getNamespace(),
+                    desired.getMetadata().getName(),
+                    existing.isEmpty() ? "created" : "updated");
+            client.resource(desired).patch(APPLY);
         }
     }
 
@@ -82,13 +82,13 @@ public final class Applier {
      * Returns whether a resource of this name exists outside the watch caches and has another owner. An apply would
      * take it over.
      */
-    boolean isTaken(HasMetadata wanted, LiveResources live) {
-        return live.find(wanted).isEmpty() && isForeign(client.resource(wanted).get(), wanted.getMetadata());
+    boolean isNameTaken(HasMetadata desired, LiveResources live) {
+        return live.find(desired).isEmpty() && hasOtherOwner(client.resource(desired).get(), desired.getMetadata());
     }
 
-    private static boolean isForeign(HasMetadata there, ObjectMeta wanted) {
-        String owner = wanted.getOwnerReferences().get(0).getUid();
-        return there != null && !there.hasOwnerReferenceFor(owner);
+    private static boolean hasOtherOwner(HasMetadata existing, ObjectMeta desired) {
+        String owner = desired.getOwnerReferences().get(0).getUid();
+        return existing != null && !existing.hasOwnerReferenceFor(owner);
     }
 
     /**
@@ -97,15 +97,15 @@ public final class Applier {
      *
      * @return false if a ServiceMonitor with another owner has the name
      */
-    boolean applyServiceMonitor(GenericKubernetesResource wanted) {
+    boolean applyServiceMonitor(GenericKubernetesResource desired) {
         Resource<GenericKubernetesResource> monitor = client.genericKubernetesResources(SERVICE_MONITORS)
-                .inNamespace(wanted.getMetadata().getNamespace())
-                .resource(wanted);
-        GenericKubernetesResource there = monitor.get();
-        if (isForeign(there, wanted.getMetadata())) {
+                .inNamespace(desired.getMetadata().getNamespace())
+                .resource(desired);
+        GenericKubernetesResource existing = monitor.get();
+        if (hasOtherOwner(existing, desired.getMetadata())) {
             return false;
         }
-        if (there == null || Drift.differs(wanted, there)) {
+        if (existing == null || Drift.differs(desired, existing)) {
             monitor.patch(APPLY);
         }
         return true;
@@ -116,8 +116,8 @@ public final class Applier {
         Resource<GenericKubernetesResource> monitor = client.genericKubernetesResources(SERVICE_MONITORS)
                 .inNamespace(cluster.getMetadata().getNamespace())
                 .withName(cluster.getMetadata().getName());
-        GenericKubernetesResource there = monitor.get();
-        if (there != null && there.hasOwnerReferenceFor(cluster)) {
+        GenericKubernetesResource existing = monitor.get();
+        if (existing != null && existing.hasOwnerReferenceFor(cluster)) {
             monitor.delete();
         }
     }
@@ -126,7 +126,7 @@ public final class Applier {
      * Returns whether volume claims of a deleted cluster with the same name are still being deleted, or will be deleted
      * together with their StatefulSets.
      */
-    boolean hasClaimsThatGo(ResourceNames names) {
+    boolean hasClaimsPendingDeletion(ResourceNames names) {
         return client
                 .persistentVolumeClaims()
                 .inNamespace(names.namespace())
@@ -139,8 +139,8 @@ public final class Applier {
     }
 
     /** Requests the expansion of the Redis volumes that are smaller than the given size. */
-    void growVolumes(ResourceNames names, String size) {
-        Quantity wanted = new Quantity(size);
+    void expandVolumes(ResourceNames names, String size) {
+        Quantity desired = new Quantity(size);
         client
                 .persistentVolumeClaims()
                 .inNamespace(names.namespace())
@@ -152,7 +152,7 @@ public final class Applier {
                                 .getResources()
                                 .getRequests()
                                 .get("storage")
-                                .compareTo(wanted)
+                                .compareTo(desired)
                         < 0)
                 .forEach(claim -> {
                     LOG.info(
@@ -174,7 +174,7 @@ public final class Applier {
                 set.getMetadata().getNamespace(),
                 set.getMetadata().getName());
         String patch = "{\"spec\":{\"persistentVolumeClaimRetentionPolicy\":{\"whenScaled\":\"Retain\"}}}";
-        unlessItChanged(() -> client.resource(set).patch(PatchContext.of(PatchType.JSON_MERGE), patch));
+        tryUnlessChanged(() -> client.resource(set).patch(PatchContext.of(PatchType.JSON_MERGE), patch));
     }
 
     /** Deletes a volume claim if it exists. Kubernetes keeps the claim until its pod has stopped. */
@@ -213,17 +213,17 @@ public final class Applier {
      * @return true if the pod was deleted or was already gone; false if it changed concurrently, so the next
      *     reconciliation must decide again
      */
-    boolean replace(ReplacePod pod, String namespace) {
-        Pod there = client.pods().inNamespace(namespace).withName(pod.pod()).get();
-        return there == null
-                || !there.getMetadata().getUid().equals(pod.uid())
-                || unlessItChanged(() -> client.resource(there)
-                        .lockResourceVersion(there.getMetadata().getResourceVersion())
+    boolean deletePod(ReplacePod pod, String namespace) {
+        Pod existing = client.pods().inNamespace(namespace).withName(pod.pod()).get();
+        return existing == null
+                || !existing.getMetadata().getUid().equals(pod.uid())
+                || tryUnlessChanged(() -> client.resource(existing)
+                        .lockResourceVersion(existing.getMetadata().getResourceVersion())
                         .delete());
     }
 
     /** Runs an API call. Returns false if the resource was concurrently changed or deleted, which is not an error. */
-    private static boolean unlessItChanged(Runnable call) {
+    private static boolean tryUnlessChanged(Runnable call) {
         try {
             call.run();
             return true;
@@ -237,8 +237,8 @@ public final class Applier {
 
     /** Annotates a pod with the zone of its Kubernetes node. The agent reads the zone from this annotation. */
     void annotateZone(Pod pod, String zoneLabel) {
-        Node machine = client.nodes().withName(pod.getSpec().getNodeName()).get();
-        String zone = Optional.ofNullable(machine)
+        Node kubernetesNode = client.nodes().withName(pod.getSpec().getNodeName()).get();
+        String zone = Optional.ofNullable(kubernetesNode)
                 .map(node -> node.getMetadata().getLabels().get(zoneLabel))
                 .orElse("unknown");
         annotate(pod, Map.of(ResourceNames.ZONE, zone));
@@ -263,7 +263,7 @@ public final class Applier {
                 .withAnnotations(annotations)
                 .endMetadata()
                 .build();
-        unlessItChanged(() -> client.resource(annotated).patch(APPLY));
+        tryUnlessChanged(() -> client.resource(annotated).patch(APPLY));
     }
 
     /**
@@ -277,7 +277,7 @@ public final class Applier {
                 "labels",
                 Map.of(ResourceNames.JOINING, "false"));
         String patch = client.getKubernetesSerialization().asJson(Map.of("metadata", metadata));
-        unlessItChanged(() -> client.resource(pod).patch(PatchContext.of(PatchType.JSON_MERGE), patch));
+        tryUnlessChanged(() -> client.resource(pod).patch(PatchContext.of(PatchType.JSON_MERGE), patch));
     }
 
     /**
@@ -286,7 +286,7 @@ public final class Applier {
      */
     Optional<RedisCluster> current(RedisCluster cluster) {
         return Optional.ofNullable(client.resource(cluster).get())
-                .filter(there -> there.getMetadata().getDeletionTimestamp() == null);
+                .filter(existing -> existing.getMetadata().getDeletionTimestamp() == null);
     }
 
     /** Reads the StatefulSets of a cluster from the API server, bypassing the cache. */
@@ -303,7 +303,7 @@ public final class Applier {
      * Returns the message of the StatefulSet's newest {@code FailedCreate} event. Returns empty if there is no such
      * event or the operator may not read events.
      */
-    Optional<String> whyNoPodIsMade(StatefulSet set) {
+    Optional<String> podCreationFailure(StatefulSet set) {
         try {
             return client
                     .v1()
@@ -345,10 +345,10 @@ public final class Applier {
      * Logs a message for the user and records it as a Kubernetes event of the cluster. Only logs if the operator may
      * not create events.
      */
-    void record(RedisCluster cluster, News news, Instant now) {
+    void recordEvent(RedisCluster cluster, ClusterEvent clusterEvent, Instant now) {
         String namespace = cluster.getMetadata().getNamespace();
         String name = cluster.getMetadata().getName();
-        LOG.info("{}/{}: {}: {}", namespace, name, news.reason(), news.text());
+        LOG.info("{}/{}: {}: {}", namespace, name, clusterEvent.reason(), clusterEvent.text());
         String time = now.truncatedTo(ChronoUnit.SECONDS).toString();
         Event event = new EventBuilder()
                 .withNewMetadata()
@@ -362,9 +362,9 @@ public final class Applier {
                 .withName(name)
                 .withUid(cluster.getMetadata().getUid())
                 .endInvolvedObject()
-                .withType(news.warning() ? "Warning" : "Normal")
-                .withReason(news.reason())
-                .withMessage(news.text())
+                .withType(clusterEvent.warning() ? "Warning" : "Normal")
+                .withReason(clusterEvent.reason())
+                .withMessage(clusterEvent.text())
                 .withFirstTimestamp(time)
                 .withLastTimestamp(time)
                 .withCount(1)
@@ -387,7 +387,7 @@ public final class Applier {
     }
 
     /** Writes the status of a cluster. */
-    void status(RedisCluster cluster, RedisClusterStatus newStatus) {
+    void writeStatus(RedisCluster cluster, RedisClusterStatus newStatus) {
         RedisCluster patch = new RedisCluster();
         patch.getMetadata().setName(cluster.getMetadata().getName());
         patch.getMetadata().setNamespace(cluster.getMetadata().getNamespace());

@@ -20,7 +20,7 @@ import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import io.javaoperatorsdk.operator.processing.event.source.EventSource;
 import io.javaoperatorsdk.operator.processing.event.source.informer.InformerEventSource;
 import io.slotkeeper.k8s.api.RedisCluster;
-import io.slotkeeper.k8s.redis.Logins;
+import io.slotkeeper.k8s.redis.PasswordProbe;
 import io.slotkeeper.k8s.render.Images;
 import io.slotkeeper.k8s.render.ResourceNames;
 import java.time.Clock;
@@ -57,28 +57,28 @@ public final class ClusterReconciler implements Reconciler<RedisCluster> {
 
     private final Images images;
     private final CoordinatorsFactory coordinators;
-    private final Logins logins;
+    private final PasswordProbe passwordProbe;
     private final Clock clock;
-    private final Pace pace;
+    private final ResyncIntervals intervals;
 
     /**
      * The intervals at which a cluster is reconciled when no event arrives.
      *
      * @param busy the interval while a change is in progress or the cluster is not ready
-     * @param calm the interval at all other times
+     * @param idle the interval at all other times
      */
-    public record Pace(Duration busy, Duration calm) {
+    public record ResyncIntervals(Duration busy, Duration idle) {
         /** The intervals that are used in production. */
-        public static final Pace USUAL = new Pace(Duration.ofSeconds(2), Duration.ofSeconds(15));
+        public static final ResyncIntervals DEFAULT = new ResyncIntervals(Duration.ofSeconds(2), Duration.ofSeconds(15));
     }
 
     /** Creates a reconciler with the dependencies that tests replace. */
-    public ClusterReconciler(Images images, CoordinatorsFactory coordinators, Logins logins, Clock clock, Pace pace) {
+    public ClusterReconciler(Images images, CoordinatorsFactory coordinators, PasswordProbe passwordProbe, Clock clock, ResyncIntervals intervals) {
         this.images = images;
         this.coordinators = coordinators;
-        this.logins = logins;
+        this.passwordProbe = passwordProbe;
         this.clock = clock;
-        this.pace = pace;
+        this.intervals = intervals;
     }
 
     @Override
@@ -86,14 +86,14 @@ public final class ClusterReconciler implements Reconciler<RedisCluster> {
         Applier applier = new Applier(context.getClient());
         // JOSDK's cached copy may lack the status that the last reconciliation wrote, including the steps of a rolling
         // update.
-        Optional<RedisCluster> now = applier.current(cluster);
-        if (now.isEmpty()) {
+        Optional<RedisCluster> current = applier.current(cluster);
+        if (current.isEmpty()) {
             return UpdateControl.noUpdate();
         }
-        Reconciliation look = new Reconciliation(now.get(), new Cached(context), applier, logins, clock.instant());
-        boolean underWay = look.run(images, coordinators);
+        Reconciliation reconciliation = new Reconciliation(current.get(), new CachedResources(context), applier, passwordProbe, clock.instant());
+        boolean inProgress = reconciliation.run(images, coordinators);
         // The reconciliation has already written the status by server-side apply.
-        return UpdateControl.<RedisCluster>noUpdate().rescheduleAfter(underWay ? pace.busy() : pace.calm());
+        return UpdateControl.<RedisCluster>noUpdate().rescheduleAfter(inProgress ? intervals.busy() : intervals.idle());
     }
 
     @Override
@@ -122,7 +122,7 @@ public final class ClusterReconciler implements Reconciler<RedisCluster> {
     }
 
     /** The resources in the watch caches. */
-    private record Cached(Context<RedisCluster> context) implements LiveResources {
+    private record CachedResources(Context<RedisCluster> context) implements LiveResources {
         @Override
         public <T extends HasMetadata> Stream<T> all(Class<T> type) {
             return context.getSecondaryResourcesAsStream(type);

@@ -16,7 +16,7 @@ import java.util.Optional;
  */
 final class Conditions {
     /** Longer messages are truncated. */
-    private static final int LONGEST = 1024;
+    private static final int MAX_MESSAGE_LENGTH = 1024;
 
     private final List<Condition> before;
     private final long generation;
@@ -48,8 +48,8 @@ final class Conditions {
         }
     }
 
-    void set(ConditionType type, boolean holds, String reason, String message) {
-        String status = holds ? "True" : "False";
+    void set(ConditionType type, boolean isTrue, String reason, String message) {
+        String status = isTrue ? "True" : "False";
         String since = previous(type)
                 .filter(condition -> condition.getStatus().equals(status))
                 .map(Condition::getLastTransitionTime)
@@ -60,7 +60,7 @@ final class Conditions {
                         .withType(type.name())
                         .withStatus(status)
                         .withReason(reason)
-                        .withMessage(message.length() > LONGEST ? message.substring(0, LONGEST) : message)
+                        .withMessage(message.length() > MAX_MESSAGE_LENGTH ? message.substring(0, MAX_MESSAGE_LENGTH) : message)
                         .withLastTransitionTime(since)
                         .withObservedGeneration(generation)
                         .build());

@@ -4,9 +4,9 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.slotkeeper.k8s.api.RedisClusterSpec;
 import io.slotkeeper.k8s.render.ResourceNames;
-import io.slotkeeper.k8s.roll.Roll.Blocked;
-import io.slotkeeper.k8s.roll.Roll.Reason;
-import io.slotkeeper.k8s.roll.Roll.ReplacePod;
+import io.slotkeeper.k8s.roll.RollPlan.Blocked;
+import io.slotkeeper.k8s.roll.RollPlan.Reason;
+import io.slotkeeper.k8s.roll.RollPlan.ReplacePod;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -33,15 +33,15 @@ import java.util.stream.IntStream;
  *     to lose
  */
 record CoordinatorRestarts(List<Pod> pods, int count, boolean formed) {
-    private boolean runs(Pod pod) {
-        return formed ? !PodTrouble.cannotStart(pod) : LivePods.isReady(pod);
+    private boolean isRunning(Pod pod) {
+        return formed ? !PodDiagnosis.cannotStart(pod) : LivePods.isReady(pod);
     }
 
     /** Returns the template hash of each running pod, keyed by ordinal. */
-    SortedMap<Integer, String> running() {
-        SortedMap<Integer, String> running = new TreeMap<>();
-        pods.stream().filter(this::runs).forEach(pod -> running.put(ordinal(pod), rendered(pod)));
-        return running;
+    SortedMap<Integer, String> runningTemplateHashes() {
+        SortedMap<Integer, String> runningTemplateHashes = new TreeMap<>();
+        pods.stream().filter(this::isRunning).forEach(pod -> runningTemplateHashes.put(ordinal(pod), templateHash(pod)));
+        return runningTemplateHashes;
     }
 
     /**
@@ -49,7 +49,7 @@ record CoordinatorRestarts(List<Pod> pods, int count, boolean formed) {
      * with the highest ordinal does not count, because the StatefulSet waits for that one by itself.
      */
     boolean mustWait() {
-        return formed && away().stream().anyMatch(ordinal -> ordinal < count - 1);
+        return formed && unavailable().stream().anyMatch(ordinal -> ordinal < count - 1);
     }
 
     /**
@@ -57,7 +57,7 @@ record CoordinatorRestarts(List<Pod> pods, int count, boolean formed) {
      * at startup, so a new size must restart them until the cluster is formed. After that, the annotation keeps its
      * value.
      */
-    Optional<String> firstSize(RedisClusterSpec spec, List<StatefulSet> sets) {
+    Optional<String> initialSize(RedisClusterSpec spec, List<StatefulSet> sets) {
         if (!formed) {
             return Optional.of(spec.shards() + "x" + spec.podsPerShard());
         }
@@ -72,10 +72,10 @@ record CoordinatorRestarts(List<Pod> pods, int count, boolean formed) {
     }
 
     /** Returns the ordinals of the pods that are missing, terminating or not ready. */
-    private List<Integer> away() {
+    private List<Integer> unavailable() {
         return IntStream.range(0, count)
                 .filter(ordinal -> pods.stream()
-                        .noneMatch(pod -> ordinal(pod) == ordinal && LivePods.isReady(pod) && !isEnding(pod)))
+                        .noneMatch(pod -> ordinal(pod) == ordinal && LivePods.isReady(pod) && !isTerminating(pod)))
                 .boxed()
                 .toList();
     }
@@ -84,15 +84,15 @@ record CoordinatorRestarts(List<Pod> pods, int count, boolean formed) {
      * Returns whether this is the only unavailable pod and it suspends the update. The other pods would wait for it
      * forever, and they have a quorum without it.
      */
-    private boolean aloneHoldsUp(Pod pod) {
-        return mustWait() && away().equals(List.of(ordinal(pod)));
+    private boolean isSoleBlocker(Pod pod) {
+        return mustWait() && unavailable().equals(List.of(ordinal(pod)));
     }
 
     /** Returns the pods to delete so that they are recreated from the template of the given live StatefulSet. */
-    List<ReplacePod> replaced(StatefulSet set) {
+    List<ReplacePod> podsToDelete(StatefulSet set) {
         return pods.stream()
-                .filter(pod -> isOutdated(pod, set) && !isEnding(pod) && ordinal(pod) >= partition(set))
-                .filter(pod -> !runs(pod) || aloneHoldsUp(pod))
+                .filter(pod -> isOutdated(pod, set) && !isTerminating(pod) && ordinal(pod) >= partition(set))
+                .filter(pod -> !isRunning(pod) || isSoleBlocker(pod))
                 .map(pod -> new ReplacePod(
                         pod.getMetadata().getName(), pod.getMetadata().getUid()))
                 .toList();
@@ -100,22 +100,22 @@ record CoordinatorRestarts(List<Pod> pods, int count, boolean formed) {
 
     /** Returns the reason why outdated pods are not being replaced, if there is one. */
     Optional<Blocked> blocked(StatefulSet set) {
-        return outsideWindow(set).or(() -> behindOneThatIsAway(set));
+        return blockedByMaintenanceWindow(set).or(() -> blockedByUnavailablePod(set));
     }
 
-    private Optional<Blocked> behindOneThatIsAway(StatefulSet set) {
-        return away().stream()
-                .filter(away -> formed && pods.stream().anyMatch(pod -> ordinal(pod) > away && isOutdated(pod, set)))
+    private Optional<Blocked> blockedByUnavailablePod(StatefulSet set) {
+        return unavailable().stream()
+                .filter(unavailable -> formed && pods.stream().anyMatch(pod -> ordinal(pod) > unavailable && isOutdated(pod, set)))
                 .findFirst()
                 .map(
-                        away -> new Blocked(
+                        unavailable -> new Blocked(
                                 Reason.CoordinatorAway,
-                                set.getMetadata().getName() + "-" + away
+                                set.getMetadata().getName() + "-" + unavailable
                                         + " is not ready, and no other coordinator is restarted"
                                                 + " until it is ready: check it with kubectl describe pod"));
     }
 
-    private Optional<Blocked> outsideWindow(StatefulSet set) {
+    private Optional<Blocked> blockedByMaintenanceWindow(StatefulSet set) {
         return pods.stream()
                 .filter(pod -> isOutdated(pod, set) && ordinal(pod) < partition(set))
                 .findFirst()
@@ -126,7 +126,7 @@ record CoordinatorRestarts(List<Pod> pods, int count, boolean formed) {
     }
 
     private static boolean isOutdated(Pod pod, StatefulSet set) {
-        return !rendered(pod)
+        return !templateHash(pod)
                 .equals(set.getSpec()
                         .getTemplate()
                         .getMetadata()
@@ -134,7 +134,7 @@ record CoordinatorRestarts(List<Pod> pods, int count, boolean formed) {
                         .get(ResourceNames.RENDERED));
     }
 
-    private static boolean isEnding(Pod pod) {
+    private static boolean isTerminating(Pod pod) {
         return pod.getMetadata().getDeletionTimestamp() != null;
     }
 
@@ -144,7 +144,7 @@ record CoordinatorRestarts(List<Pod> pods, int count, boolean formed) {
                 .orElse(0);
     }
 
-    private static String rendered(Pod pod) {
+    private static String templateHash(Pod pod) {
         return Objects.requireNonNullElse(pod.getMetadata().getAnnotations().get(ResourceNames.RENDERED), "");
     }
 

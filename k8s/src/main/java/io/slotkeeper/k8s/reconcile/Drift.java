@@ -23,38 +23,38 @@ final class Drift {
 
     private Drift() {}
 
-    static boolean differs(HasMetadata wanted, HasMetadata live) {
-        return !contains(JSON.valueToTree(live), JSON.valueToTree(wanted));
+    static boolean differs(HasMetadata desired, HasMetadata live) {
+        return !contains(JSON.valueToTree(live), JSON.valueToTree(desired));
     }
 
-    private static boolean contains(JsonNode live, JsonNode wanted) {
-        if (wanted.isObject()) {
+    private static boolean contains(JsonNode live, JsonNode desired) {
+        if (desired.isObject()) {
             return live.isObject()
-                    && wanted.properties().stream()
+                    && desired.properties().stream()
                             .allMatch(field -> hasField(live.path(field.getKey()), field.getKey(), field.getValue()));
         }
-        if (wanted.isArray() && !wanted.isEmpty() && wanted.get(0).has("name")) {
-            return StreamSupport.stream(wanted.spliterator(), false)
+        if (desired.isArray() && !desired.isEmpty() && desired.get(0).has("name")) {
+            return StreamSupport.stream(desired.spliterator(), false)
                     .allMatch(item ->
-                            StreamSupport.stream(live.spliterator(), false).anyMatch(there -> contains(there, item)));
+                            StreamSupport.stream(live.spliterator(), false).anyMatch(liveItem -> contains(liveItem, item)));
         }
-        if (wanted.isArray()) {
-            return live.size() == wanted.size()
-                    && IntStream.range(0, wanted.size()).allMatch(i -> contains(live.get(i), wanted.get(i)));
+        if (desired.isArray()) {
+            return live.size() == desired.size()
+                    && IntStream.range(0, desired.size()).allMatch(i -> contains(live.get(i), desired.get(i)));
         }
-        return wanted.isNull() || wanted.asText().equals(live.asText());
+        return desired.isNull() || desired.asText().equals(live.asText());
     }
 
     /**
      * Returns whether a live field matches. The API server omits empty fields, so a missing field matches an empty one.
      */
-    private static boolean hasField(JsonNode live, String name, JsonNode wanted) {
-        return (isEmpty(wanted) && isEmpty(live))
-                || (QUANTITIES.contains(name) ? hasQuantities(live, wanted) : contains(live, wanted));
+    private static boolean hasField(JsonNode live, String name, JsonNode desired) {
+        return (isEmpty(desired) && isEmpty(live))
+                || (QUANTITIES.contains(name) ? hasQuantities(live, desired) : contains(live, desired));
     }
 
-    private static boolean hasQuantities(JsonNode live, JsonNode wanted) {
-        return wanted.properties().stream()
+    private static boolean hasQuantities(JsonNode live, JsonNode desired) {
+        return desired.properties().stream()
                 .allMatch(each -> live.has(each.getKey())
                         && quantity(live.path(each.getKey())).compareTo(quantity(each.getValue())) == 0);
     }

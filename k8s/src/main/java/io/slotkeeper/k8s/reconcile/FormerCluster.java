@@ -19,23 +19,23 @@ record FormerCluster(RedisCluster cluster, LiveResources live, Applier applier) 
      * Returns whether the new cluster has to wait for remaining resources. Pods do not count, because a pod on a lost
      * Kubernetes node may never be removed.
      */
-    boolean isThere() {
-        boolean any = live.types().stream()
+    boolean hasRemainingResources() {
+        boolean anyRemaining = live.types().stream()
                 .filter(type -> type != Pod.class)
                 .flatMap(type -> live.all(type).map(HasMetadata.class::cast))
                 .anyMatch(resource -> hasOtherOwner(
                         resource,
                         cluster.getKind(),
                         Set.of(cluster.getMetadata().getUid())));
-        boolean begun = live.all(StatefulSet.class).findAny().isPresent();
-        return any || (!begun && applier.hasClaimsThatGo(ResourceNames.of(cluster)));
+        boolean hasStatefulSets = live.all(StatefulSet.class).findAny().isPresent();
+        return anyRemaining || (!hasStatefulSets && applier.hasClaimsPendingDeletion(ResourceNames.of(cluster)));
     }
 
     /**
      * Filters out pods whose StatefulSet no longer exists. Such coordinator pods still serve the old slot map while
      * they terminate.
      */
-    Stream<Pod> without(Stream<Pod> pods) {
+    Stream<Pod> excludeOldPods(Stream<Pod> pods) {
         Set<String> sets = live.all(StatefulSet.class)
                 .map(set -> set.getMetadata().getUid())
                 .collect(Collectors.toSet());

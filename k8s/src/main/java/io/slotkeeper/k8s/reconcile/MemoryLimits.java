@@ -31,23 +31,23 @@ record MemoryLimits(RedisSpec spec, List<StatefulSet> sets, List<Pod> pods) {
      * An increase up to this fraction of the old memory limit is applied immediately, because a full shard needs free
      * memory before its pods can be replaced.
      */
-    private static final double SHARE_OF_DATA = 0.95;
+    private static final double SAFE_FRACTION_OF_LIMIT = 0.95;
 
     /**
      * Returns whether the change of a directive must wait until the pods are replaced. A null argument means that the
      * directive is not set.
      */
-    boolean holdBack(String directive, String before, String after) {
+    boolean mustDefer(String directive, String before, String after) {
         return directive.equals(MAXMEMORY)
                 && bytes(after) > bytes(before)
-                && bytes(after) > SHARE_OF_DATA * lowestToBeRaised();
+                && bytes(after) > SAFE_FRACTION_OF_LIMIT * lowestLimitToBeRaised();
     }
 
     /**
      * Returns whether new pods would get a lower memory limit than the current ones while a change of this directive is
      * still pending.
      */
-    boolean endangerNewPods(String directive) {
+    boolean endangersNewPods(String directive) {
         return directive.equals(MAXMEMORY)
                 && pods.stream()
                         .flatMap(pod -> pod.getSpec().getContainers().stream())
@@ -59,7 +59,7 @@ record MemoryLimits(RedisSpec spec, List<StatefulSet> sets, List<Pod> pods) {
      * Returns the lowest current memory limit that the spec raises. Pods that are up to date do not count: if a
      * LimitRange or a webhook set their limit, their replacements would get the same one.
      */
-    private double lowestToBeRaised() {
+    private double lowestLimitToBeRaised() {
         List<PodTemplateSpec> templates =
                 sets.stream().map(set -> set.getSpec().getTemplate()).toList();
         List<String> current = templates.stream()
@@ -87,7 +87,7 @@ record MemoryLimits(RedisSpec spec, List<StatefulSet> sets, List<Pod> pods) {
      * with it is false.
      */
     private static double bytes(String argument) {
-        Matcher size = SIZE.matcher(RuntimeDirectives.value(MAXMEMORY, Optional.ofNullable(argument))
+        Matcher size = SIZE.matcher(RuntimeDirectives.configSetValue(MAXMEMORY, Optional.ofNullable(argument))
                 .orElse("")
                 .toLowerCase(Locale.ROOT));
         if (!size.matches()) {

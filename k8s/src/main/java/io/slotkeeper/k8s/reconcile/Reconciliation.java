@@ -14,18 +14,18 @@ import io.slotkeeper.k8s.api.RedisClusterStatus;
 import io.slotkeeper.k8s.coordinators.CoordinatorApi;
 import io.slotkeeper.k8s.coordinators.CoordinatorsException;
 import io.slotkeeper.k8s.coordinators.CoordinatorsView;
-import io.slotkeeper.k8s.redis.Logins;
+import io.slotkeeper.k8s.redis.PasswordProbe;
 import io.slotkeeper.k8s.render.ApiTokens;
 import io.slotkeeper.k8s.render.Directives;
 import io.slotkeeper.k8s.render.Images;
 import io.slotkeeper.k8s.render.Rendering;
-import io.slotkeeper.k8s.render.Request;
+import io.slotkeeper.k8s.render.RenderRequest;
 import io.slotkeeper.k8s.render.ResourceNames;
-import io.slotkeeper.k8s.roll.Roll;
+import io.slotkeeper.k8s.roll.RollPlan;
 import io.slotkeeper.k8s.roll.RollPlanner;
 import io.slotkeeper.k8s.roll.ShardPods;
-import io.slotkeeper.k8s.roll.Windows;
-import io.slotkeeper.k8s.scale.Scale;
+import io.slotkeeper.k8s.roll.MaintenanceWindows;
+import io.slotkeeper.k8s.scale.ScalePlan;
 import io.slotkeeper.k8s.scale.ScalePlanner;
 import java.security.SecureRandom;
 import java.time.Instant;
@@ -46,7 +46,7 @@ import org.slf4j.LoggerFactory;
  *   <li>Query the coordinators and label the pods that have joined. If the cluster is paused, go to the last step.
  *   <li>Read the Secrets, and apply changed Redis settings that need no restart.
  *   <li>Apply the resources that are missing or differ, and delete those that are no longer needed.
- *   <li>Annotate new pods with their zone, and undo the drains that agent restarts have left ({@link PodUpkeep}).
+ *   <li>Annotate new pods with their zone, and undo the drains that agent restarts have left ({@link PodMaintenance}).
  *   <li>Take one scaling step towards the size in the spec ({@link ScalePlanner}).
  *   <li>If scaling needs nothing from the coordinators, replace a limited number of outdated pods
  *       ({@link RollPlanner}).
@@ -64,18 +64,18 @@ final class Reconciliation {
     private final ResourceNames names;
     private final LiveResources live;
     private final Applier applier;
-    private final Logins logins;
+    private final PasswordProbe passwordProbe;
     private final FormerCluster former;
     private final RedisVolumes volumes;
     private final StatusReport report;
 
-    Reconciliation(RedisCluster cluster, LiveResources live, Applier applier, Logins logins, Instant now) {
+    Reconciliation(RedisCluster cluster, LiveResources live, Applier applier, PasswordProbe passwordProbe, Instant now) {
         this.cluster = cluster;
         this.spec = cluster.getSpec();
         this.names = ResourceNames.of(cluster);
         this.live = live;
         this.applier = applier;
-        this.logins = logins;
+        this.passwordProbe = passwordProbe;
         this.former = new FormerCluster(cluster, live, applier);
         this.volumes = new RedisVolumes(applier);
         this.report = new StatusReport(cluster, now);
@@ -92,7 +92,7 @@ final class Reconciliation {
             Optional<String> problem = SpecChecks.problem(cluster);
             if (problem.isPresent()) {
                 report.refused("InvalidSpec", problem.get());
-            } else if (former.isThere()) {
+            } else if (former.hasRemainingResources()) {
                 report.refused(
                         "FormerClusterRemains",
                         "the resources of a deleted RedisCluster with the same name"
@@ -101,40 +101,40 @@ final class Reconciliation {
                 Optional<Secret> tokens = applier.secret(names.namespace(), names.api());
                 Optional<CoordinatorApi> coordinators =
                         factory.of(pods(ResourceNames.COORDINATOR), tokens.flatMap(ApiTokens::admin));
-                view = ask(coordinators);
+                view = fetchView(coordinators);
                 // Label the pods even if the cluster is paused. Otherwise Kubernetes nodes could not be drained.
-                view.ifPresent(new PodUpkeep(applier, redisPods())::labelJoined);
+                view.ifPresent(new PodMaintenance(applier, redisPods())::labelJoined);
                 if (spec.paused()) {
                     report.paused();
-                } else if (hasTokens(tokens)) {
-                    work(images, coordinators, view);
+                } else if (ensureTokens(tokens)) {
+                    reconcile(images, coordinators, view);
                 }
             }
         } catch (KubernetesClientException e) {
-            report.refused(Refusal.reason(e), e.getMessage());
+            report.refused(ApiServerErrors.reason(e), e.getMessage());
             LOG.warn("{}/{}: a request to the API server failed: {}", names.namespace(), names.cluster(), e.getMessage());
         }
-        report.seen(view, live.all(StatefulSet.class).toList(), pods().toList(), applier::whyNoPodIsMade);
+        report.observed(view, live.all(StatefulSet.class).toList(), pods().toList(), applier::podCreationFailure);
         if (spec.backup() != null) {
-            report.backups(new Backups(
+            report.backups(new BackupStatus(
                     live.all(CronJob.class).findFirst(), live.all(Job.class).toList(), pods(ResourceNames.BACKUP)));
         }
         RedisClusterStatus status = report.toStatus();
         if (!status.equals(cluster.getStatus())) {
-            applier.status(cluster, status);
-            News.of(report.before().conditions(), status.conditions())
-                    .forEach(news -> applier.record(cluster, news, report.now()));
+            applier.writeStatus(cluster, status);
+            ClusterEvent.of(report.before().conditions(), status.conditions())
+                    .forEach(event -> applier.recordEvent(cluster, event, report.now()));
         }
-        return report.isUnderWay();
+        return report.isInProgress();
     }
 
     /**
      * Creates the API token Secret if it is missing. Returns false and reports the problem if the existing Secret is
      * unusable.
      */
-    private boolean hasTokens(Optional<Secret> tokens) {
+    private boolean ensureTokens(Optional<Secret> tokens) {
         if (tokens.isEmpty()) {
-            applier.create(ApiTokens.make(cluster, new SecureRandom()));
+            applier.create(ApiTokens.create(cluster, new SecureRandom()));
             return true;
         }
         Optional<String> problem = ApiTokens.problem(tokens.get());
@@ -142,7 +142,7 @@ final class Reconciliation {
         return problem.isEmpty();
     }
 
-    private Optional<CoordinatorsView> ask(Optional<CoordinatorApi> coordinators) {
+    private Optional<CoordinatorsView> fetchView(Optional<CoordinatorApi> coordinators) {
         try {
             return coordinators.map(CoordinatorApi::view);
         } catch (CoordinatorsException e) {
@@ -151,49 +151,49 @@ final class Reconciliation {
         }
     }
 
-    private void work(Images images, Optional<CoordinatorApi> coordinators, Optional<CoordinatorsView> view) {
-        Optional<String> authority = Optional.ofNullable(spec.tls())
-                .flatMap(tls -> usable(tls.secretName(), TlsSecret::problem))
-                .map(TlsSecret::authority);
+    private void reconcile(Images images, Optional<CoordinatorApi> coordinators, Optional<CoordinatorsView> view) {
+        Optional<String> caCertificates = Optional.ofNullable(spec.tls())
+                .flatMap(tls -> readValidSecret(tls.secretName(), TlsSecret::problem))
+                .map(TlsSecret::caCertificates);
         Optional<PasswordSecret> password = Optional.ofNullable(spec.auth())
-                .flatMap(auth -> usable(auth.secretName(), PasswordSecret::problem))
+                .flatMap(auth -> readValidSecret(auth.secretName(), PasswordSecret::problem))
                 .map(PasswordSecret::new);
-        if ((spec.tls() != null && authority.isEmpty()) || (spec.auth() != null && password.isEmpty())) {
+        if ((spec.tls() != null && caCertificates.isEmpty()) || (spec.auth() != null && password.isEmpty())) {
             return;
         }
         // Read from the API server: the desired sizes depend on this list, and the caches may be empty right after the
         // operator has started.
         List<StatefulSet> all = applier.statefulSets(names);
-        List<StatefulSet> sets = all.stream().filter(Shape::isRedis).toList();
+        List<StatefulSet> sets = all.stream().filter(StatefulSetSizes::isRedis).toList();
         boolean formed = isFormed(view);
-        Settings settings = new Settings(
+        RedisConfigUpdater settings = new RedisConfigUpdater(
                 spec,
                 formed,
                 coordinators.filter(api -> view.isPresent()),
                 applier.configMap(names.namespace(), names.nodes()),
                 sets);
-        Directives directives = settings.declare(new MemoryLimits(spec.redis(), sets, redisPods()));
+        Directives directives = settings.apply(new MemoryLimits(spec.redis(), sets, redisPods()));
         CoordinatorRestarts restarts = new CoordinatorRestarts(
                 pods(ResourceNames.COORDINATOR), spec.coordinators().count(), formed);
-        List<HasMetadata> wanted = Rendering.of(new Request(
+        List<HasMetadata> desired = Rendering.of(new RenderRequest(
                 cluster,
                 images,
-                Shape.of(spec, names, sets, view, formed),
+                StatefulSetSizes.of(spec, names, sets, view, formed),
                 directives,
                 password.map(PasswordSecret::digest).orElse(""),
-                windowOpen(),
-                restarts.running(),
+                isMaintenanceWindowOpen(),
+                restarts.runningTemplateHashes(),
                 restarts.mustWait(),
-                restarts.firstSize(spec, all),
+                restarts.initialSize(spec, all),
                 claimSize(sets)));
-        List<HasMetadata> usual = wanted.stream()
+        List<HasMetadata> builtIn = desired.stream()
                 .filter(resource -> !(resource instanceof GenericKubernetesResource))
                 .toList();
-        Optional<HasMetadata> taken = usual.stream()
-                .filter(resource -> applier.isTaken(resource, live))
+        Optional<HasMetadata> taken = builtIn.stream()
+                .filter(resource -> applier.isNameTaken(resource, live))
                 .findFirst();
         if (taken.isPresent()) {
-            refuseName(taken.get());
+            reportNameTaken(taken.get());
             return;
         }
         // Use the StatefulSet from before this apply: a pod that is deleted just as the template changes might be
@@ -201,25 +201,25 @@ final class Reconciliation {
         Optional<StatefulSet> coordinatorSet = live.all(StatefulSet.class)
                 .filter(set -> set.getMetadata().getName().equals(names.coordinators()))
                 .findFirst();
-        usual.forEach(resource -> applier.apply(resource, live));
-        volumes.deleteOfRemovedPods(sets, usual);
-        coordinatorSet.ifPresent(set -> restart(restarts, set));
-        surplus(wanted).forEach(applier::delete);
-        PodUpkeep upkeep = new PodUpkeep(applier, redisPods());
-        upkeep.tellZones(spec.placement().zoneLabel());
-        view.ifPresent(known -> upkeep.undoDrainsOfRestartedAgents(coordinators.orElseThrow(), known));
+        builtIn.forEach(resource -> applier.apply(resource, live));
+        volumes.deleteClaimsOfRemovedPods(sets, builtIn);
+        coordinatorSet.ifPresent(set -> restartCoordinators(restarts, set));
+        obsoleteResources(desired).forEach(applier::delete);
+        PodMaintenance maintenance = new PodMaintenance(applier, redisPods());
+        maintenance.annotateZones(spec.placement().zoneLabel());
+        view.ifPresent(snapshot -> maintenance.undoDrainsOfRestartedAgents(coordinators.orElseThrow(), snapshot));
 
-        Scale scale = view.map(known -> scale(coordinators.orElseThrow(), known, sets))
-                .orElse(Scale.NONE);
+        ScalePlan scale = view.map(snapshot -> scale(coordinators.orElseThrow(), snapshot, sets))
+                .orElse(ScalePlan.NONE);
         report.scaling(scale);
-        List<ShardPods> shards = LivePods.of(wanted, sets, redisPods(), formed);
+        List<ShardPods> shards = LivePods.of(desired, sets, redisPods(), formed);
         if ((scale.allowsRoll() && !settings.blocksRoll())
-                || !RollPlanner.stuck(shards, report.before().update()).isEmpty()) {
-            Roll roll = new RollPlanner(spec.update(), windowOpen(), view, formed, report.now())
+                || !RollPlanner.stuckPods(shards, report.before().update()).isEmpty()) {
+            RollPlan roll = new RollPlanner(spec.update(), isMaintenanceWindowOpen(), view, formed, report.now())
                     .plan(shards, report.before().update());
-            Optional<Roll.Blocked> locked = password.map(secret -> new PasswordChange(secret, authority, logins))
-                    .flatMap(change -> change.problem(LivePods.beside(roll.actions(), view, redisPods())));
-            new RollingUpdate(cluster, applier, coordinators, report).carryOut(roll, locked);
+            Optional<RollPlan.Blocked> passwordProblem = password.map(secret -> new PasswordRotationCheck(secret, caCertificates, passwordProbe))
+                    .flatMap(change -> change.problem(LivePods.otherPodsInShards(roll.actions(), view, redisPods())));
+            new RollingUpdate(cluster, applier, coordinators, report).execute(roll, passwordProblem);
         }
         reportSettings(settings);
         if (view.filter(CoordinatorsView::ready).isPresent()) {
@@ -228,12 +228,12 @@ final class Reconciliation {
         // These steps come last so that their failure affects nothing else. The storage class may not support
         // expansion, and the ServiceMonitor type does not exist without the Prometheus operator.
         if (spec.storage() != null && !claimSize(sets).equals(spec.storage().size())) {
-            applier.growVolumes(names, spec.storage().size());
+            applier.expandVolumes(names, spec.storage().size());
         }
-        wanted.stream()
+        desired.stream()
                 .filter(GenericKubernetesResource.class::isInstance)
                 .filter(monitor -> !applier.applyServiceMonitor((GenericKubernetesResource) monitor))
-                .forEach(this::refuseName);
+                .forEach(this::reportNameTaken);
         if (!spec.monitoring().serviceMonitor()) {
             applier.deleteServiceMonitor(cluster);
         }
@@ -242,22 +242,22 @@ final class Reconciliation {
     /** Returns whether the cluster has ever had a slot map. */
     private boolean isFormed(Optional<CoordinatorsView> view) {
         return !report.before().shards().isEmpty()
-                || view.filter(known -> !known.shards().isEmpty()).isPresent();
+                || view.filter(snapshot -> !snapshot.shards().isEmpty()).isPresent();
     }
 
     /**
      * Writes the user names to the status immediately. The regular status write comes only at the end of the
      * reconciliation, and is skipped if the status is unchanged.
      */
-    private void note(List<String> users) {
+    private void persistUsers(List<String> users) {
         cluster.setStatus(report.before().withUsers(users));
-        applier.status(cluster, cluster.getStatus());
+        applier.writeStatus(cluster, cluster.getStatus());
     }
 
-    private void reportSettings(Settings settings) {
-        settings.changes().forEach(change -> tell("SettingChanged", "on all nodes, " + change));
+    private void reportSettings(RedisConfigUpdater settings) {
+        settings.changes().forEach(change -> publishEvent("SettingChanged", "on all nodes, " + change));
         if (settings.waitsForMemory()) {
-            report.waitsForRoll(
+            report.appendToRollMessage(
                     "maxmemory will be raised when all pods have the higher memory limit;"
                             + " only values up to 95 % of the old limit are applied immediately");
         }
@@ -267,35 +267,35 @@ final class Reconciliation {
     }
 
     private void declareUsers(CoordinatorApi coordinators) {
-        Users users = new Users(
+        AclUserUpdater users = new AclUserUpdater(
                 name -> applier.secret(names.namespace(), name),
                 coordinators,
                 report.before().users());
-        report.users(users.declare(spec.users(), this::note));
+        report.users(users.apply(spec.users(), this::persistUsers));
         if (!users.problems().isEmpty()) {
             report.updateBlocked("UsersNotDeclared", String.join("; ", users.problems()));
         }
     }
 
-    private void restart(CoordinatorRestarts restarts, StatefulSet set) {
-        restarts.blocked(set).ifPresent(why -> report.updateBlocked(why.reason().name(), why.text()));
-        restarts.replaced(set).stream()
-                .filter(pod -> applier.replace(pod, names.namespace()))
-                .forEach(pod -> tell(
+    private void restartCoordinators(CoordinatorRestarts restarts, StatefulSet set) {
+        restarts.blocked(set).ifPresent(blocked -> report.updateBlocked(blocked.reason().name(), blocked.text()));
+        restarts.podsToDelete(set).stream()
+                .filter(pod -> applier.deletePod(pod, names.namespace()))
+                .forEach(pod -> publishEvent(
                         "PodReplaced", "pod " + pod.pod() + " is outdated and not serving, and was deleted to be recreated from the new template"));
     }
 
     /**
      * Reads a Secret that the spec names. Returns empty and reports the problem if the Secret is missing or unusable.
      */
-    private Optional<Secret> usable(String name, BiFunction<String, Optional<Secret>, Optional<String>> problemOf) {
+    private Optional<Secret> readValidSecret(String name, BiFunction<String, Optional<Secret>, Optional<String>> problemOf) {
         Optional<Secret> secret = applier.secret(names.namespace(), name);
         Optional<String> problem = problemOf.apply(name, secret);
         problem.ifPresent(text -> report.refused("SecretMissing", text));
         return problem.isPresent() ? Optional.empty() : secret;
     }
 
-    private void refuseName(HasMetadata taken) {
+    private void reportNameTaken(HasMetadata taken) {
         report.refused(
                 "NameTaken",
                 "the " + taken.getKind() + " " + taken.getMetadata().getName() + " already exists and does not belong to this cluster, so it was not"
@@ -318,42 +318,42 @@ final class Reconciliation {
                 .orElseGet(() -> spec.storage() == null ? "" : spec.storage().size());
     }
 
-    private Scale scale(CoordinatorApi coordinators, CoordinatorsView known, List<StatefulSet> sets) {
-        Scale scale = new ScalePlanner(spec.shards(), spec.podsPerShard(), known, report.now())
+    private ScalePlan scale(CoordinatorApi coordinators, CoordinatorsView snapshot, List<StatefulSet> sets) {
+        ScalePlan scale = new ScalePlanner(spec.shards(), spec.podsPerShard(), snapshot, report.now())
                 .plan(LivePods.sets(sets, redisPods()));
         if (scale.step().isEmpty()) {
             return scale;
         }
         if (!report.before().update().isEmpty()) {
-            return Scale.waiting("scaling waits until the replaced pods are back in sync");
+            return ScalePlan.waiting("scaling waits until the replaced pods are back in sync");
         }
         try {
-            if (scale.step().get() instanceof Scale.Begin begin) {
-                coordinators.begin(begin.kind(), begin.shard(), begin.nodes(), spec.migration());
-            } else if (scale.step().get() instanceof Scale.HandOver over) {
-                coordinators.switchover(over.shard(), over.to());
+            if (scale.step().get() instanceof ScalePlan.StartOperation begin) {
+                coordinators.startOperation(begin.kind(), begin.shard(), begin.nodes(), spec.migration());
+            } else if (scale.step().get() instanceof ScalePlan.Switchover switchover) {
+                coordinators.switchover(switchover.shard(), switchover.to());
             }
-            tell("Scaling", scale.text());
+            publishEvent("Scaling", scale.text());
             return scale;
         } catch (CoordinatorsException e) {
-            return Scale.blocked(e.code(), "the request to the coordinators failed (" + scale.text() + "): " + e.getMessage());
+            return ScalePlan.blocked(e.code(), "the request to the coordinators failed (" + scale.text() + "): " + e.getMessage());
         }
     }
 
-    private boolean windowOpen() {
-        return Windows.open(spec.maintenanceWindows(), report.now());
+    private boolean isMaintenanceWindowOpen() {
+        return MaintenanceWindows.isAnyOpen(spec.maintenanceWindows(), report.now());
     }
 
-    private void tell(String reason, String text) {
-        applier.record(cluster, new News(false, reason, text), report.now());
+    private void publishEvent(String reason, String text) {
+        applier.recordEvent(cluster, new ClusterEvent(false, reason, text), report.now());
     }
 
     /**
      * Returns the resources of this cluster that the spec no longer needs, such as unused StatefulSets and
      * PodDisruptionBudgets, disabled NetworkPolicies or the dashboard.
      */
-    private List<HasMetadata> surplus(List<HasMetadata> wanted) {
-        Set<String> keep = wanted.stream().map(Reconciliation::key).collect(Collectors.toSet());
+    private List<HasMetadata> obsoleteResources(List<HasMetadata> desired) {
+        Set<String> keep = desired.stream().map(Reconciliation::key).collect(Collectors.toSet());
         return live.types().stream()
                 .filter(type -> type != Pod.class)
                 .flatMap(type -> live.all(type).map(HasMetadata.class::cast))
@@ -376,7 +376,7 @@ final class Reconciliation {
     }
 
     private Stream<Pod> pods() {
-        return former.without(live.all(Pod.class));
+        return former.excludeOldPods(live.all(Pod.class));
     }
 
     private static boolean isComponent(Pod pod, String component) {

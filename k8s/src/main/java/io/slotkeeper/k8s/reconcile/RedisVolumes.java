@@ -35,7 +35,7 @@ final class RedisVolumes {
      * @param before the Redis StatefulSets before the apply
      * @param applied the resources that the operator has applied
      */
-    void deleteOfRemovedPods(List<StatefulSet> before, List<HasMetadata> applied) {
+    void deleteClaimsOfRemovedPods(List<StatefulSet> before, List<HasMetadata> applied) {
         for (StatefulSet set : before) {
             applied.stream()
                     .filter(StatefulSet.class::isInstance)

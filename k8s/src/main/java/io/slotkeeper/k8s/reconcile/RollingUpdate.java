@@ -4,7 +4,7 @@ import io.slotkeeper.k8s.api.RedisCluster;
 import io.slotkeeper.k8s.api.RedisClusterStatus.UpdateStep;
 import io.slotkeeper.k8s.coordinators.CoordinatorApi;
 import io.slotkeeper.k8s.coordinators.CoordinatorsException;
-import io.slotkeeper.k8s.roll.Roll;
+import io.slotkeeper.k8s.roll.RollPlan;
 import io.slotkeeper.k8s.roll.RollPlanner;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -17,21 +17,21 @@ import java.util.Optional;
 record RollingUpdate(
         RedisCluster cluster, Applier applier, Optional<CoordinatorApi> coordinators, StatusReport report) {
     /** Executes the planned actions. If a blocker is present, reports it and executes nothing. */
-    void carryOut(Roll roll, Optional<Roll.Blocked> objection) {
+    void execute(RollPlan roll, Optional<RollPlan.Blocked> blocker) {
         List<UpdateStep> steps = new ArrayList<>(roll.steps());
         report.rolling(roll);
-        objection.ifPresent(why -> report.updateBlocked(why.reason().name(), why.text()));
-        for (Roll.Action action : objection.isPresent() ? List.<Roll.Action>of() : roll.actions()) {
-            if (action instanceof Roll.ReplacePod pod
-                    && applier.replace(pod, cluster.getMetadata().getNamespace())) {
-                tell("PodReplaced", "pod " + pod.pod() + " is outdated and was deleted to be recreated from the new template");
+        blocker.ifPresent(blocked -> report.updateBlocked(blocked.reason().name(), blocked.text()));
+        for (RollPlan.Action action : blocker.isPresent() ? List.<RollPlan.Action>of() : roll.actions()) {
+            if (action instanceof RollPlan.ReplacePod pod
+                    && applier.deletePod(pod, cluster.getMetadata().getNamespace())) {
+                recordEvent("PodReplaced", "pod " + pod.pod() + " is outdated and was deleted to be recreated from the new template");
                 steps.removeIf(step -> step.pod().equals(pod.pod()));
                 steps.add(new UpdateStep(
                         pod.pod(),
                         pod.uid(),
                         report.now().truncatedTo(ChronoUnit.SECONDS).toString()));
-            } else if (action instanceof Roll.SwitchOver over) {
-                switchOver(over.shard());
+            } else if (action instanceof RollPlan.SwitchOver switchover) {
+                switchOver(switchover.shard());
             }
         }
         report.steps(steps);
@@ -40,13 +40,13 @@ record RollingUpdate(
     private void switchOver(String shard) {
         try {
             coordinators.orElseThrow().switchover(shard);
-            tell("HandedOver", "shard " + shard + " was switched over to a replica, so that the pod of the old primary can be replaced");
+            recordEvent("HandedOver", "shard " + shard + " was switched over to a replica, so that the pod of the old primary can be replaced");
         } catch (CoordinatorsException e) {
             report.updateBlocked("SwitchoverRefused", "shard " + shard + " cannot be switched over yet: " + e.getMessage());
         }
     }
 
-    private void tell(String reason, String text) {
-        applier.record(cluster, new News(false, reason, text), report.now());
+    private void recordEvent(String reason, String text) {
+        applier.recordEvent(cluster, new ClusterEvent(false, reason, text), report.now());
     }
 }

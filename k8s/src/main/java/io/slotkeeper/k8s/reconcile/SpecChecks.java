@@ -2,7 +2,7 @@ package io.slotkeeper.k8s.reconcile;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.slotkeeper.k8s.api.BackupSpec;
-import io.slotkeeper.k8s.api.OwnDirectives;
+import io.slotkeeper.k8s.api.ReservedDirectives;
 import io.slotkeeper.k8s.api.RedisCluster;
 import io.slotkeeper.k8s.api.RedisSpec;
 import io.slotkeeper.k8s.api.S3Spec;
@@ -24,8 +24,8 @@ final class SpecChecks {
     /** Returns the first problem with its reason and remedy, or empty if the spec is valid. */
     static Optional<String> problem(RedisCluster cluster) {
         String name = cluster.getMetadata().getName();
-        if (!NAME.matcher(name).matches() || name.length() > ResourceNames.LONGEST) {
-            return Optional.of("the name " + name + " cannot be used in the names of Services and pods: use at most " + ResourceNames.LONGEST + " lower-case letters, digits and dashes, beginning with a letter");
+        if (!NAME.matcher(name).matches() || name.length() > ResourceNames.MAX_NAME_LENGTH) {
+            return Optional.of("the name " + name + " cannot be used in the names of Services and pods: use at most " + ResourceNames.MAX_NAME_LENGTH + " lower-case letters, digits and dashes, beginning with a letter");
         }
         Optional<String> backup =
                 Optional.ofNullable(cluster.getSpec().backup()).flatMap(SpecChecks::problem);
@@ -50,22 +50,22 @@ final class SpecChecks {
         if (s3 != null && s3.secretName() == null && s3.serviceAccountName() == null) {
             return Optional.of("backup.s3: " + S3Spec.NEEDS_CREDENTIALS);
         }
-        return Schedule.problem(backup.schedule()).map(text -> "backup.schedule: " + text);
+        return CronSchedule.problem(backup.schedule()).map(text -> "backup.schedule: " + text);
     }
 
-    /** Validates one directive. The schema already rejects most of the {@link OwnDirectives}. */
+    /** Validates one directive. The schema already rejects most of the {@link ReservedDirectives}. */
     private static Optional<String> problem(String directive, JsonNode value) {
         if (!DIRECTIVE.matcher(directive).matches()) {
             return Optional.of("'" + directive + "' is not a redis.conf directive: write the name in"
                     + " lower case, and put its arguments after the colon");
         }
-        if (OwnDirectives.contain(directive)) {
+        if (ReservedDirectives.contains(directive)) {
             return Optional.of("'" + directive + "' is set by Slotkeeper: remove it");
         }
         Optional<String> argument = RedisSpec.argument(value).filter(text -> !text.contains("\n"));
         return argument.isEmpty()
                 ? Optional.of("'" + directive + "' must be a single-line string, a number, yes or no")
-                : UnsafeValues.why(directive, argument.get())
-                        .map(why -> "'" + directive + "' must not be '" + argument.get() + "': " + why);
+                : UnsafeValues.reason(directive, argument.get())
+                        .map(reason -> "'" + directive + "' must not be '" + argument.get() + "': " + reason);
     }
 }

@@ -10,8 +10,8 @@ import io.slotkeeper.k8s.api.RedisClusterStatus.UpdateStep;
 import io.slotkeeper.k8s.coordinators.CoordinatorsView;
 import io.slotkeeper.k8s.reconcile.Conditions.ConditionType;
 import io.slotkeeper.k8s.render.ResourceNames;
-import io.slotkeeper.k8s.roll.Roll;
-import io.slotkeeper.k8s.scale.Scale;
+import io.slotkeeper.k8s.roll.RollPlan;
+import io.slotkeeper.k8s.scale.ScalePlan;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -30,10 +30,10 @@ final class StatusReport {
     private List<UpdateStep> steps;
     private List<String> users;
     private Optional<String> lastBackup = Optional.empty();
-    private Optional<String> stopped = Optional.empty();
+    private Optional<String> stopReason = Optional.empty();
     private Optional<String> unreachable = Optional.empty();
     private boolean rolling;
-    private Optional<Roll.Blocked> rollBlocked = Optional.empty();
+    private Optional<RollPlan.Blocked> rollBlocked = Optional.empty();
     private String rollingText = "";
     private boolean scaling;
     private String scalingText = "";
@@ -61,12 +61,12 @@ final class StatusReport {
 
     /** Reports that the reconciliation stopped early, and that the user must act. */
     void refused(String reason, String text) {
-        stopped = Optional.of(reason);
+        stopReason = Optional.of(reason);
         conditions.set(ConditionType.Degraded, true, reason, text);
     }
 
     void paused() {
-        stopped = Optional.of("Paused");
+        stopReason = Optional.of("Paused");
         conditions.set(ConditionType.Progressing, false, "Paused", "spec.paused is true: no changes are applied");
     }
 
@@ -74,8 +74,8 @@ final class StatusReport {
         unreachable = Optional.of(text);
     }
 
-    void scaling(Scale scale) {
-        scaling = scale.isUnderWay();
+    void scaling(ScalePlan scale) {
+        scaling = scale.isInProgress();
         scale.blocked()
                 .ifPresent(blocked ->
                         conditions.set(ConditionType.ScalingBlocked, true, blocked.reason(), blocked.text()));
@@ -87,12 +87,12 @@ final class StatusReport {
     }
 
     /** Appends a remark to the messages about the rolling update. */
-    void waitsForRoll(String text) {
+    void appendToRollMessage(String text) {
         rollingText += "; " + text;
         rollBlocked.ifPresent(blocked -> updateBlocked(blocked.reason().name(), blocked.text() + "; " + text));
     }
 
-    void rolling(Roll roll) {
+    void rolling(RollPlan roll) {
         rolling = roll.outdated() > 0 || !roll.steps().isEmpty();
         roll.blocked().ifPresent(blocked -> updateBlocked(blocked.reason().name(), blocked.text()));
         rollBlocked = roll.blocked();
@@ -107,34 +107,34 @@ final class StatusReport {
         users = declared;
     }
 
-    void backups(Backups backups) {
-        lastBackup = backups.lastWhole();
-        backups.trouble()
+    void backups(BackupStatus backups) {
+        lastBackup = backups.lastSuccessfulTime();
+        backups.problem()
                 .ifPresent(
-                        trouble -> conditions.set(ConditionType.BackupFailed, true, trouble.reason(), trouble.text()));
+                        problem -> conditions.set(ConditionType.BackupFailed, true, problem.reason(), problem.text()));
     }
 
     /** Sets the conditions that follow from the state at the end of the reconciliation. */
-    void seen(
+    void observed(
             Optional<CoordinatorsView> seen,
             List<StatefulSet> sets,
             List<Pod> pods,
-            Function<StatefulSet, Optional<String>> whyNoPodIsMade) {
+            Function<StatefulSet, Optional<String>> podCreationFailure) {
         view = seen;
         Optional<String> missing = sets.stream()
-                .flatMap(set -> PodTrouble.of(set, pods, whyNoPodIsMade).stream())
+                .flatMap(set -> PodDiagnosis.of(set, pods, podCreationFailure).stream())
                 .findFirst();
         String text = view.map(CoordinatorsView::text)
                 .orElseGet(() -> unreachable.orElse("no coordinator pod has an IP address yet"));
         boolean serves = view.filter(CoordinatorsView::ready).isPresent();
         conditions.set(ConditionType.Ready, serves, serves ? "AllShardsServe" : notReadyReason(), text);
-        String trouble = missing.map(why -> "; " + why).orElse("");
+        String problem = missing.map(cause -> "; " + cause).orElse("");
         if (scaling) {
-            conditions.set(ConditionType.Progressing, true, "Scaling", scalingText + trouble);
+            conditions.set(ConditionType.Progressing, true, "Scaling", scalingText + problem);
         } else if (rolling) {
-            conditions.set(ConditionType.Progressing, true, "RollingUpdate", rollingText + trouble);
+            conditions.set(ConditionType.Progressing, true, "RollingUpdate", rollingText + problem);
         }
-        if (stopped.isPresent()) {
+        if (stopReason.isPresent()) {
             return;
         }
         if (!rolling && !scaling && (missing.isPresent() || !serves)) {
@@ -144,25 +144,25 @@ final class StatusReport {
         if (view.isEmpty() && formed) {
             conditions.set(ConditionType.Degraded, true, "CoordinatorsUnreachable", text);
         }
-        boolean disturbedOnPurpose = scaling || (rolling && rollBlocked.isEmpty());
+        boolean disruptionExpected = scaling || (rolling && rollBlocked.isEmpty());
         view.flatMap(StatusReport::firstFinding)
-                .filter(finding -> !disturbedOnPurpose)
+                .filter(finding -> !disruptionExpected)
                 .ifPresent(finding -> conditions.set(ConditionType.Degraded, true, "ShardsNotWell", finding));
     }
 
     private String notReadyReason() {
-        return stopped.orElseGet(() -> view.isEmpty() ? "CoordinatorsUnreachable" : "ShardsNotServing");
+        return stopReason.orElseGet(() -> view.isEmpty() ? "CoordinatorsUnreachable" : "ShardsNotServing");
     }
 
-    private static Optional<String> firstFinding(CoordinatorsView known) {
-        return known.shards().stream()
+    private static Optional<String> firstFinding(CoordinatorsView snapshot) {
+        return snapshot.shards().stream()
                 .filter(shard -> !shard.findings().isEmpty())
                 .map(shard ->
                         "shard " + shard.id() + ": " + shard.findings().get(0).message())
                 .findFirst();
     }
 
-    boolean isUnderWay() {
+    boolean isInProgress() {
         return rolling || scaling || view.filter(CoordinatorsView::ready).isEmpty();
     }
 
@@ -173,7 +173,7 @@ final class StatusReport {
                 .collect(Collectors.joining(","));
         return new RedisClusterStatus(
                 cluster.getMetadata().getGeneration(),
-                view.map(known -> known.shards().size()).orElse(before.replicas()),
+                view.map(snapshot -> snapshot.shards().size()).orElse(before.replicas()),
                 selector,
                 view.map(CoordinatorsView::version).orElse(before.mapVersion()),
                 view.flatMap(CoordinatorsView::leader).orElse(null),
@@ -193,12 +193,12 @@ final class StatusReport {
         return view.map(StatusReport::summaries).filter(seen -> !seen.isEmpty()).orElse(before.shards());
     }
 
-    private static List<ShardSummary> summaries(CoordinatorsView known) {
-        return known.shards().stream()
+    private static List<ShardSummary> summaries(CoordinatorsView snapshot) {
+        return snapshot.shards().stream()
                 .map(shard -> new ShardSummary(
                         shard.id(),
                         shard.state(),
-                        known.nodesOf(shard.id()).stream()
+                        snapshot.nodesOf(shard.id()).stream()
                                 .filter(CoordinatorsView.Node::primary)
                                 .map(CoordinatorsView.Node::agent)
                                 .findFirst()
@@ -207,9 +207,9 @@ final class StatusReport {
                 .toList();
     }
 
-    private static Optional<OperationSummary> running(CoordinatorsView known) {
-        return known.operations().stream()
-                .filter(CoordinatorsView.Operation::isUnderWay)
+    private static Optional<OperationSummary> running(CoordinatorsView snapshot) {
+        return snapshot.operations().stream()
+                .filter(CoordinatorsView.Operation::isInProgress)
                 .findFirst()
                 .map(operation -> new OperationSummary(
                         operation.id(),

@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 
 /** Validates and reads the Secret that holds the TLS certificates of the Redis servers. */
 final class TlsSecret {
-    private static final String AUTHORITY = "ca.crt";
+    private static final String CA_KEY = "ca.crt";
 
     private TlsSecret() {}
 
@@ -19,7 +19,7 @@ final class TlsSecret {
             return Optional.of("tls.secretName is " + name + ", but there is no such Secret: create it with the keys"
                     + " tls.crt, tls.key and ca.crt; no changes are applied until then");
         }
-        String missing = Stream.of("tls.crt", "tls.key", AUTHORITY)
+        String missing = Stream.of("tls.crt", "tls.key", CA_KEY)
                 .filter(key -> secret.get().getData() == null
                         || secret.get().getData().getOrDefault(key, "").isEmpty())
                 .collect(Collectors.joining(" and "));
@@ -29,7 +29,7 @@ final class TlsSecret {
     }
 
     /** Returns the CA certificates in PEM format. */
-    static String authority(Secret secret) {
-        return new String(Base64.getDecoder().decode(secret.getData().get(AUTHORITY)), StandardCharsets.US_ASCII);
+    static String caCertificates(Secret secret) {
+        return new String(Base64.getDecoder().decode(secret.getData().get(CA_KEY)), StandardCharsets.US_ASCII);
     }
 }

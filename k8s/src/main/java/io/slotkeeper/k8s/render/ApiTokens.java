@@ -28,7 +28,7 @@ public final class ApiTokens {
     private ApiTokens() {}
 
     /** Returns a new Secret that allows anonymous reads and has one random admin token. */
-    public static Secret make(RedisCluster cluster, SecureRandom random) {
+    public static Secret create(RedisCluster cluster, SecureRandom random) {
         byte[] token = new byte[BYTES];
         random.nextBytes(token);
         String admin = HexFormat.of().formatHex(token);

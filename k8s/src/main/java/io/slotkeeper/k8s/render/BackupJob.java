@@ -18,13 +18,13 @@ import java.util.Objects;
 /** Renders the CronJob that runs {@code slotkeeper backup}. */
 final class BackupJob {
     /** A backup that cannot start within this time is skipped until the next scheduled time. */
-    private static final long LATEST_START_SECONDS = 3600;
+    private static final long STARTING_DEADLINE_SECONDS = 3600;
     /** The deadline of a Job. Without it, a pod that cannot start would block all later backups. */
-    private static final long LONGEST_SECONDS = 86_400;
+    private static final long ACTIVE_DEADLINE_SECONDS = 86_400;
 
     private static final int RETRIES = 2;
 
-    private final Request request;
+    private final RenderRequest request;
     private final RedisClusterSpec spec;
     private final BackupSpec backup;
     private final ResourceNames names;
@@ -32,7 +32,7 @@ final class BackupJob {
     private final BackupTarget target;
 
     /** Creates the renderer. The spec must have a {@code backup} section. */
-    BackupJob(Request request) {
+    BackupJob(RenderRequest request) {
         this.request = request;
         this.spec = request.spec();
         this.backup = spec.backup();
@@ -49,7 +49,7 @@ final class BackupJob {
                 .withSchedule(backup.schedule())
                 .withTimeZone("Etc/UTC")
                 .withConcurrencyPolicy("Forbid")
-                .withStartingDeadlineSeconds(LATEST_START_SECONDS)
+                .withStartingDeadlineSeconds(STARTING_DEADLINE_SECONDS)
                 .withSuccessfulJobsHistoryLimit(1)
                 .withFailedJobsHistoryLimit(1)
                 .withNewJobTemplate()
@@ -58,7 +58,7 @@ final class BackupJob {
                 .endMetadata()
                 .withNewSpec()
                 .withBackoffLimit(RETRIES)
-                .withActiveDeadlineSeconds(LONGEST_SECONDS)
+                .withActiveDeadlineSeconds(ACTIVE_DEADLINE_SECONDS)
                 .withTemplate(template(labels))
                 .endSpec()
                 .endJobTemplate()
@@ -71,7 +71,7 @@ final class BackupJob {
                 .withNewMetadata()
                 .withLabels(labels)
                 .endMetadata()
-                .withNewSpecLike(Pods.anywhere(request))
+                .withNewSpecLike(Pods.baseSpec(request))
                 .withServiceAccountName(target.serviceAccount().orElse(names.account()))
                 .withRestartPolicy("Never")
                 .withContainers(container())
@@ -87,7 +87,7 @@ final class BackupJob {
                 .withName("backup")
                 .withImage(Objects.requireNonNullElse(
                         spec.coordinators().image(), request.images().coordinator()))
-                .withImagePullPolicy(Pods.PULL)
+                .withImagePullPolicy(Pods.PULL_POLICY)
                 .withCommand("slotkeeper")
                 .withArgs(arguments())
                 .withEnv(Pods.javaOptions())

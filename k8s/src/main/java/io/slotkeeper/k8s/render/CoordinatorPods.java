@@ -34,13 +34,13 @@ final class CoordinatorPods {
     /** The time for a terminating coordinator to transfer the leadership and close its log. */
     private static final long GRACE_SECONDS = 30;
 
-    private final Request request;
+    private final RenderRequest request;
     private final RedisClusterSpec spec;
     private final CoordinatorsSpec coordinators;
     private final ResourceNames names;
     private final TopologyAccess topology;
 
-    CoordinatorPods(Request request) {
+    CoordinatorPods(RenderRequest request) {
         this.request = request;
         this.spec = request.spec();
         this.coordinators = spec.coordinators();
@@ -53,7 +53,7 @@ final class CoordinatorPods {
         String digest = Digest.of(template);
         Map<String, String> annotations = new TreeMap<>(Map.of(ResourceNames.RENDERED, digest));
         // This annotation is not part of the hash, so a change of it does not wait for a maintenance window.
-        request.firstSize().ifPresent(size -> annotations.put(ResourceNames.FIRST_SIZE, size));
+        request.initialSize().ifPresent(size -> annotations.put(ResourceNames.FIRST_SIZE, size));
         template.getMetadata().setAnnotations(annotations);
         return new StatefulSetBuilder()
                 .withMetadata(names.metadata(names.coordinators(), names.labels(ResourceNames.COORDINATOR)))
@@ -86,8 +86,8 @@ final class CoordinatorPods {
      * template. A partition would also stop the restarts, but would keep that pod on the old template.
      */
     private StatefulSetUpdateStrategy strategy(String digest) {
-        int partition = request.windowOpen() ? 0 : firstThatFollows(digest);
-        if (partition == 0 && request.coordinatorAway()) {
+        int partition = request.windowOpen() ? 0 : firstOrdinalToUpdate(digest);
+        if (partition == 0 && request.coordinatorUnavailable()) {
             return new StatefulSetUpdateStrategyBuilder().withType("OnDelete").build();
         }
         StatefulSetUpdateStrategy strategy =
@@ -100,7 +100,7 @@ final class CoordinatorPods {
         return strategy;
     }
 
-    private int firstThatFollows(String digest) {
+    private int firstOrdinalToUpdate(String digest) {
         return request.runningCoordinators().entrySet().stream()
                 .filter(pod -> !pod.getValue().equals(digest))
                 .mapToInt(pod -> pod.getKey() + 1)
@@ -114,7 +114,7 @@ final class CoordinatorPods {
                 .withNewMetadata()
                 .withLabels(names.labels(ResourceNames.COORDINATOR))
                 .endMetadata()
-                .withNewSpecLike(Pods.spread(request, selector))
+                .withNewSpecLike(Pods.spreadSpec(request, selector))
                 .withTerminationGracePeriodSeconds(GRACE_SECONDS)
                 .withContainers(container())
                 .withVolumes(
@@ -129,11 +129,11 @@ final class CoordinatorPods {
                 .withName("coordinator")
                 .withImage(Objects.requireNonNullElse(
                         coordinators.image(), request.images().coordinator()))
-                .withImagePullPolicy(Pods.PULL)
+                .withImagePullPolicy(Pods.PULL_POLICY)
                 .withArgs(arguments())
                 .withEnv(
-                        Pods.fact("POD_IP", "status.podIP"),
-                        Pods.fact("POD_NAME", "metadata.name"),
+                        Pods.fieldEnv("POD_IP", "status.podIP"),
+                        Pods.fieldEnv("POD_NAME", "metadata.name"),
                         // An environment variable instead of a flag, because the first release does not start with an
                         // unknown flag.
                         Pods.env("SLOTKEEPER_GROUPING", "names"),
@@ -150,11 +150,11 @@ final class CoordinatorPods {
                 .withSecurityContext(Pods.containerSecurity())
                 // Allow an hour: coordinators of the first release respond only when their group has formed, and may be
                 // waiting for others that cannot start.
-                .withStartupProbe(Pods.http("/health/live", Ports.HTTP, 2, 1800))
+                .withStartupProbe(Pods.httpProbe("/health/live", Ports.HTTP, 2, 1800))
                 // A rolling update must restart the next coordinator only when this one is serving, not as soon as its
                 // process runs.
-                .withReadinessProbe(Pods.http("/health/live?serving", Ports.HTTP, 5, 2))
-                .withLivenessProbe(Pods.http("/health/live", Ports.HTTP, 10, 6))
+                .withReadinessProbe(Pods.httpProbe("/health/live?serving", Ports.HTTP, 5, 2))
+                .withLivenessProbe(Pods.httpProbe("/health/live", Ports.HTTP, 10, 6))
                 .withVolumeMounts(
                         Pods.mount("config", CONFIG_DIR),
                         Pods.mount("data", DATA_DIR),
@@ -206,7 +206,7 @@ final class CoordinatorPods {
     }
 
     /** Returns the {@code host:port} of all coordinators, separated by commas. */
-    static String addresses(Request request, int port) {
+    static String addresses(RenderRequest request, int port) {
         ResourceNames names = request.names();
         return names.coordinatorIds(request.spec().coordinators().count()).stream()
                 .map(id -> names.coordinatorHost(id) + ":" + port)
@@ -214,7 +214,7 @@ final class CoordinatorPods {
     }
 
     /** Returns the REST base URLs of all coordinators, separated by commas. */
-    static String urls(Request request) {
+    static String urls(RenderRequest request) {
         ResourceNames names = request.names();
         return names.coordinatorIds(request.spec().coordinators().count()).stream()
                 .map(id -> "http://" + names.coordinatorHost(id) + ":" + Ports.HTTP)

@@ -17,32 +17,32 @@ import java.util.stream.Collectors;
  * The user-configurable {@code redis.conf} directives of a cluster, with their arguments. Immutable.
  *
  * @param written the directives in the file that a starting pod reads
- * @param counted the directives that go into the pod template hash; they lack the changes that were applied at runtime,
+ * @param hashed the directives that go into the pod template hash; they lack the changes that were applied at runtime,
  *     so that those changes restart no pod
- * @param undeclared the names of directives that changed before the cluster was formed, and that running servers may
+ * @param pending the names of directives that changed before the cluster was formed, and that running servers may
  *     not have yet
  */
 public record Directives(
-        SortedMap<String, String> written, SortedMap<String, String> counted, SortedSet<String> undeclared) {
+        SortedMap<String, String> written, SortedMap<String, String> hashed, SortedSet<String> pending) {
     /** The annotation that stores the hashed directives. */
-    private static final String COUNTED = "slotkeeper.io/counted-directives";
+    private static final String HASHED_ANNOTATION = "slotkeeper.io/counted-directives";
     /** The annotation that stores the names of the pending directives. It is omitted if there are none. */
-    private static final String UNDECLARED = "slotkeeper.io/undeclared-directives";
+    private static final String PENDING_ANNOTATION = "slotkeeper.io/undeclared-directives";
 
     public Directives {
         written = Collections.unmodifiableSortedMap(new TreeMap<>(written));
-        counted = Collections.unmodifiableSortedMap(new TreeMap<>(counted));
-        undeclared = Collections.unmodifiableSortedSet(new TreeSet<>(undeclared));
+        hashed = Collections.unmodifiableSortedMap(new TreeMap<>(hashed));
+        pending = Collections.unmodifiableSortedSet(new TreeSet<>(pending));
     }
 
     /** Returns the directives for pods that start with exactly what the spec says. */
     public static Directives of(RedisClusterSpec spec) {
-        SortedMap<String, String> wanted = wanted(spec);
-        return new Directives(wanted, wanted, Collections.emptySortedSet());
+        SortedMap<String, String> desired = desired(spec);
+        return new Directives(desired, desired, Collections.emptySortedSet());
     }
 
     /** Returns the directives of the spec, with defaults for {@code appendonly} and {@code save}. */
-    public static SortedMap<String, String> wanted(RedisClusterSpec spec) {
+    public static SortedMap<String, String> desired(RedisClusterSpec spec) {
         SortedMap<String, String> lines = new TreeMap<>();
         lines.put("appendonly", spec.storage() == null ? "no" : "yes");
         lines.put("save", "\"\"");
@@ -59,16 +59,16 @@ public record Directives(
     }
 
     /** Returns the hashed directives that a resource records, or empty if the first release rendered the resource. */
-    public static Optional<SortedMap<String, String>> countedFor(HasMetadata resource) {
-        return Optional.ofNullable(resource.getMetadata().getAnnotations().get(COUNTED))
+    public static Optional<SortedMap<String, String>> hashedIn(HasMetadata resource) {
+        return Optional.ofNullable(resource.getMetadata().getAnnotations().get(HASHED_ANNOTATION))
                 .map(Directives::parse);
     }
 
     /** Returns the names of the pending directives that a resource records. */
-    public static List<String> undeclaredFor(HasMetadata resource) {
+    public static List<String> pendingIn(HasMetadata resource) {
         return resource.getMetadata()
                 .getAnnotations()
-                .getOrDefault(UNDECLARED, "")
+                .getOrDefault(PENDING_ANNOTATION, "")
                 .lines()
                 .toList();
     }
@@ -77,15 +77,15 @@ public record Directives(
      * Returns a hash of the written directives while some are pending, because pods may then have started with values
      * that nothing corrects yet. Returns empty otherwise.
      */
-    Optional<String> correction() {
-        return undeclared.isEmpty() ? Optional.empty() : Optional.of(Digest.of(written));
+    Optional<String> pendingConfigHash() {
+        return pending.isEmpty() ? Optional.empty() : Optional.of(Digest.of(written));
     }
 
     /** Records the hashed and the pending directives in the annotations of a resource. */
-    void noteIn(HasMetadata resource) {
-        resource.getMetadata().getAnnotations().put(COUNTED, text(counted));
-        if (!undeclared.isEmpty()) {
-            resource.getMetadata().getAnnotations().put(UNDECLARED, String.join("\n", undeclared));
+    void annotate(HasMetadata resource) {
+        resource.getMetadata().getAnnotations().put(HASHED_ANNOTATION, text(hashed));
+        if (!pending.isEmpty()) {
+            resource.getMetadata().getAnnotations().put(PENDING_ANNOTATION, String.join("\n", pending));
         }
     }
 

@@ -16,7 +16,7 @@ final class Monitoring {
     private final ResourceNames names;
     private final Map<String, String> monitorLabels;
 
-    Monitoring(Request request) {
+    Monitoring(RenderRequest request) {
         this.names = request.names();
         this.monitorLabels = request.spec().monitoring().serviceMonitorLabels();
     }

@@ -41,16 +41,16 @@ final class Pods {
      * The image pull policy. Tags are never reused, and an image may exist on the Kubernetes node without being in any
      * registry.
      */
-    static final String PULL = "IfNotPresent";
+    static final String PULL_POLICY = "IfNotPresent";
 
-    private static final long USER = 999;
-    private static final String HOST = "kubernetes.io/hostname";
-    private static final int PREFERENCE = 100;
+    private static final long USER_ID = 999;
+    private static final String HOSTNAME_LABEL = "kubernetes.io/hostname";
+    private static final int ANTI_AFFINITY_WEIGHT = 100;
 
     private Pods() {}
 
     /** Returns the common pod spec, without containers. */
-    static PodSpec anywhere(Request request) {
+    static PodSpec baseSpec(RenderRequest request) {
         RedisClusterSpec spec = request.spec();
         return new PodSpecBuilder()
                 .withServiceAccountName(request.names().account())
@@ -64,11 +64,11 @@ final class Pods {
     }
 
     /** Returns the common pod spec with constraints that spread the selected pods over Kubernetes nodes and zones. */
-    static PodSpec spread(Request request, Map<String, String> selector) {
+    static PodSpec spreadSpec(RenderRequest request, Map<String, String> selector) {
         PlacementSpec placement = request.spec().placement();
-        return new PodSpecBuilder(anywhere(request))
-                .withAffinity(apart(selector, placement.hosts()))
-                .withTopologySpreadConstraints(overZones(selector, placement))
+        return new PodSpecBuilder(baseSpec(request))
+                .withAffinity(antiAffinity(selector, placement.hosts()))
+                .withTopologySpreadConstraints(zoneSpread(selector, placement))
                 .build();
     }
 
@@ -79,9 +79,9 @@ final class Pods {
     private static PodSecurityContext podSecurity() {
         return new PodSecurityContextBuilder()
                 .withRunAsNonRoot(true)
-                .withRunAsUser(USER)
-                .withRunAsGroup(USER)
-                .withFsGroup(USER)
+                .withRunAsUser(USER_ID)
+                .withRunAsGroup(USER_ID)
+                .withFsGroup(USER_ID)
                 .withFsGroupChangePolicy("OnRootMismatch")
                 .withNewSeccompProfile()
                 .withType("RuntimeDefault")
@@ -100,9 +100,9 @@ final class Pods {
     }
 
     /** Returns the required or preferred anti-affinity that keeps the selected pods on different Kubernetes nodes. */
-    private static Affinity apart(Map<String, String> selector, Spread hosts) {
+    private static Affinity antiAffinity(Map<String, String> selector, Spread hosts) {
         PodAffinityTerm sameHost = new PodAffinityTermBuilder()
-                .withTopologyKey(HOST)
+                .withTopologyKey(HOSTNAME_LABEL)
                 .withNewLabelSelector()
                 .withMatchLabels(selector)
                 .endLabelSelector()
@@ -116,7 +116,7 @@ final class Pods {
                 : new AffinityBuilder()
                         .withNewPodAntiAffinity()
                         .addNewPreferredDuringSchedulingIgnoredDuringExecution()
-                        .withWeight(PREFERENCE)
+                        .withWeight(ANTI_AFFINITY_WEIGHT)
                         .withPodAffinityTerm(sameHost)
                         .endPreferredDuringSchedulingIgnoredDuringExecution()
                         .endPodAntiAffinity()
@@ -124,7 +124,7 @@ final class Pods {
     }
 
     /** Returns the constraint that spreads the selected pods evenly over the zones. */
-    private static TopologySpreadConstraint overZones(Map<String, String> selector, PlacementSpec placement) {
+    private static TopologySpreadConstraint zoneSpread(Map<String, String> selector, PlacementSpec placement) {
         return new TopologySpreadConstraintBuilder()
                 .withMaxSkew(1)
                 .withTopologyKey(placement.zoneLabel())
@@ -216,7 +216,7 @@ final class Pods {
     }
 
     /** Returns an environment variable that takes its value from a pod field through the downward API. */
-    static EnvVar fact(String name, String fieldPath) {
+    static EnvVar fieldEnv(String name, String fieldPath) {
         return new EnvVarBuilder()
                 .withName(name)
                 .withNewValueFrom()
@@ -227,7 +227,7 @@ final class Pods {
                 .build();
     }
 
-    static Probe http(String path, int port, int periodSeconds, int failures) {
+    static Probe httpProbe(String path, int port, int periodSeconds, int failures) {
         return new ProbeBuilder()
                 .withNewHttpGet()
                 .withPath(path)

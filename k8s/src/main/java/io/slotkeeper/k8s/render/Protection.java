@@ -16,10 +16,10 @@ import java.util.Map;
 
 /** Renders the PodDisruptionBudgets, the NetworkPolicies and the pods' ServiceAccount. */
 final class Protection {
-    private final Request request;
+    private final RenderRequest request;
     private final ResourceNames names;
 
-    Protection(Request request) {
+    Protection(RenderRequest request) {
         this.request = request;
         this.names = request.names();
     }

@@ -21,18 +21,18 @@ final class RedisConfig {
 
     private RedisConfig() {}
 
-    static ConfigMap render(Request request) {
+    static ConfigMap render(RenderRequest request) {
         ResourceNames names = request.names();
         ConfigMap files = new ConfigMapBuilder()
                 .withMetadata(names.metadata(names.nodes(), names.labels(ResourceNames.REDIS)))
                 .withData(data(request, request.directives().written()))
                 .build();
-        request.directives().noteIn(files);
+        request.directives().annotate(files);
         return files;
     }
 
     /** Returns the file contents, keyed by file name. */
-    static Map<String, String> data(Request request, SortedMap<String, String> directives) {
+    static Map<String, String> data(RenderRequest request, SortedMap<String, String> directives) {
         Map<String, String> data = new TreeMap<>();
         data.put("redis.conf", redisConf(request, directives));
         for (String script : SCRIPTS) {
@@ -42,7 +42,7 @@ final class RedisConfig {
     }
 
     /** Renders {@code redis.conf}. Slotkeeper's directives come after the user's, because the last line wins. */
-    private static String redisConf(Request request, SortedMap<String, String> directives) {
+    private static String redisConf(RenderRequest request, SortedMap<String, String> directives) {
         Map<String, String> lines = new LinkedHashMap<>();
         // These two must stay first: a different order would change the template hash and restart all pods.
         List.of("appendonly", "save").forEach(name -> lines.put(name, directives.get(name)));

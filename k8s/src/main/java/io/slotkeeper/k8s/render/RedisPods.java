@@ -1,7 +1,7 @@
 package io.slotkeeper.k8s.render;
 
 import static io.slotkeeper.k8s.render.Pods.env;
-import static io.slotkeeper.k8s.render.Pods.fact;
+import static io.slotkeeper.k8s.render.Pods.fieldEnv;
 
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerBuilder;
@@ -57,12 +57,12 @@ final class RedisPods {
     /** The termination grace period: time for the switchover, plus time for Redis to persist its data. */
     private static final long GRACE_SECONDS = 120;
 
-    private final Request request;
+    private final RenderRequest request;
     private final RedisClusterSpec spec;
     private final ResourceNames names;
     private final TopologyAccess access;
 
-    RedisPods(Request request) {
+    RedisPods(RenderRequest request) {
         this.request = request;
         this.spec = request.spec();
         this.names = request.names();
@@ -94,7 +94,7 @@ final class RedisPods {
                 .endSpec()
                 .build();
         // The StatefulSet also records the directives, in case the ConfigMap is deleted.
-        request.directives().noteIn(set);
+        request.directives().annotate(set);
         return set;
     }
 
@@ -104,7 +104,7 @@ final class RedisPods {
                 .withNewMetadata()
                 .withLabels(labels)
                 .endMetadata()
-                .withNewSpecLike(Pods.spread(request, selector))
+                .withNewSpecLike(Pods.spreadSpec(request, selector))
                 .withShareProcessNamespace(true)
                 .withTerminationGracePeriodSeconds(GRACE_SECONDS)
                 .withInitContainers(agent())
@@ -113,7 +113,7 @@ final class RedisPods {
                 .endSpec()
                 .build();
         Map<String, String> annotations = new TreeMap<>(Map.of(ResourceNames.RENDERED, digest(template)));
-        request.directives().correction().ifPresent(file -> annotations.put(ResourceNames.CORRECTED, file));
+        request.directives().pendingConfigHash().ifPresent(file -> annotations.put(ResourceNames.CORRECTED, file));
         template.getMetadata().setAnnotations(annotations);
         // The label is not part of the hash, because a pod that lacks it does not need to be replaced.
         template.getMetadata().getLabels().put(ResourceNames.JOINING, "true");
@@ -126,7 +126,7 @@ final class RedisPods {
      */
     private String digest(PodTemplateSpec template) {
         return Digest.of(
-                List.of(template, RedisConfig.data(request, request.directives().counted()), request.secretDigest()));
+                List.of(template, RedisConfig.data(request, request.directives().hashed()), request.secretDigest()));
     }
 
     private Container redis() {
@@ -136,7 +136,7 @@ final class RedisPods {
                 .withCommand("sh", CONF_DIR + "/start.sh")
                 .withEnv(redisEnvironment())
                 .withPorts(Pods.port("redis", Ports.REDIS), Pods.port("bus", Ports.REDIS_BUS))
-                .withResources(Objects.requireNonNullElseGet(spec.redis().resources(), RedisPods::leastOfRedis))
+                .withResources(Objects.requireNonNullElseGet(spec.redis().resources(), RedisPods::defaultRedisResources))
                 .withSecurityContext(Pods.containerSecurity())
                 // No liveness probe: the agent can distinguish a hung server from a busy one, and kills the server when
                 // appropriate.
@@ -161,8 +161,8 @@ final class RedisPods {
 
     private List<EnvVar> redisEnvironment() {
         List<EnvVar> environment = new ArrayList<>(List.of(
-                fact("POD_IP", "status.podIP"),
-                fact("POD_NAME", "metadata.name"),
+                fieldEnv("POD_IP", "status.podIP"),
+                fieldEnv("POD_NAME", "metadata.name"),
                 env("CLUSTER", names.namespace() + "/" + names.cluster()),
                 env("BOOT_GUARD", supportsBootGuard() ? "yes" : "no"),
                 env("CONF_DIR", CONF_DIR),
@@ -193,18 +193,18 @@ final class RedisPods {
                 .withName("agent")
                 .withImage(Objects.requireNonNullElse(
                         spec.agent().image(), request.images().agent()))
-                .withImagePullPolicy(Pods.PULL)
+                .withImagePullPolicy(Pods.PULL_POLICY)
                 .withRestartPolicy("Always")
                 .withArgs(agentArguments())
                 // The name is passed in the environment so that the preStop hook gets it too. Kubernetes does not
                 // expand variables in hook commands.
                 .withEnv(agentEnvironment())
                 .withPorts(Pods.port("agent-http", Ports.AGENT_HTTP))
-                .withResources(Objects.requireNonNullElseGet(spec.agent().resources(), RedisPods::usualResources))
+                .withResources(Objects.requireNonNullElseGet(spec.agent().resources(), RedisPods::defaultAgentResources))
                 .withSecurityContext(Pods.containerSecurity())
                 // Allow five minutes: an agent responds only after it has found a coordinator, and may have to wait for
                 // one.
-                .withLivenessProbe(Pods.http("/health/live", Ports.AGENT_HTTP, 10, 30))
+                .withLivenessProbe(Pods.httpProbe("/health/live", Ports.AGENT_HTTP, 10, 30))
                 .withNewLifecycle()
                 .withNewPreStop()
                 .withNewExec()
@@ -219,13 +219,13 @@ final class RedisPods {
 
     private List<EnvVar> agentEnvironment() {
         List<EnvVar> environment = new ArrayList<>(
-                List.of(fact("POD_IP", "status.podIP"), fact("SLOTKEEPER_NAME", "metadata.name"), Pods.javaOptions()));
+                List.of(fieldEnv("POD_IP", "status.podIP"), fieldEnv("SLOTKEEPER_NAME", "metadata.name"), Pods.javaOptions()));
         if (spec.network().outside() != null) {
             // An environment variable instead of a flag, because an agent of the first release does not start with an
             // unknown flag.
             environment.addAll(List.of(
-                    fact("POD_NAME", "metadata.name"),
-                    fact("HOST_IP", "status.hostIP"),
+                    fieldEnv("POD_NAME", "metadata.name"),
+                    fieldEnv("HOST_IP", "status.hostIP"),
                     env("SLOTKEEPER_OUTSIDE", spec.network().outside())));
         }
         return environment;
@@ -235,7 +235,7 @@ final class RedisPods {
      * Returns the default resources of the Redis container. Without a CPU request, the server would be starved by
      * containers that have one.
      */
-    private static ResourceRequirements leastOfRedis() {
+    private static ResourceRequirements defaultRedisResources() {
         return new ResourceRequirementsBuilder()
                 .addToRequests("cpu", new Quantity("250m"))
                 .build();
@@ -245,7 +245,7 @@ final class RedisPods {
      * Returns the default resources of the agent container. They leave room for the preStop hook, which runs a second
      * JVM in that container at a critical moment.
      */
-    private static ResourceRequirements usualResources() {
+    private static ResourceRequirements defaultAgentResources() {
         return Pods.resources("100m", "128Mi", "384Mi");
     }
 

@@ -31,7 +31,7 @@ public final class Rendering {
     private Rendering() {}
 
     /** Returns the resources. Each has the cluster as its owner, so Kubernetes deletes it together with the cluster. */
-    public static List<HasMetadata> of(Request request) {
+    public static List<HasMetadata> of(RenderRequest request) {
         List<HasMetadata> all = new ArrayList<>();
         Protection protection = new Protection(request);
         CoordinatorPods coordinators = new CoordinatorPods(request);

@@ -56,7 +56,7 @@ public record ResourceNames(String namespace, String cluster) {
      * The maximum length of a cluster name. Pod names, and the labels that Kubernetes derives from StatefulSet names,
      * are limited to 63 characters.
      */
-    public static final int LONGEST = 40;
+    public static final int MAX_NAME_LENGTH = 40;
 
     /** Returns the names for a cluster. */
     public static ResourceNames of(RedisCluster cluster) {

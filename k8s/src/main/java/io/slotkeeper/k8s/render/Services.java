@@ -11,10 +11,10 @@ import java.util.Map;
 
 /** Renders the Services for Redis clients, for discovery between pods, and for subscribers of the slot map. */
 final class Services {
-    private final Request request;
+    private final RenderRequest request;
     private final ResourceNames names;
 
-    Services(Request request) {
+    Services(RenderRequest request) {
         this.request = request;
         this.names = request.names();
     }

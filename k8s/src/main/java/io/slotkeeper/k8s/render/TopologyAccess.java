@@ -51,10 +51,10 @@ final class TopologyAccess {
     /**
      * Returns the mounts for the password and the certificate, plus additional mounts, sorted by volume name.
      *
-     * @param more the additional mount paths, keyed by volume name
+     * @param additional the additional mount paths, keyed by volume name
      */
-    List<VolumeMount> mounts(Map<String, String> more) {
-        SortedMap<String, String> all = new TreeMap<>(more);
+    List<VolumeMount> mounts(Map<String, String> additional) {
+        SortedMap<String, String> all = new TreeMap<>(additional);
         if (spec.auth() != null) {
             all.put("auth", RedisPods.AUTH_DIR);
         }

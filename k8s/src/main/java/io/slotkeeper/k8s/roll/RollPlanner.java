@@ -3,11 +3,11 @@ package io.slotkeeper.k8s.roll;
 import io.slotkeeper.k8s.api.RedisClusterStatus.UpdateStep;
 import io.slotkeeper.k8s.api.UpdateSpec;
 import io.slotkeeper.k8s.coordinators.CoordinatorsView;
-import io.slotkeeper.k8s.roll.Roll.Action;
-import io.slotkeeper.k8s.roll.Roll.Blocked;
-import io.slotkeeper.k8s.roll.Roll.Reason;
-import io.slotkeeper.k8s.roll.Roll.ReplacePod;
-import io.slotkeeper.k8s.roll.Roll.SwitchOver;
+import io.slotkeeper.k8s.roll.RollPlan.Action;
+import io.slotkeeper.k8s.roll.RollPlan.Blocked;
+import io.slotkeeper.k8s.roll.RollPlan.Reason;
+import io.slotkeeper.k8s.roll.RollPlan.ReplacePod;
+import io.slotkeeper.k8s.roll.RollPlan.SwitchOver;
 import io.slotkeeper.k8s.roll.ShardPods.Pod;
 import java.time.Duration;
 import java.time.Instant;
@@ -57,35 +57,35 @@ public final class RollPlanner {
             UpdateSpec policy, boolean windowOpen, Optional<CoordinatorsView> view, boolean formed, Instant now) {
         this.policy = policy;
         this.windowOpen = windowOpen;
-        this.view = view.filter(known -> known.leader().isPresent());
+        this.view = view.filter(snapshot -> snapshot.leader().isPresent());
         this.formed = formed;
         this.now = now;
     }
 
     /** Returns the next actions. {@code steps} are those that the previous reconciliation recorded. Call only once. */
-    public Roll plan(List<ShardPods> sets, List<UpdateStep> steps) {
-        List<UpdateStep> open = steps.stream()
-                .filter(step -> isWanted(step, sets) && !isFinished(step, sets))
+    public RollPlan plan(List<ShardPods> sets, List<UpdateStep> steps) {
+        List<UpdateStep> openSteps = steps.stream()
+                .filter(step -> isStillNeeded(step, sets) && !isFinished(step, sets))
                 .toList();
         int outdated = (int) sets.stream()
                 .flatMap(set -> set.pods().stream().filter(set::isOutdated))
                 .count();
-        if (outdated > 0 || open.stream().anyMatch(this::isLate)) {
-            decide(sets, open);
+        if (outdated > 0 || openSteps.stream().anyMatch(this::hasTimedOut)) {
+            decide(sets, openSteps);
         }
-        return new Roll(actions, open, blocked, outdated);
+        return new RollPlan(actions, openSteps, blocked, outdated);
     }
 
     /** Returns the pods that rule 0 replaces. While there are any, a plan contains no other action. */
-    public static List<Pod> stuck(List<ShardPods> sets, List<UpdateStep> steps) {
+    public static List<Pod> stuckPods(List<ShardPods> sets, List<UpdateStep> steps) {
         return sets.stream()
                 .flatMap(set -> set.pods().stream().filter(set::isOutdated))
-                .filter(pod -> pod.stuck() && !pod.ending() && !isLeaving(pod, steps))
+                .filter(pod -> pod.stuck() && !pod.terminating() && !isAlreadyDeleted(pod, steps))
                 .toList();
     }
 
-    private void decide(List<ShardPods> sets, List<UpdateStep> open) {
-        stuck(sets, open).forEach(this::replace);
+    private void decide(List<ShardPods> sets, List<UpdateStep> openSteps) {
+        stuckPods(sets, openSteps).forEach(this::replace);
         if (!actions.isEmpty()) {
             return;
         }
@@ -104,20 +104,20 @@ public final class RollPlanner {
         }
         Set<String> busy = new TreeSet<>();
         sets.stream()
-                .filter(set -> !set.isSettled() || open.stream().anyMatch(step -> belongs(step.pod(), set)))
+                .filter(set -> !set.isFullyReady() || openSteps.stream().anyMatch(step -> belongsTo(step.pod(), set)))
                 .forEach(set -> busy.add(set.name()));
         sets.stream()
                 .filter(set -> busy.contains(set.name()) && set.hasOutdated())
-                .forEach(set -> replaceWhatCannotStart(set, open));
+                .forEach(set -> replaceUnreadyReplica(set, openSteps));
         if (!actions.isEmpty()) {
             return;
         }
-        Optional<UpdateStep> late = open.stream().filter(this::isLate).findFirst();
-        if (late.isPresent()) {
+        Optional<UpdateStep> timedOut = openSteps.stream().filter(this::hasTimedOut).findFirst();
+        if (timedOut.isPresent()) {
             blocked = Optional.empty();
             block(
                     Reason.StepTimedOut,
-                    late.get().pod() + " was replaced at " + late.get().since() + " and is not back in sync after "
+                    timedOut.get().pod() + " was replaced at " + timedOut.get().since() + " and is not back in sync after "
                             + policy.stepTimeoutSeconds()
                             + " s: check the pod with kubectl describe pod and kubectl"
                                     + " logs; the rolling update continues when it is in sync");
@@ -133,33 +133,33 @@ public final class RollPlanner {
                 busy.add(set.name());
             }
         }
-        if (!actions.isEmpty() || !open.isEmpty()) {
+        if (!actions.isEmpty() || !openSteps.isEmpty()) {
             blocked = Optional.empty();
         } else {
-            sets.stream().filter(set -> !set.isSettled()).findFirst().ifPresent(this::waitFor);
+            sets.stream().filter(set -> !set.isFullyReady()).findFirst().ifPresent(this::blockOnUnreadyPod);
         }
     }
 
-    private void waitFor(ShardPods set) {
+    private void blockOnUnreadyPod(ShardPods set) {
         block(
                 Reason.ShardNotSafe,
                 set.name() + " has a pod that is missing, not ready or not in sync: see kubectl describe pod");
     }
 
     /** Applies rule 2. */
-    private void replaceWhatCannotStart(ShardPods set, List<UpdateStep> open) {
-        boolean oneIsOnItsWay = set.pods().size() < set.replicas()
-                || set.pods().stream().anyMatch(pod -> pod.ending() || isStarting(set, pod) || isLeaving(pod, open));
-        if (oneIsOnItsWay) {
+    private void replaceUnreadyReplica(ShardPods set, List<UpdateStep> openSteps) {
+        boolean replacementInProgress = set.pods().size() < set.replicas()
+                || set.pods().stream().anyMatch(pod -> pod.terminating() || isStarting(set, pod) || isAlreadyDeleted(pod, openSteps));
+        if (replacementInProgress) {
             return;
         }
         set.pods().stream()
                 .filter(pod -> set.isOutdated(pod) && !pod.ready() && !isPrimary(pod))
                 .findFirst()
                 .ifPresentOrElse(
-                        pod -> safety().whyNeeded(pod)
-                                .ifPresentOrElse(why -> block(Reason.ShardNotSafe, why), () -> replace(pod)),
-                        () -> waitFor(set));
+                        pod -> safety().reasonToKeep(pod)
+                                .ifPresentOrElse(reason -> block(Reason.ShardNotSafe, reason), () -> replace(pod)),
+                        () -> blockOnUnreadyPod(set));
     }
 
     private static boolean isStarting(ShardPods set, Pod pod) {
@@ -167,13 +167,13 @@ public final class RollPlanner {
     }
 
     /** Returns whether the pod has been deleted although the cache still shows it. */
-    private static boolean isLeaving(Pod pod, List<UpdateStep> open) {
-        return open.stream().anyMatch(step -> step.uid().equals(pod.uid()));
+    private static boolean isAlreadyDeleted(Pod pod, List<UpdateStep> openSteps) {
+        return openSteps.stream().anyMatch(step -> step.uid().equals(pod.uid()));
     }
 
     /** Applies rules 3 to 6. Returns whether an action was planned. */
     private boolean advance(ShardPods set) {
-        Optional<String> unsafe = safety().whyUnsafe(set);
+        Optional<String> unsafe = safety().unsafeReason(set);
         if (unsafe.isPresent()) {
             block(Reason.ShardNotSafe, unsafe.get());
             return false;
@@ -222,11 +222,11 @@ public final class RollPlanner {
     }
 
     private Optional<CoordinatorsView.Node> node(Pod pod) {
-        return view.flatMap(known -> known.node(pod.name()));
+        return view.flatMap(snapshot -> snapshot.node(pod.name()));
     }
 
     /** Returns whether the pod of a step will be recreated. It will not if the cluster has been scaled down since. */
-    private static boolean isWanted(UpdateStep step, List<ShardPods> sets) {
+    private static boolean isStillNeeded(UpdateStep step, List<ShardPods> sets) {
         return sets.stream().anyMatch(set -> IntStream.range(0, set.replicas())
                 .anyMatch(ordinal -> step.pod().equals(set.name() + "-" + ordinal)));
     }
@@ -241,19 +241,19 @@ public final class RollPlanner {
                 .filter(pod -> pod.name().equals(step.pod()))
                 .anyMatch(pod -> !pod.uid().equals(step.uid())
                         && pod.ready()
-                        && !pod.ending()
+                        && !pod.terminating()
                         && node(pod)
-                                .filter(node -> node.shard().isEmpty() ? node.up() : node.well())
+                                .filter(node -> node.shard().isEmpty() ? node.up() : node.isHealthy())
                                 .isPresent());
     }
 
-    private boolean isLate(UpdateStep step) {
+    private boolean hasTimedOut(UpdateStep step) {
         return Instant.parse(step.since())
                 .plus(Duration.ofSeconds(policy.stepTimeoutSeconds()))
                 .isBefore(now);
     }
 
-    private static boolean belongs(String pod, ShardPods set) {
+    private static boolean belongsTo(String pod, ShardPods set) {
         int dash = pod.lastIndexOf('-');
         return dash > 0 && pod.substring(0, dash).equals(set.name());
     }

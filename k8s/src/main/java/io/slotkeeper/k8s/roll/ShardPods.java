@@ -7,10 +7,10 @@ import java.util.List;
  *
  * @param name the name of the StatefulSet
  * @param replicas the desired number of pods
- * @param wanted the template hash that the spec yields
+ * @param desiredDigest the template hash that the spec yields
  * @param pods the existing pods
  */
-public record ShardPods(String name, int replicas, String wanted, List<Pod> pods) {
+public record ShardPods(String name, int replicas, String desiredDigest, List<Pod> pods) {
     public ShardPods {
         pods = List.copyOf(pods);
     }
@@ -24,13 +24,13 @@ public record ShardPods(String name, int replicas, String wanted, List<Pod> pods
      * @param ready whether the pod is ready: its server is a serving primary or a replica that is in sync
      * @param stuck whether the pod cannot run until its cause is fixed, or is not ready in a cluster that was never
      *     formed
-     * @param ending whether the pod is terminating
+     * @param terminating whether the pod is terminating
      */
-    public record Pod(String name, String uid, String digest, boolean ready, boolean stuck, boolean ending) {}
+    public record Pod(String name, String uid, String digest, boolean ready, boolean stuck, boolean terminating) {}
 
     /** Returns whether a pod was created from a different template than the spec yields. */
     boolean isOutdated(Pod pod) {
-        return !pod.digest().equals(wanted);
+        return !pod.digest().equals(desiredDigest);
     }
 
     /** Returns whether any pod must be replaced. */
@@ -39,7 +39,7 @@ public record ShardPods(String name, int replicas, String wanted, List<Pod> pods
     }
 
     /** Returns whether all pods exist and are ready. */
-    public boolean isSettled() {
-        return pods.size() == replicas && pods.stream().allMatch(pod -> pod.ready() && !pod.ending());
+    public boolean isFullyReady() {
+        return pods.size() == replicas && pods.stream().allMatch(pod -> pod.ready() && !pod.terminating());
     }
 }

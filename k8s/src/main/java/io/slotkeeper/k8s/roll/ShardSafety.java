@@ -11,24 +11,24 @@ import java.util.stream.Stream;
 /** Decides from the coordinators' view whether a running pod can be replaced without risking data. Performs no I/O. */
 record ShardSafety(CoordinatorsView view) {
     /** Returns why no pod of this StatefulSet may be replaced, or empty if the shards of its pods are healthy. */
-    Optional<String> whyUnsafe(ShardPods set) {
+    Optional<String> unsafeReason(ShardPods set) {
         List<Node> nodes = set.pods().stream()
                 .flatMap(pod -> view.node(pod.name()).stream())
                 .toList();
         return Stream.concat(
                         nodes.stream().flatMap(node -> keysInNoShard(node).stream()),
-                        nodes.stream().flatMap(this::shardOf).distinct().flatMap(this::troubles))
+                        nodes.stream().flatMap(this::shardOf).distinct().flatMap(this::problems))
                 .findFirst();
     }
 
-    private Stream<String> troubles(Shard shard) {
+    private Stream<String> problems(Shard shard) {
         if (!shard.isActive()) {
             return Stream.of("shard " + shard.id() + " is " + shard.state());
         }
         return Stream.concat(
                 shard.findings().stream().map(finding -> "shard " + shard.id() + ": " + finding.message()),
                 view.nodesOf(shard.id()).stream()
-                        .filter(node -> !node.well())
+                        .filter(node -> !node.isHealthy())
                         .map(node -> node.agent() + " of shard " + shard.id() + " is down or not in sync"));
     }
 
@@ -36,14 +36,14 @@ record ShardSafety(CoordinatorsView view) {
      * Returns why an unready pod that is not a primary must be kept, or empty if it holds no data that other nodes
      * lack.
      */
-    Optional<String> whyNeeded(Pod pod) {
+    Optional<String> reasonToKeep(Pod pod) {
         return view.node(pod.name()).flatMap(node -> keysInNoShard(node).or(() -> shardOf(node)
-                .filter(shard -> !view.hasSoundPrimary(shard.id()))
+                .filter(shard -> !view.hasHealthyPrimary(shard.id()))
                 .findFirst()
-                .map(shard -> onlyCopy(shard, pod))));
+                .map(shard -> onlyCopyMessage(shard, pod))));
     }
 
-    private static String onlyCopy(Shard shard, Pod pod) {
+    private static String onlyCopyMessage(Shard shard, Pod pod) {
         return "the primary of shard " + shard.id() + " may be unavailable or missing data, so " + pod.name() + " may hold the only copy: check slotkeeper status, and delete the"
                 + " pod if the data also exists on another node or on the pod's volume";
     }

@@ -3,9 +3,9 @@ package io.slotkeeper.k8s.scale;
 import io.slotkeeper.k8s.coordinators.CoordinatorsView;
 import io.slotkeeper.k8s.coordinators.CoordinatorsView.Node;
 import io.slotkeeper.k8s.coordinators.CoordinatorsView.Operation;
-import io.slotkeeper.k8s.scale.RedisSet.Pod;
-import io.slotkeeper.k8s.scale.Scale.Begin;
-import io.slotkeeper.k8s.scale.Scale.HandOver;
+import io.slotkeeper.k8s.scale.RedisStatefulSet.Pod;
+import io.slotkeeper.k8s.scale.ScalePlan.StartOperation;
+import io.slotkeeper.k8s.scale.ScalePlan.Switchover;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -33,7 +33,7 @@ import java.util.Optional;
  */
 public record ScalePlanner(int shards, int podsPerShard, CoordinatorsView view, Instant now) {
     /** The delay before an aborted operation is started again. */
-    private static final Duration PATIENCE = Duration.ofMinutes(1);
+    private static final Duration RETRY_BACKOFF = Duration.ofMinutes(1);
 
     private static final String ADD_SHARD = "add-shard";
     private static final String ADD_REPLICA = "add-replica";
@@ -41,27 +41,27 @@ public record ScalePlanner(int shards, int podsPerShard, CoordinatorsView view, 
     private static final String REMOVE_REPLICA = "remove-replica";
 
     /** Returns the next step, given the existing StatefulSets. */
-    public Scale plan(List<RedisSet> sets) {
+    public ScalePlan plan(List<RedisStatefulSet> sets) {
         if (view.shards().isEmpty()) {
-            return staying(sets).orElse(Scale.NONE);
+            return blockOnStrayKeys(sets).orElse(ScalePlan.NONE);
         }
         Optional<Operation> running =
-                view.operations().stream().filter(Operation::isUnderWay).findFirst();
+                view.operations().stream().filter(Operation::isInProgress).findFirst();
         if (running.isPresent()) {
-            return Scale.running(running.get(), whyPaused(running.get()));
+            return ScalePlan.running(running.get(), blockedIfPaused(running.get()));
         }
-        return growing(sets)
-                .or(() -> joining(sets))
-                .or(() -> shrinking(sets))
-                .or(() -> leaving(sets))
-                .or(() -> staying(sets))
-                .map(this::unlessJustAborted)
-                .orElse(Scale.NONE);
+        return planAddShard(sets)
+                .or(() -> planAddReplica(sets))
+                .or(() -> planRemoveShard(sets))
+                .or(() -> planRemoveReplica(sets))
+                .or(() -> blockOnStrayKeys(sets))
+                .map(this::applyRetryBackoff)
+                .orElse(ScalePlan.NONE);
     }
 
-    private static Optional<Scale.Blocked> whyPaused(Operation operation) {
+    private static Optional<ScalePlan.Blocked> blockedIfPaused(Operation operation) {
         return operation.isPaused()
-                ? Optional.of(new Scale.Blocked(
+                ? Optional.of(new ScalePlan.Blocked(
                         operation.code(),
                         "operation " + operation.id() + " is paused: " + operation.reason()
                                 + "; resume or abort it with slotkeeper operations " + operation.id()))
@@ -69,34 +69,34 @@ public record ScalePlanner(int shards, int podsPerShard, CoordinatorsView view, 
     }
 
     /** Applies rule 2. */
-    private Optional<Scale> growing(List<RedisSet> sets) {
+    private Optional<ScalePlan> planAddShard(List<RedisStatefulSet> sets) {
         for (int number = 0; number < shards; number++) {
-            Optional<RedisSet> set = set(sets, number);
+            Optional<RedisStatefulSet> set = set(sets, number);
             if (set.isEmpty()) {
-                return Optional.of(Scale.waiting("waiting for StatefulSet " + number + " to be created"));
+                return Optional.of(ScalePlan.waiting("waiting for StatefulSet " + number + " to be created"));
             }
             if (shardsOf(set.get()).isEmpty()) {
                 List<String> spares = spares(set.get());
                 if (spares.size() < podsPerShard) {
-                    return Optional.of(Scale.waiting("a new shard is waiting for its pods: " + spares.size() + " of " + podsPerShard + " are ready and registered with the coordinators"));
+                    return Optional.of(ScalePlan.waiting("a new shard is waiting for its pods: " + spares.size() + " of " + podsPerShard + " are ready and registered with the coordinators"));
                 }
                 // The coordinators refuse to form a shard that is smaller than all others, so remove surplus replicas
                 // first.
                 boolean smallest = view.shards().stream()
                         .allMatch(shard -> view.nodesOf(shard.id()).size() > podsPerShard);
-                return leaving(sets)
+                return planRemoveReplica(sets)
                         .filter(first -> smallest)
                         .or(() -> Optional.of(
-                                Scale.step(new Begin(ADD_SHARD, "", spares), "forming a new shard from " + spares)));
+                                ScalePlan.step(new StartOperation(ADD_SHARD, "", spares), "forming a new shard from " + spares)));
             }
         }
         return Optional.empty();
     }
 
     /** Applies rule 3. */
-    private Optional<Scale> joining(List<RedisSet> sets) {
+    private Optional<ScalePlan> planAddReplica(List<RedisStatefulSet> sets) {
         for (int number = 0; number < shards; number++) {
-            RedisSet set = set(sets, number).orElseThrow();
+            RedisStatefulSet set = set(sets, number).orElseThrow();
             List<String> joined = set.pods().stream()
                     .map(Pod::name)
                     .filter(pod -> shardOf(pod).isPresent())
@@ -108,36 +108,36 @@ public record ScalePlanner(int shards, int podsPerShard, CoordinatorsView view, 
             String shard = shardsOf(set).get(0);
             return Optional.of(
                     spares.isEmpty()
-                            ? Scale.waiting("shard " + shard + " is waiting for a new pod of StatefulSet " + number)
-                            : Scale.step(
-                                    new Begin(ADD_REPLICA, shard, spares), "adding " + spares + " as replicas of " + shard));
+                            ? ScalePlan.waiting("shard " + shard + " is waiting for a new pod of StatefulSet " + number)
+                            : ScalePlan.step(
+                                    new StartOperation(ADD_REPLICA, shard, spares), "adding " + spares + " as replicas of " + shard));
         }
         return Optional.empty();
     }
 
     /** Applies rule 4. */
-    private Optional<Scale> shrinking(List<RedisSet> sets) {
+    private Optional<ScalePlan> planRemoveShard(List<RedisStatefulSet> sets) {
         return sets.stream()
                 .filter(set -> set.number() >= shards && !shardsOf(set).isEmpty())
                 .max((one, other) -> Integer.compare(one.number(), other.number()))
                 .map(set -> {
                     String shard = shardsOf(set).get(0);
-                    Optional<Node> stranger = view.nodesOf(shard).stream()
+                    Optional<Node> foreignNode = view.nodesOf(shard).stream()
                             .filter(node -> set.pods().stream()
                                     .noneMatch(pod -> pod.name().equals(node.agent())))
                             .findFirst();
-                    return stranger.map(node -> Scale.blocked(
+                    return foreignNode.map(node -> ScalePlan.blocked(
                                     "ShardOfSeveralSets",
                                     "shard " + shard + " cannot be removed together with StatefulSet " + set.number() + ": its node " + node.agent() + " is not a pod of that StatefulSet; remove that node from the shard first"))
-                            .orElseGet(() -> Scale.step(
-                                    new Begin(REMOVE_SHARD, shard, List.of()),
+                            .orElseGet(() -> ScalePlan.step(
+                                    new StartOperation(REMOVE_SHARD, shard, List.of()),
                                     "migrating all slots off shard " + shard + " and removing it"));
                 });
     }
 
     /** Applies rule 5. */
-    private Optional<Scale> leaving(List<RedisSet> sets) {
-        for (RedisSet set : sets) {
+    private Optional<ScalePlan> planRemoveReplica(List<RedisStatefulSet> sets) {
+        for (RedisStatefulSet set : sets) {
             List<Node> surplus = set.pods().stream()
                     .filter(pod -> pod.ordinal() >= podsPerShard)
                     .flatMap(pod -> view.node(pod.name()).stream())
@@ -148,10 +148,10 @@ public record ScalePlanner(int shards, int podsPerShard, CoordinatorsView view, 
             }
             Optional<Node> primary = surplus.stream().filter(Node::primary).findFirst();
             List<String> names = surplus.stream().map(Node::agent).toList();
-            return primary.map(node -> handOver(node, names))
-                    .or(() -> lastCopy(surplus))
+            return primary.map(node -> planSwitchover(node, names))
+                    .or(() -> blockOnOnlyCopy(surplus))
                     .or(() -> Optional.of(
-                            Scale.step(new Begin(REMOVE_REPLICA, "", names), "removing the replicas " + names + " from their shard")));
+                            ScalePlan.step(new StartOperation(REMOVE_REPLICA, "", names), "removing the replicas " + names + " from their shard")));
         }
         return Optional.empty();
     }
@@ -160,28 +160,28 @@ public record ScalePlanner(int shards, int podsPerShard, CoordinatorsView view, 
      * Blocks the removal of a replica that may hold the only copy of the data. The coordinators do not check this for a
      * replica that is down, because they assume that its disk is kept.
      */
-    private Optional<Scale> lastCopy(List<Node> surplus) {
+    private Optional<ScalePlan> blockOnOnlyCopy(List<Node> surplus) {
         return surplus.stream()
-                .filter(node -> !view.hasSoundPrimary(node.shard().orElseThrow()))
+                .filter(node -> !view.hasHealthyPrimary(node.shard().orElseThrow()))
                 .findFirst()
-                .map(node -> Scale.blocked(
+                .map(node -> ScalePlan.blocked(
                         "ShardNotSafe",
                         "the primary of shard " + node.shard().orElseThrow()
                                 + " may be unavailable or missing data, so " + node.agent() + " may hold the only copy and is not removed: see slotkeeper status"));
     }
 
     /** Applies rule 6. */
-    private Optional<Scale> staying(List<RedisSet> sets) {
+    private Optional<ScalePlan> blockOnStrayKeys(List<RedisStatefulSet> sets) {
         return sets.stream()
                 .flatMap(set ->
                         set.pods().stream().filter(pod -> set.number() >= shards || pod.ordinal() >= podsPerShard))
                 .flatMap(pod -> view.node(pod.name()).stream())
                 .filter(Node::mayHoldStrayKeys)
                 .findFirst()
-                .map(node -> Scale.blocked("KeysInNoShard", node.agent() + whyItStays(node)));
+                .map(node -> ScalePlan.blocked("KeysInNoShard", node.agent() + strayKeysMessage(node)));
     }
 
-    private static String whyItStays(Node node) {
+    private static String strayKeysMessage(Node node) {
         return node.holdsStrayKeys()
                 ? " is in no shard and holds keys, so it is not removed: see slotkeeper"
                         + " status; if the keys are not needed, run FLUSHALL on the node (CLUSTER"
@@ -190,18 +190,18 @@ public record ScalePlanner(int shards, int podsPerShard, CoordinatorsView view, 
                         + " keys are not needed, delete its volume claim and the pod, or run slotkeeper forget " + node.agent();
     }
 
-    private Scale handOver(Node primary, List<String> surplus) {
+    private ScalePlan planSwitchover(Node primary, List<String> surplus) {
         String shard = primary.shard().orElseThrow();
         return view.nodesOf(shard).stream()
-                .filter(node -> node.well() && !surplus.contains(node.agent()))
+                .filter(node -> node.isHealthy() && !surplus.contains(node.agent()))
                 .findFirst()
-                .map(node -> Scale.step(
-                        new HandOver(shard, node.agent()), "switching over from " + primary.agent() + " to " + node.agent()))
-                .orElseGet(() -> Scale.waiting("shard " + shard + " is waiting for a replica that can take over from " + primary.agent() + ", which will be removed"));
+                .map(node -> ScalePlan.step(
+                        new Switchover(shard, node.agent()), "switching over from " + primary.agent() + " to " + node.agent()))
+                .orElseGet(() -> ScalePlan.waiting("shard " + shard + " is waiting for a replica that can take over from " + primary.agent() + ", which will be removed"));
     }
 
-    private Scale unlessJustAborted(Scale next) {
-        if (!(next.step().orElse(null) instanceof Begin begin)) {
+    private ScalePlan applyRetryBackoff(ScalePlan next) {
+        if (!(next.step().orElse(null) instanceof StartOperation begin)) {
             return next;
         }
         return view.operations().stream()
@@ -209,22 +209,22 @@ public record ScalePlanner(int shards, int podsPerShard, CoordinatorsView view, 
                         && operation.kind().equals(begin.kind())
                         && operation
                                 .endedAt()
-                                .filter(end -> end.plus(PATIENCE).isAfter(now))
+                                .filter(end -> end.plus(RETRY_BACKOFF).isAfter(now))
                                 .isPresent())
                 .reduce((first, second) -> second)
-                .map(aborted -> Scale.blocked(
+                .map(aborted -> ScalePlan.blocked(
                         aborted.code(),
                         "operation " + aborted.id() + " (" + aborted.text() + ") was aborted: " + aborted.reason()
                                 + "; it is retried after a minute, unless the spec is changed back"))
                 .orElse(next);
     }
 
-    private static Optional<RedisSet> set(List<RedisSet> sets, int number) {
+    private static Optional<RedisStatefulSet> set(List<RedisStatefulSet> sets, int number) {
         return sets.stream().filter(set -> set.number() == number).findFirst();
     }
 
     /** Returns the ready pods whose nodes are registered and up but in no shard. */
-    private List<String> spares(RedisSet set) {
+    private List<String> spares(RedisStatefulSet set) {
         return set.pods().stream()
                 .filter(pod -> pod.ready() && pod.ordinal() < podsPerShard)
                 .map(Pod::name)
@@ -234,7 +234,7 @@ public record ScalePlanner(int shards, int podsPerShard, CoordinatorsView view, 
                 .toList();
     }
 
-    private List<String> shardsOf(RedisSet set) {
+    private List<String> shardsOf(RedisStatefulSet set) {
         return set.pods().stream()
                 .flatMap(pod -> shardOf(pod.name()).stream())
                 .distinct()

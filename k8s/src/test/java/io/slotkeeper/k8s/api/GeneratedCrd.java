@@ -118,8 +118,8 @@ final class GeneratedCrd {
     private static void limitName(JSONSchemaProps root) {
         root.setXKubernetesValidations(List.of(new ValidationRuleBuilder()
                 .withRule("has(self.status) || self.metadata.name.matches('^[a-z]([-a-z0-9]{0,"
-                        + (ResourceNames.LONGEST - 2) + "}[a-z0-9])?$')")
-                .withMessage("the name of a RedisCluster must have at most " + ResourceNames.LONGEST
+                        + (ResourceNames.MAX_NAME_LENGTH - 2) + "}[a-z0-9])?$')")
+                .withMessage("the name of a RedisCluster must have at most " + ResourceNames.MAX_NAME_LENGTH
                         + " lower-case letters, digits and dashes, beginning with a letter, so that Services and pods can"
                         + " have its name: choose another name")
                 .withReason("FieldValueInvalid")
@@ -133,7 +133,7 @@ final class GeneratedCrd {
     private static void openConfig(JSONSchemaProps config) {
         config.setAdditionalProperties(null);
         config.setXKubernetesPreserveUnknownFields(true);
-        for (String name : OwnDirectives.known()) {
+        for (String name : ReservedDirectives.known()) {
             config.getProperties()
                     .put(
                             name,

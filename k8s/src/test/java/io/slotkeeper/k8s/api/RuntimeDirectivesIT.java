@@ -45,7 +45,7 @@ class RuntimeDirectivesIT {
                         "CONFIG",
                         "SET",
                         name,
-                        RuntimeDirectives.value(name, Optional.empty()).orElse(present));
+                        RuntimeDirectives.configSetValue(name, Optional.empty()).orElse(present));
                 if (!answer.equals("OK") || !ask("CONFIG", "GET", name).equals(before)) {
                     wrong.add(before + ": " + answer);
                 }

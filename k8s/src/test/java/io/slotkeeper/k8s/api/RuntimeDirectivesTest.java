@@ -25,13 +25,13 @@ class RuntimeDirectivesTest {
                         + " 33554432 8388608 60 pubsub 64mb 16mb 60"
             })
     void aRunningServerGetsWhatItWouldHaveReadAtItsStart(String name, String argument, String value) {
-        assertThat(RuntimeDirectives.value(name, Optional.ofNullable(argument))).isEqualTo(Optional.ofNullable(value));
+        assertThat(RuntimeDirectives.configSetValue(name, Optional.ofNullable(argument))).isEqualTo(Optional.ofNullable(value));
     }
 
     /** Coordinators refuse them, or agents need them. */
     @Test
     void noneIsSlotkeepersOwn() {
-        assertThat(RuntimeDirectives.all()).noneMatch(OwnDirectives::contain);
+        assertThat(RuntimeDirectives.all()).noneMatch(ReservedDirectives::contains);
         assertThat(RuntimeDirectives.all())
                 .doesNotContain("min-replicas-max-lag", "replica-ignore-maxmemory", "repl-diskless-sync-max-replicas");
     }

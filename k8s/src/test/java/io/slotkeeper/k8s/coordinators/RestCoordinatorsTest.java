@@ -65,13 +65,13 @@ class RestCoordinatorsTest {
                 .containsExactly(new CoordinatorsView.Shard(
                         "s1", "active", 16384, List.of(new Finding("REPLICA_DOWN", "demo-shard-0-1 is down."))));
         assertThat(view.nodesOf("s1"))
-                .extracting(CoordinatorsView.Node::agent, CoordinatorsView.Node::primary, CoordinatorsView.Node::well)
+                .extracting(CoordinatorsView.Node::agent, CoordinatorsView.Node::primary, CoordinatorsView.Node::isHealthy)
                 .containsExactly(
                         org.assertj.core.groups.Tuple.tuple("demo-shard-0-0", true, true),
                         org.assertj.core.groups.Tuple.tuple("demo-shard-0-1", false, false));
         assertThat(view.nodesOf("s1"))
                 .extracting(CoordinatorsView.Node::keys)
-                .containsExactly(0L, CoordinatorsView.Node.UNCOUNTED);
+                .containsExactly(0L, CoordinatorsView.Node.UNKNOWN_KEY_COUNT);
         assertThat(view.node("demo-shard-1-0"))
                 .hasValue(new CoordinatorsView.Node("demo-shard-1-0", Optional.empty(), false, false, false, 17));
         assertThat(view.operations())
@@ -134,7 +134,7 @@ class RestCoordinatorsTest {
     @Test
     void anOperationIsBegunWithWhatItIsAbout() {
         server.answer("POST /v1/operations", 409, RestServer.problem("NOT_ENOUGH_NODES", "a shard needs 2 nodes"));
-        assertThatThrownBy(() -> coordinators.begin(
+        assertThatThrownBy(() -> coordinators.startOperation(
                         "add-shard", "", List.of("demo-shard-3-0"), new MigrationSpec(null, null, null)))
                 .isInstanceOfSatisfying(
                         CoordinatorsException.class, e -> assertThat(e.code()).isEqualTo("NOT_ENOUGH_NODES"));

@@ -8,7 +8,7 @@ import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.apps.StatefulSetBuilder;
 import io.slotkeeper.k8s.render.ResourceNames;
-import io.slotkeeper.k8s.roll.Roll;
+import io.slotkeeper.k8s.roll.RollPlan;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -47,7 +47,7 @@ class CoordinatorRestartsTest {
         "O,     false,    ,"
     })
     void noneThatServesIsRestartedWhileAnotherIsAway(
-            String letters, boolean waits, String replaced, Roll.Reason blocked) {
+            String letters, boolean waits, String replaced, RollPlan.Reason blocked) {
         List<Pod> pods = IntStream.range(0, letters.length())
                 .filter(ordinal -> letters.charAt(ordinal) != '-')
                 .mapToObj(ordinal -> pod(ordinal, letters.charAt(ordinal)))
@@ -56,9 +56,9 @@ class CoordinatorRestartsTest {
         CoordinatorRestarts restarts = new CoordinatorRestarts(pods, letters.length(), true);
 
         assertThat(restarts.mustWait()).isEqualTo(waits);
-        assertThat(restarts.replaced(SET).stream().map(Roll.ReplacePod::pod))
+        assertThat(restarts.podsToDelete(SET).stream().map(RollPlan.ReplacePod::pod))
                 .isEqualTo(Stream.ofNullable(replaced).toList());
-        assertThat(restarts.blocked(SET).map(Roll.Blocked::reason)).isEqualTo(Optional.ofNullable(blocked));
+        assertThat(restarts.blocked(SET).map(RollPlan.Blocked::reason)).isEqualTo(Optional.ofNullable(blocked));
     }
 
     private static Pod pod(int ordinal, char letter) {

@@ -23,12 +23,12 @@ class NewsTest {
         "Progressing,   False AsExpected,     True Scaling,               -"
     })
     void onlyWhatBeginsIsNews(String type, String before, String now, String news) {
-        List<News> all = News.of(List.of(condition(type, before)), List.of(condition(type, now)));
+        List<ClusterEvent> all = ClusterEvent.of(List.of(condition(type, before)), List.of(condition(type, now)));
         if (news.equals("-")) {
             assertThat(all).isEmpty();
         } else {
             String reason = now.substring(now.indexOf(' ') + 1);
-            assertThat(all).containsExactly(new News(news.equals("Warning"), reason, "why"));
+            assertThat(all).containsExactly(new ClusterEvent(news.equals("Warning"), reason, "why"));
         }
     }
 

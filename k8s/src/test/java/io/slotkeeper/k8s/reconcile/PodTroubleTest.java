@@ -38,7 +38,7 @@ class PodTroubleTest {
 
     @Test
     void podsThatNobodyMakesHaveTheReasonOfTheirSetsEvent() {
-        assertThat(PodTrouble.of(set(0), pods(STARTS), set -> Optional.of("exceeded quota")))
+        assertThat(PodDiagnosis.of(set(0), pods(STARTS), set -> Optional.of("exceeded quota")))
                 .contains("demo-shard-0 has 0 of 2 pods ready, and 1 not made yet: exceeded quota");
         assertThat(trouble(set(0), pods(STARTS))).contains("demo-shard-0 has 0 of 2 pods ready, and 1 not made yet");
     }
@@ -49,7 +49,7 @@ class PodTroubleTest {
     }
 
     private static Optional<String> trouble(StatefulSet set, List<Pod> pods) {
-        return PodTrouble.of(set, pods, any -> Optional.empty());
+        return PodDiagnosis.of(set, pods, any -> Optional.empty());
     }
 
     private static StatefulSet set(int ready) {

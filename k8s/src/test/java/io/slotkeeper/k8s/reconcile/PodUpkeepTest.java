@@ -97,7 +97,7 @@ class PodUpkeepTest extends LooksAtACluster {
     void aPodThatEndsStaysDrained() {
         List<Pod> ending = redisPods();
         ending.forEach(pod -> pod.getMetadata().setDeletionTimestamp(now.toString()));
-        new PodUpkeep(new Applier(api.client()), ending).undoDrainsOfRestartedAgents(coordinators, coordinators.view());
+        new PodMaintenance(new Applier(api.client()), ending).undoDrainsOfRestartedAgents(coordinators, coordinators.view());
         assertThat(coordinators.drained()).containsExactly(POD);
     }
 }

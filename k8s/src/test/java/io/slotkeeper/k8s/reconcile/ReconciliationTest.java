@@ -197,11 +197,11 @@ class ReconciliationTest extends LooksAtACluster {
                 "save: null            | 'save' needs its arguments in one line",
                 "cluster-of-tomorrow: 1 | 'cluster-of-tomorrow' is set by Slotkeeper: leave it out"
             })
-    void aSpecThatCannotWorkIsRefusedWhole(String config, String why) {
+    void aSpecThatCannotWorkIsRefusedWhole(String config, String reason) {
         user("redis: {config: {" + config + "}}");
         look();
         assertThat(status("Degraded")).isEqualTo("True InvalidSpec");
-        assertThat(condition("Degraded").getMessage()).contains(why);
+        assertThat(condition("Degraded").getMessage()).contains(reason);
         assertThat(api.client().services().inNamespace("ns").list().getItems()).isEmpty();
     }
 

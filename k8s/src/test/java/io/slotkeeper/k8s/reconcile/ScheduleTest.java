@@ -28,7 +28,7 @@ class ScheduleTest {
                 "15 2 30 2 *     | never comes: no such month has a day 30"
             })
     void whatIsWrongIsNamed(String schedule, String cause) {
-        assertThat(Schedule.problem(schedule))
+        assertThat(CronSchedule.problem(schedule))
                 .hasValueSatisfying(text -> assertThat(text).contains(cause));
     }
 
@@ -44,6 +44,6 @@ class ScheduleTest {
                 "@daily"
             })
     void theRestIsAsKubernetesTakesIt(String schedule) {
-        assertThat(Schedule.problem(schedule)).isEmpty();
+        assertThat(CronSchedule.problem(schedule)).isEmpty();
     }
 }

@@ -38,7 +38,7 @@ class ShapeTest {
         Node node = new Node("demo-shard-0-1", Optional.empty(), false, up, follows, keys);
         CoordinatorsView view = new CoordinatorsView(Optional.of("c"), 1, map, "", shards, List.of(node), List.of());
 
-        assertThat(Shape.of(cluster.getSpec(), ResourceNames.of(cluster), List.of(), Optional.of(view), map))
+        assertThat(StatefulSetSizes.of(cluster.getSpec(), ResourceNames.of(cluster), List.of(), Optional.of(view), map))
                 .isEqualTo(Map.of(0, pods));
     }
 
@@ -47,7 +47,7 @@ class ShapeTest {
     void aPodWhoseKeysAreNotKnownIsNeitherDeletedNorMadeAgain(int pods) {
         RedisCluster cluster = Clusters.of("demo", "{shards: 1, replicasPerShard: 0}");
         List<Shard> shards = List.of(new Shard("s1", "active", 16_384, List.of()));
-        Node node = new Node("demo-shard-0-1", Optional.empty(), false, false, false, Node.UNCOUNTED);
+        Node node = new Node("demo-shard-0-1", Optional.empty(), false, false, false, Node.UNKNOWN_KEY_COUNT);
         CoordinatorsView view = new CoordinatorsView(Optional.of("c"), 1, true, "", shards, List.of(node), List.of());
         StatefulSet set = new StatefulSetBuilder()
                 .withNewMetadata()
@@ -58,7 +58,7 @@ class ShapeTest {
                 .endSpec()
                 .build();
 
-        assertThat(Shape.of(cluster.getSpec(), ResourceNames.of(cluster), List.of(set), Optional.of(view), true))
+        assertThat(StatefulSetSizes.of(cluster.getSpec(), ResourceNames.of(cluster), List.of(set), Optional.of(view), true))
                 .isEqualTo(Map.of(0, pods));
     }
 }

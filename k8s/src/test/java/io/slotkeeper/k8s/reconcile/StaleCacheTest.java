@@ -41,7 +41,7 @@ class StaleCacheTest extends LooksAtACluster {
                         (pods, token) -> Optional.of(coordinators),
                         servers,
                         Clock.fixed(now, ZoneOffset.UTC),
-                        ClusterReconciler.Pace.USUAL)
+                        ClusterReconciler.ResyncIntervals.DEFAULT)
                 .reconcile(cached, context(cached));
     }
 

@@ -9,8 +9,8 @@ import io.slotkeeper.k8s.FakeCoordinators;
 import io.slotkeeper.k8s.api.RedisCluster;
 import io.slotkeeper.k8s.render.Images;
 import io.slotkeeper.k8s.render.Rendering;
-import io.slotkeeper.k8s.render.Request;
-import io.slotkeeper.k8s.roll.Roll;
+import io.slotkeeper.k8s.render.RenderRequest;
+import io.slotkeeper.k8s.roll.RollPlan;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -26,23 +26,23 @@ class StatusReportTest {
 
     @ParameterizedTest
     @CsvSource({", AsExpected", "OutsideMaintenanceWindow, ShardsNotWell", "StepTimedOut, ShardsNotWell"})
-    void aDiagnosisIsExpectedOnlyWhileTheRollGoesOn(Roll.Reason blocked, String degraded) {
+    void aDiagnosisIsExpectedOnlyWhileTheRollGoesOn(RollPlan.Reason blocked, String degraded) {
         coordinators.finding("s1", "REPLICA_DOWN: demo-shard-0-1 is down.");
-        report.rolling(new Roll(
-                List.of(), List.of(), Optional.ofNullable(blocked).map(reason -> new Roll.Blocked(reason, "")), 5));
-        report.seen(Optional.of(coordinators.view()), List.of(), List.of(), set -> Optional.empty());
+        report.rolling(new RollPlan(
+                List.of(), List.of(), Optional.ofNullable(blocked).map(reason -> new RollPlan.Blocked(reason, "")), 5));
+        report.observed(Optional.of(coordinators.view()), List.of(), List.of(), set -> Optional.empty());
 
         assertThat(condition("Degraded").getReason()).isEqualTo(degraded);
     }
 
     @Test
     void aRollSaysWhyPodsAreMissing() {
-        List<StatefulSet> sets = Rendering.of(Request.ofSpec(cluster, Images.ofRelease("1.2.3"), "")).stream()
+        List<StatefulSet> sets = Rendering.of(RenderRequest.ofSpec(cluster, Images.ofRelease("1.2.3"), "")).stream()
                 .filter(StatefulSet.class::isInstance)
                 .map(StatefulSet.class::cast)
                 .toList();
-        report.rolling(new Roll(List.of(), List.of(), Optional.empty(), 5));
-        report.seen(Optional.of(coordinators.view()), sets, List.of(), set -> Optional.of("exceeded quota"));
+        report.rolling(new RollPlan(List.of(), List.of(), Optional.empty(), 5));
+        report.observed(Optional.of(coordinators.view()), sets, List.of(), set -> Optional.of("exceeded quota"));
 
         assertThat(condition("Progressing").getReason()).isEqualTo("RollingUpdate");
         assertThat(condition("Progressing").getMessage()).contains("5 pods", "exceeded quota");

@@ -44,7 +44,7 @@ class PasswordScriptsIT {
     @TempDir
     Path pod;
 
-    private final RedisLogins logins = new RedisLogins();
+    private final RespPasswordProbe logins = new RespPasswordProbe();
     private final List<Process> started = new ArrayList<>();
 
     @BeforeEach
@@ -82,18 +82,18 @@ class PasswordScriptsIT {
         secret("first \"one\"", "second");
         Process server = run("start.sh");
         Awaitility.await().atMost(Duration.ofSeconds(20)).until(this::isReady);
-        assertThat(logins.passwordForOthers(ADDRESS, "first \"one\"", Optional.empty()))
+        assertThat(logins.readMasterauth(ADDRESS, "first \"one\"", Optional.empty()))
                 .contains("first \"one\"");
-        assertThat(logins.passwordForOthers(ADDRESS, "second", Optional.empty()))
+        assertThat(logins.readMasterauth(ADDRESS, "second", Optional.empty()))
                 .contains("first \"one\"");
-        assertThat(logins.passwordForOthers(ADDRESS, "third", Optional.empty())).isEmpty();
+        assertThat(logins.readMasterauth(ADDRESS, "third", Optional.empty())).isEmpty();
 
         secret("third", "");
         assertThat(isReady()).as("a kubelet changes the files of a running pod").isTrue();
         server.destroyForcibly().waitFor();
         run("start.sh");
         Awaitility.await().atMost(Duration.ofSeconds(20)).until(this::isReady);
-        assertThat(logins.passwordForOthers(ADDRESS, "third", Optional.empty())).isEmpty();
+        assertThat(logins.readMasterauth(ADDRESS, "third", Optional.empty())).isEmpty();
     }
 
     /** As {@code kubectl port-forward} and {@code kubectl exec} do. */
@@ -103,7 +103,7 @@ class PasswordScriptsIT {
         secret("one", "");
         run("start.sh");
         Awaitility.await().atMost(Duration.ofSeconds(20)).until(this::isReady);
-        assertThat(logins.passwordForOthers(local, "one", Optional.empty())).contains("one");
+        assertThat(logins.readMasterauth(local, "one", Optional.empty())).contains("one");
     }
 
     @Test
@@ -155,7 +155,7 @@ class PasswordScriptsIT {
 
     private Process run(String script) throws IOException {
         Path file = pod.resolve(script);
-        try (InputStream in = Logins.class.getResourceAsStream("/io/slotkeeper/k8s/render/" + script)) {
+        try (InputStream in = PasswordProbe.class.getResourceAsStream("/io/slotkeeper/k8s/render/" + script)) {
             Files.copy(in, file, StandardCopyOption.REPLACE_EXISTING);
         }
         ProcessBuilder builder = new ProcessBuilder("sh", file.toString())

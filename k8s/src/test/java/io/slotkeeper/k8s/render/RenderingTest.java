@@ -293,7 +293,7 @@ class RenderingTest {
                 .isNotEqualTo(before);
         assertThat(template(spec -> spec.append("agent: {image: 'agent:2'}\n"))).isNotEqualTo(before);
         RedisCluster cluster = Clusters.named("demo");
-        assertThat(templateDigest(Request.ofSpec(cluster, IMAGES, "another password")))
+        assertThat(templateDigest(RenderRequest.ofSpec(cluster, IMAGES, "another password")))
                 .isNotEqualTo(before);
     }
 
@@ -310,7 +310,7 @@ class RenderingTest {
 
     @Test
     void redisPodsBootFenced() {
-        StatefulSet set = new RedisPods(Request.ofSpec(Clusters.named("demo"), IMAGES, "")).render(0, 2);
+        StatefulSet set = new RedisPods(RenderRequest.ofSpec(Clusters.named("demo"), IMAGES, "")).render(0, 2);
         assertThat(set.getSpec().getTemplate().getSpec().getContainers().get(0).getEnv())
                 .extracting(variable -> variable.getName() + "=" + variable.getValue())
                 .contains("BOOT_GUARD=yes");
@@ -319,7 +319,7 @@ class RenderingTest {
     @Test
     void podsOfAnEarlierReleaseDoNotBootFenced() {
         StatefulSet set =
-                new RedisPods(Request.ofSpec(Clusters.named("demo"), Images.ofRelease("0.2.0"), "")).render(0, 2);
+                new RedisPods(RenderRequest.ofSpec(Clusters.named("demo"), Images.ofRelease("0.2.0"), "")).render(0, 2);
         assertThat(set.getSpec().getTemplate().getSpec().getContainers().get(0).getEnv())
                 .extracting(variable -> variable.getName() + "=" + variable.getValue())
                 .contains("BOOT_GUARD=no");
@@ -342,10 +342,10 @@ class RenderingTest {
     private static String template(Consumer<StringBuilder> change) {
         StringBuilder spec = new StringBuilder("paused: false\n");
         change.accept(spec);
-        return templateDigest(Request.ofSpec(Clusters.of("demo", spec.toString()), IMAGES, ""));
+        return templateDigest(RenderRequest.ofSpec(Clusters.of("demo", spec.toString()), IMAGES, ""));
     }
 
-    private static String templateDigest(Request request) {
+    private static String templateDigest(RenderRequest request) {
         return new RedisPods(request)
                 .render(0, 2)
                 .getSpec()
@@ -356,7 +356,7 @@ class RenderingTest {
     }
 
     private static List<HasMetadata> render(RedisCluster cluster) {
-        return Rendering.of(Request.ofSpec(cluster, IMAGES, ""));
+        return Rendering.of(RenderRequest.ofSpec(cluster, IMAGES, ""));
     }
 
     private static <T> List<T> ofType(RedisCluster cluster, Class<T> type) {

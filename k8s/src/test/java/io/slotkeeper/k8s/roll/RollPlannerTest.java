@@ -30,7 +30,7 @@ class RollPlannerTest {
         "ns, nn,    , ,"
     })
     void aRollThatStandsSaysWhyUnlessAReplacedPodStillHasTime(
-            String first, String second, Integer seconds, Roll.Reason reason, String named) {
+            String first, String second, Integer seconds, RollPlan.Reason reason, String named) {
         List<UpdateStep> steps = seconds == null
                 ? List.of()
                 : List.of(new UpdateStep(
@@ -38,10 +38,10 @@ class RollPlannerTest {
         RollPlanner planner = new RollPlanner(
                 new UpdateSpec(1, 600, false), true, Optional.of(new FakeCoordinators("demo", 2, 2).view()), true, NOW);
 
-        Roll roll = planner.plan(List.of(set("demo-shard-0", first), set("demo-shard-1", second)), steps);
+        RollPlan roll = planner.plan(List.of(set("demo-shard-0", first), set("demo-shard-1", second)), steps);
 
         assertThat(roll.actions()).isEmpty();
-        assertThat(roll.blocked().map(Roll.Blocked::reason)).isEqualTo(Optional.ofNullable(reason));
+        assertThat(roll.blocked().map(RollPlan.Blocked::reason)).isEqualTo(Optional.ofNullable(reason));
         roll.blocked().ifPresent(why -> assertThat(why.text()).startsWith(named + " "));
     }
 

@@ -17,7 +17,7 @@ class WindowsTest {
 
     @Test
     void withoutAnyItIsAlwaysTheTime() {
-        assertThat(Windows.open(List.of(), Instant.parse("2026-11-25T10:00:00Z")))
+        assertThat(MaintenanceWindows.isAnyOpen(List.of(), Instant.parse("2026-11-25T10:00:00Z")))
                 .isTrue();
     }
 
@@ -31,13 +31,13 @@ class WindowsTest {
         "2026-11-25T00:30:00Z, false",
     })
     void aWindowMayEndOnTheNextDay(Instant now, boolean open) {
-        assertThat(Windows.open(WEDNESDAY_NIGHT, now)).isEqualTo(open);
+        assertThat(MaintenanceWindows.isAnyOpen(WEDNESDAY_NIGHT, now)).isEqualTo(open);
     }
 
     @ParameterizedTest
     @CsvSource({"2026-11-25T02:00:00Z, true", "2026-11-28T02:59:00Z, true", "2026-11-28T03:00:00Z, false"})
     void withoutDaysItIsEveryDay(Instant now, boolean open) {
-        assertThat(Windows.open(List.of(new MaintenanceWindow(null, "02:00", 60)), now))
+        assertThat(MaintenanceWindows.isAnyOpen(List.of(new MaintenanceWindow(null, "02:00", 60)), now))
                 .isEqualTo(open);
     }
 }

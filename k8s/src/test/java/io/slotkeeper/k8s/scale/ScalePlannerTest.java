@@ -55,22 +55,22 @@ class ScalePlannerTest {
                 new Node(added, Optional.empty(), false, true, false, 0));
         CoordinatorsView view = new CoordinatorsView(
                 Optional.of("c"), 1, true, "", List.of(new Shard("s1", "active", 16_384, List.of())), nodes, List.of());
-        List<RedisSet> sets = List.of(
-                new RedisSet(0, 2, List.of(new RedisSet.Pod(STAYS, 0, true), new RedisSet.Pod(GOES, 1, true))),
-                new RedisSet(1, 1, List.of(new RedisSet.Pod(added, 0, true))));
+        List<RedisStatefulSet> sets = List.of(
+                new RedisStatefulSet(0, 2, List.of(new RedisStatefulSet.Pod(STAYS, 0, true), new RedisStatefulSet.Pod(GOES, 1, true))),
+                new RedisStatefulSet(1, 1, List.of(new RedisStatefulSet.Pod(added, 0, true))));
 
         assertThat(new ScalePlanner(2, 1, view, Instant.EPOCH).plan(sets).step())
-                .hasValue(new Scale.Begin("remove-replica", "", List.of(GOES)));
+                .hasValue(new ScalePlan.StartOperation("remove-replica", "", List.of(GOES)));
     }
 
     /** The kind of the operation that is begun, or the reason why none is. */
     private static String next(List<Shard> shards, List<Node> nodes) {
         CoordinatorsView view = new CoordinatorsView(Optional.of("c"), 1, true, "", shards, nodes, List.of());
-        RedisSet set = new RedisSet(0, 2, List.of(new RedisSet.Pod(STAYS, 0, true), new RedisSet.Pod(GOES, 1, false)));
-        Scale scale = new ScalePlanner(1, 1, view, Instant.EPOCH).plan(List.of(set));
+        RedisStatefulSet set = new RedisStatefulSet(0, 2, List.of(new RedisStatefulSet.Pod(STAYS, 0, true), new RedisStatefulSet.Pod(GOES, 1, false)));
+        ScalePlan scale = new ScalePlanner(1, 1, view, Instant.EPOCH).plan(List.of(set));
         return scale.step()
-                .map(step -> ((Scale.Begin) step).kind())
-                .or(() -> scale.blocked().map(Scale.Blocked::reason))
+                .map(step -> ((ScalePlan.StartOperation) step).kind())
+                .or(() -> scale.blocked().map(ScalePlan.Blocked::reason))
                 .orElse("nothing");
     }
 }

@@ -27,10 +27,10 @@ public record ClientAccess(Optional<String> token, Optional<SSLContext> trust) {
      *
      * @param tokenFile may be null
      * @param variable the value of {@link #VARIABLE}; may be null
-     * @param authorities the PEM file with the CA certificates; may be null
+     * @param caFile the PEM file with the CA certificates; may be null
      * @throws CommandFailure if a file is missing or of the wrong type
      */
-    public static ClientAccess read(Path tokenFile, String variable, Path authorities) {
+    public static ClientAccess read(Path tokenFile, String variable, Path caFile) {
         Optional<String> token = SecretFile.read("token", "--api-token-file", tokenFile, variable)
                 .map(String::strip);
         if (token.filter(text -> !text.chars().allMatch(each -> each > ' ' && each <= '~'))
@@ -41,16 +41,16 @@ public record ClientAccess(Optional<String> token, Optional<SSLContext> trust) {
                     (tokenFile == null ? VARIABLE : "The token file " + tokenFile)
                             + " must contain exactly one token.");
         }
-        return new ClientAccess(token, Optional.ofNullable(authorities).map(ClientAccess::trusting));
+        return new ClientAccess(token, Optional.ofNullable(caFile).map(ClientAccess::readTrustedCas));
     }
 
-    private static SSLContext trusting(Path authorities) {
+    private static SSLContext readTrustedCas(Path caFile) {
         try {
-            return PemAuthorities.read(authorities);
+            return PemAuthorities.read(caFile);
         } catch (IOException e) {
             throw new CommandFailure(
                     ExitCode.USAGE,
-                    "--api-ca-file " + authorities + " cannot be used ("
+                    "--api-ca-file " + caFile + " cannot be used ("
                             + e.getClass().getSimpleName() + ": " + e.getMessage()
                             + "). It must contain certificates in PEM format.",
                     e);

@@ -49,7 +49,7 @@ public final class CoordinatorClient {
 
     /** Creates a client for coordinators that require a token or use TLS. */
     public CoordinatorClient(List<URI> coordinators, ClientAccess access) {
-        this(coordinators, access, connections(coordinators, access), ConcurrentHashMap.newKeySet());
+        this(coordinators, access, newHttpClient(coordinators, access), ConcurrentHashMap.newKeySet());
     }
 
     private CoordinatorClient(List<URI> coordinators, ClientAccess access, HttpClient http, Set<URI> unreachable) {
@@ -59,7 +59,7 @@ public final class CoordinatorClient {
         this.unreachable = unreachable;
     }
 
-    private static HttpClient connections(List<URI> coordinators, ClientAccess access) {
+    private static HttpClient newHttpClient(List<URI> coordinators, ClientAccess access) {
         HttpClient.Builder http =
                 HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).connectTimeout(CONNECT_TIMEOUT);
         trust(coordinators, access).ifPresent(http::sslContext);
@@ -72,7 +72,7 @@ public final class CoordinatorClient {
     }
 
     /** Returns one client per coordinator. Each contacts only its own coordinator. */
-    public List<CoordinatorClient> each() {
+    public List<CoordinatorClient> perCoordinator() {
         return coordinators.stream()
                 .map(coordinator -> new CoordinatorClient(List.of(coordinator), access, http, unreachable))
                 .toList();
@@ -139,13 +139,13 @@ public final class CoordinatorClient {
                 }
                 unavailable = Optional.of(e);
             } catch (IOException e) {
-                failures.add(coordinator + " (" + Reachability.reason(e) + ")");
+                failures.add(coordinator + " (" + UnreachableErrors.reason(e) + ")");
             }
         }
         if (unavailable.isPresent()) {
             throw unavailable.get();
         }
-        throw Reachability.none(failures);
+        throw UnreachableErrors.noCoordinator(failures);
     }
 
     private List<URI> reachableFirst() {
@@ -179,12 +179,12 @@ public final class CoordinatorClient {
         } catch (UnresolvedAddressException e) {
             throw new ConnectException("unknown host " + coordinator.getHost());
         } catch (IOException e) {
-            if (call.repeatable()) {
+            if (call.isRetryable()) {
                 throw e;
             }
             throw new CommandFailure(
                     ExitCode.OUTCOME_UNKNOWN,
-                    "The request was sent to " + coordinator + ", but no response arrived (" + Reachability.reason(e) + "). It may have been carried out; check `slotkeeper history` before retrying.",
+                    "The request was sent to " + coordinator + ", but no response arrived (" + UnreachableErrors.reason(e) + "). It may have been carried out; check `slotkeeper history` before retrying.",
                     e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -193,7 +193,7 @@ public final class CoordinatorClient {
     }
 
     private record Call(String method, String path, String body, Duration timeout) {
-        boolean repeatable() {
+        boolean isRetryable() {
             return method.equals("GET");
         }
 
@@ -205,7 +205,7 @@ public final class CoordinatorClient {
             if (method.equals("DELETE")) {
                 return request.DELETE().build();
             }
-            return repeatable()
+            return isRetryable()
                     ? request.GET().build()
                     : request.header("Content-Type", "application/json")
                             .POST(HttpRequest.BodyPublishers.ofString(body))

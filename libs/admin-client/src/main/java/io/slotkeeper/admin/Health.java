@@ -14,7 +14,7 @@ public final class Health {
      * @param status the response of {@code GET /v1/status}
      * @return the problem; empty if the cluster is healthy
      */
-    public static Optional<String> complaint(JsonNode status) {
+    public static Optional<String> firstProblem(JsonNode status) {
         if (!status.hasNonNull("leader")) {
             return Optional.of("the coordinators have no leader");
         }
@@ -26,12 +26,12 @@ public final class Health {
             return Optional.of("automatic failovers are paused for maintenance");
         }
         return Stream.concat(
-                        Json.elements(status.path("shards")).flatMap(shard -> ofShard(shard).stream()),
-                        Json.elements(status.path("nodes")).flatMap(node -> ofNode(node).stream()))
+                        Json.elements(status.path("shards")).flatMap(shard -> shardProblem(shard).stream()),
+                        Json.elements(status.path("nodes")).flatMap(node -> nodeProblem(node).stream()))
                 .findFirst();
     }
 
-    private static Optional<String> ofNode(JsonNode node) {
+    private static Optional<String> nodeProblem(JsonNode node) {
         String name = "node " + Json.text(node.path("agent"));
         if (!node.path("agentAlive").asBoolean()) {
             return Optional.of("the agent of " + name + " has stopped sending heartbeats");
@@ -47,7 +47,7 @@ public final class Health {
         return note.isEmpty() ? Optional.empty() : Optional.of(name + ": " + note);
     }
 
-    private static Optional<String> ofShard(JsonNode shard) {
+    private static Optional<String> shardProblem(JsonNode shard) {
         String name = "shard " + Json.text(shard.path("id"));
         if (!Json.text(shard.path("state")).equals("active")) {
             return Optional.of(name + " is " + Json.text(shard.path("state")));

@@ -16,7 +16,7 @@ import java.util.stream.StreamSupport;
  */
 public final class Json {
     private static final ObjectMapper MAPPER = new ObjectMapper();
-    private static final int SHORT_ID = 8;
+    private static final int SHORT_ID_LENGTH = 8;
 
     private Json() {}
 
@@ -66,7 +66,7 @@ public final class Json {
     /** Returns the first eight characters of a node's ID. */
     public static String shortId(JsonNode node) {
         String id = text(node.path("id"));
-        return id.substring(0, Math.min(SHORT_ID, id.length()));
+        return id.substring(0, Math.min(SHORT_ID_LENGTH, id.length()));
     }
 
     /** Formats slot ranges as {@code 0-5460 7000}. */

@@ -91,14 +91,14 @@ class FollowedSlotsTest {
 
     @Test
     void failsAtOnceWhenNobodyAnswersTheFirstTime() {
-        FollowedSlots stream = new FollowedSlots(client(FreePorts.reserve()), -1, notices::add);
+        SlotMapFollower stream = new SlotMapFollower(client(FreePorts.reserve()), -1, notices::add);
         assertThatThrownBy(() -> stream.follow((frame, text) -> {}, () -> stopped))
                 .isInstanceOfSatisfying(CommandFailure.class, failure -> assertThat(failure.exitCode())
                         .isEqualTo(ExitCode.UNREACHABLE));
     }
 
     private void follow(long since, int... ports) {
-        FollowedSlots stream = new FollowedSlots(client(ports), since, notices::add);
+        SlotMapFollower stream = new SlotMapFollower(client(ports), since, notices::add);
         following = CompletableFuture.runAsync(
                 () -> stream.follow(this::take, () -> stopped), task -> new Thread(task, "follow").start());
     }

@@ -8,30 +8,30 @@ import picocli.CommandLine.TypeConversionException;
 
 /** Parses a duration of at most one day, such as {@code 500ms}, {@code 3s}, {@code 2m} or {@code 0}. */
 public class DurationConverter implements ITypeConverter<Duration> {
-    private static final Pattern FORM = Pattern.compile("(\\d{1,9})(ms|s|m|h)|0+");
+    private static final Pattern FORMAT = Pattern.compile("(\\d{1,9})(ms|s|m|h)|0+");
 
-    private final Duration longest;
+    private final Duration max;
 
     /** For picocli. */
     public DurationConverter() {
         this(Duration.ofHours(24));
     }
 
-    DurationConverter(Duration longest) {
-        this.longest = longest;
+    DurationConverter(Duration max) {
+        this.max = max;
     }
 
     @Override
     public Duration convert(String value) {
-        Matcher matcher = FORM.matcher(value.strip());
+        Matcher matcher = FORMAT.matcher(value.strip());
         if (!matcher.matches()) {
             throw new TypeConversionException(
                     "'" + value + "' is not a duration: use a whole number with ms, s, m or h, for example 3s");
         }
         Duration duration =
                 matcher.group(1) == null ? Duration.ZERO : duration(Long.parseLong(matcher.group(1)), matcher.group(2));
-        if (duration.compareTo(longest) > 0) {
-            throw new TypeConversionException("'" + value + "' is too long: use 0 to " + longest.toHours() + "h");
+        if (duration.compareTo(max) > 0) {
+            throw new TypeConversionException("'" + value + "' is too long: use 0 to " + max.toHours() + "h");
         }
         return duration;
     }

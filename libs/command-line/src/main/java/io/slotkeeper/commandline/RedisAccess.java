@@ -50,7 +50,7 @@ public record RedisAccess(Optional<String> user, Optional<String> password, Opti
      *
      * @throws CommandFailure if the file contains no password
      */
-    public String presentPassword() {
+    public String currentPassword() {
         return SecretFile.read("password", FLAG, file.orElse(null), password.orElse(null))
                 .orElseThrow();
     }

@@ -14,7 +14,7 @@ public final class SecretFile {
     /**
      * Reads a secret from its file, or from the environment if there is no file.
      *
-     * @param what the kind of secret for error messages, such as {@code password}
+     * @param kind the kind of secret for error messages, such as {@code password}
      * @param flag the flag that names the file
      * @param file may be null
      * @param variable the value of the environment variable; may be null
@@ -22,7 +22,7 @@ public final class SecretFile {
      * @throws CommandFailure if the file is missing, unreadable or empty, or has several lines. The message never
      *     includes the file's content
      */
-    public static Optional<String> read(String what, String flag, Path file, String variable) {
+    public static Optional<String> read(String kind, String flag, Path file, String variable) {
         if (file == null) {
             return Optional.ofNullable(variable).filter(value -> !value.isEmpty());
         }
@@ -31,16 +31,16 @@ public final class SecretFile {
             if (secret.isEmpty() || secret.lines().count() > 1) {
                 throw new CommandFailure(
                         ExitCode.USAGE,
-                        "The " + what + " file " + file + " must contain only the " + what + ", on one line.");
+                        "The " + kind + " file " + file + " must contain only the " + kind + ", on one line.");
             }
             return Optional.of(secret);
         } catch (MalformedEncodingException e) {
             throw new CommandFailure(
-                    ExitCode.USAGE, "The " + what + " file " + file + " cannot be used: " + e.getMessage() + ".", e);
+                    ExitCode.USAGE, "The " + kind + " file " + file + " cannot be used: " + e.getMessage() + ".", e);
         } catch (IOException e) {
             throw new CommandFailure(
                     ExitCode.USAGE,
-                    "The " + what + " file " + file + " cannot be read ("
+                    "The " + kind + " file " + file + " cannot be read ("
                             + e.getClass().getSimpleName() + "). " + flag
                             + " must name a file that this user can read.",
                     e);

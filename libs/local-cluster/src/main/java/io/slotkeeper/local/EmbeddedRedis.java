@@ -68,19 +68,19 @@ final class EmbeddedRedis {
      * Writes a temporary file and renames it, so that two processes that extract concurrently both get a complete file.
      */
     private static void write(URLConnection content, Path target) throws IOException {
-        Path aside = Files.createTempFile(target.getParent(), "redis-server", ".part");
+        Path temporary = Files.createTempFile(target.getParent(), "redis-server", ".part");
         try (InputStream in = content.getInputStream()) {
-            Files.write(aside, in.readAllBytes());
+            Files.write(temporary, in.readAllBytes());
         }
-        Files.setPosixFilePermissions(aside, PosixFilePermissions.fromString("rwx------"));
-        Files.move(aside, target, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+        Files.setPosixFilePermissions(temporary, PosixFilePermissions.fromString("rwx------"));
+        Files.move(temporary, target, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
     }
 
     /** Returns the cache directory, which the launcher script also uses. */
     private static Path cacheDirectory() {
-        String own = Objects.requireNonNullElse(System.getenv("SLOTKEEPER_CACHE_DIR"), "");
-        if (!own.isBlank()) {
-            return Path.of(own);
+        String configured = Objects.requireNonNullElse(System.getenv("SLOTKEEPER_CACHE_DIR"), "");
+        if (!configured.isBlank()) {
+            return Path.of(configured);
         }
         String cache = Objects.requireNonNullElse(System.getenv("XDG_CACHE_HOME"), "");
         Path base = cache.isBlank() ? Path.of(System.getProperty("user.home"), ".cache") : Path.of(cache);

@@ -55,7 +55,7 @@ public final class FreePorts {
         synchronized (RESERVED) {
             for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
                 int first = ThreadLocalRandom.current().nextInt(FIRST, LAST - size + 2);
-                if (claim(withBusPorts(first, size).toArray())) {
+                if (tryReserve(withBusPorts(first, size).toArray())) {
                     return first;
                 }
             }
@@ -69,7 +69,7 @@ public final class FreePorts {
     }
 
     /** Reserves either all of these ports or none, and returns whether it succeeded. */
-    private static boolean claim(int[] ports) {
+    private static boolean tryReserve(int[] ports) {
         Map<Integer, DatagramSocket> claims = new HashMap<>();
         for (int port : ports) {
             try {

@@ -34,12 +34,12 @@ public final class JavaCommand {
      * Returns the start of a command line for this Java with the same {@code StackShadowPages}, which affects
      * interpreter speed. The caller appends to the list.
      */
-    public static List<String> begin() {
+    public static List<String> base() {
         return inheriting("-XX:StackShadowPages=");
     }
 
     /** Returns a command line that runs a class from this class path, with this JVM's {@code -XX} options. */
-    public static List<String> likeThis(Class<?> main, String... arguments) {
+    public static List<String> forMainClass(Class<?> main, String... arguments) {
         List<String> command = inheriting("-XX:");
         command.add("-Dio.netty.jfr.enabled=false");
         command.addAll(List.of("-cp", System.getProperty("java.class.path"), main.getName()));

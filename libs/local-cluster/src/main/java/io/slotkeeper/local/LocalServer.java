@@ -49,7 +49,7 @@ public class LocalServer implements AutoCloseable {
      */
     public synchronized LocalServer start() {
         if (killed) {
-            awaitEnd();
+            awaitExit();
             killed = false;
         }
         if (isAlive()) {
@@ -87,13 +87,13 @@ public class LocalServer implements AutoCloseable {
      */
     public LocalServer awaitAnswering(Duration timeout) {
         long deadline = System.nanoTime() + timeout.toNanos();
-        while (!answers()) {
+        while (!answersPing()) {
             if (!isAlive()) {
-                throw new RedisProcessException("redis-server on port " + port() + " has exited. " + logEnd());
+                throw new RedisProcessException("redis-server on port " + port() + " has exited. " + logTail());
             }
             if (System.nanoTime() - deadline > 0) {
                 throw new RedisProcessException(
-                        "redis-server on port " + port() + " did not answer within " + timeout + ". " + logEnd());
+                        "redis-server on port " + port() + " did not answer within " + timeout + ". " + logTail());
             }
             LockSupport.parkNanos(POLL_NANOS);
         }
@@ -158,9 +158,9 @@ public class LocalServer implements AutoCloseable {
             return;
         }
         process.destroy();
-        if (!ended(timeout)) {
+        if (!waitForExit(timeout)) {
             process.destroyForcibly();
-            awaitEnd();
+            awaitExit();
         }
     }
 
@@ -168,24 +168,24 @@ public class LocalServer implements AutoCloseable {
     @Override
     public synchronized void close() {
         List<ProcessHandle> forks = isAlive() ? process.children().toList() : List.of();
-        endNow();
+        killAndWait();
         forks.forEach(ProcessHandle::destroyForcibly);
     }
 
-    protected final void endNow() {
+    protected final void killAndWait() {
         if (process != null) {
             process.destroyForcibly();
-            awaitEnd();
+            awaitExit();
         }
     }
 
-    private void awaitEnd() {
-        if (!ended(KILL_TIMEOUT)) {
+    private void awaitExit() {
+        if (!waitForExit(KILL_TIMEOUT)) {
             throw new RedisProcessException("redis-server pid " + pid() + " has not exited " + KILL_TIMEOUT + " after SIGKILL. It is blocked in the kernel; check for a hung disk or network file system.");
         }
     }
 
-    private boolean ended(Duration timeout) {
+    private boolean waitForExit(Duration timeout) {
         try {
             return process.waitFor(timeout.toNanos(), TimeUnit.NANOSECONDS);
         } catch (InterruptedException e) {
@@ -203,7 +203,7 @@ public class LocalServer implements AutoCloseable {
     }
 
     /** Returns whether the server answers {@code PING}. This implementation does not support TLS. */
-    protected boolean answers() {
+    protected boolean answersPing() {
         try (Socket socket = new Socket()) {
             socket.connect(new InetSocketAddress(options.endpoint().bind(), port()), PING_TIMEOUT_MILLIS);
             socket.setSoTimeout(PING_TIMEOUT_MILLIS);
@@ -223,9 +223,9 @@ public class LocalServer implements AutoCloseable {
         }
     }
 
-    private void requireFree(int wanted, String name) {
-        if (options.endpoint().enter().isEmpty() && !becomesFree(wanted)) {
-            throw new RedisProcessException("The " + name + " " + wanted + " (Redis port " + port()
+    private void requireFree(int requiredPort, String name) {
+        if (options.endpoint().enter().isEmpty() && !awaitFree(requiredPort)) {
+            throw new RedisProcessException("The " + name + " " + requiredPort + " (Redis port " + port()
                     + ") is taken on " + options.endpoint().bind() + ". A node needs its port and port + "
                     + FreePorts.BUS_OFFSET + ". Stop the process that listens there, or choose another port.");
         }
@@ -236,9 +236,9 @@ public class LocalServer implements AutoCloseable {
      * RDB save or a full sync holds the ports until it is scheduled and closes them. A first start does not wait,
      * because only unrelated processes can hold the port then.
      */
-    private boolean becomesFree(int wanted) {
+    private boolean awaitFree(int requiredPort) {
         long deadline = System.nanoTime() + (process == null ? 0 : FORK_TIMEOUT.toNanos());
-        while (!FreePorts.isFree(options.endpoint().bind(), wanted)) {
+        while (!FreePorts.isFree(options.endpoint().bind(), requiredPort)) {
             if (System.nanoTime() - deadline >= 0) {
                 return false;
             }
@@ -251,7 +251,7 @@ public class LocalServer implements AutoCloseable {
         return options.directory().resolve("redis-output.log");
     }
 
-    private String logEnd() {
-        return RedisDirectory.logEnd(List.of(options.directory().resolve("redis.log"), output()));
+    private String logTail() {
+        return RedisDirectory.logTail(List.of(options.directory().resolve("redis.log"), output()));
     }
 }

@@ -34,14 +34,14 @@ public final class ProcessReaper {
     private static final Logger LOG = LoggerFactory.getLogger(ProcessReaper.class);
     private static final long GRACE_NANOS = TimeUnit.SECONDS.toNanos(3);
     private static final Set<Process> CHILDREN = ConcurrentHashMap.newKeySet();
-    private static final long FIRST_TASKS_MILLIS = 10_000;
-    private static final List<Runnable> FIRST = new CopyOnWriteArrayList<>();
+    private static final long PRE_SHUTDOWN_TIMEOUT_MILLIS = 10_000;
+    private static final List<Runnable> PRE_SHUTDOWN_TASKS = new CopyOnWriteArrayList<>();
     private static final ExecutorService SPAWNER = Executors.newSingleThreadExecutor(task -> {
         Thread thread = new Thread(task, "slotkeeper-spawner");
         thread.setDaemon(true);
         return thread;
     });
-    private static final Optional<List<String>> DEATH_SIGNAL = findDeathSignal();
+    private static final Optional<List<String>> PDEATHSIG_PREFIX = findPdeathsigPrefix();
 
     // Accessed only on the spawner thread.
     private static boolean closed;
@@ -59,7 +59,7 @@ public final class ProcessReaper {
      * @throws IllegalStateException if the JVM is shutting down
      */
     public static Process start(ProcessBuilder builder) throws IOException {
-        DEATH_SIGNAL.ifPresent(prefix -> {
+        PDEATHSIG_PREFIX.ifPresent(prefix -> {
             List<String> command = new ArrayList<>(prefix);
             command.addAll(builder.command());
             builder.command(command);
@@ -73,12 +73,12 @@ public final class ProcessReaper {
      * crash. All tasks together get ten seconds, and then the children are stopped regardless.
      */
     public static void beforeReaping(Runnable task) {
-        FIRST.add(task);
+        PRE_SHUTDOWN_TASKS.add(task);
     }
 
     /** Returns whether the children are killed even by {@code kill -9} of this JVM. */
     public static boolean coversKill9() {
-        return DEATH_SIGNAL.isPresent();
+        return PDEATHSIG_PREFIX.isPresent();
     }
 
     private static Process spawn(ProcessBuilder builder) throws IOException {
@@ -108,7 +108,7 @@ public final class ProcessReaper {
     private static void reapAll() {
         try {
             SPAWNER.submit(() -> closed = true).get(1, TimeUnit.SECONDS);
-            runFirstTasks();
+            runPreShutdownTasks();
             CHILDREN.forEach(Process::destroy);
             awaitChildren(System.nanoTime() + GRACE_NANOS);
         } catch (InterruptedException e) {
@@ -122,11 +122,11 @@ public final class ProcessReaper {
         }
     }
 
-    private static void runFirstTasks() throws InterruptedException {
-        Thread thread = new Thread(() -> FIRST.forEach(Runnable::run), "slotkeeper-before-reaping");
+    private static void runPreShutdownTasks() throws InterruptedException {
+        Thread thread = new Thread(() -> PRE_SHUTDOWN_TASKS.forEach(Runnable::run), "slotkeeper-before-reaping");
         thread.setDaemon(true);
         thread.start();
-        thread.join(FIRST_TASKS_MILLIS);
+        thread.join(PRE_SHUTDOWN_TIMEOUT_MILLIS);
     }
 
     private static void awaitChildren(long deadline) throws InterruptedException {
@@ -135,7 +135,7 @@ public final class ProcessReaper {
         }
     }
 
-    private static Optional<List<String>> findDeathSignal() {
+    private static Optional<List<String>> findPdeathsigPrefix() {
         List<String> prefix = List.of("setpriv", "--pdeathsig", "KILL", "setsid");
         List<String> trial = new ArrayList<>(prefix);
         trial.add("true");

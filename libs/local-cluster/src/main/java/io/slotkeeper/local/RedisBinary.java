@@ -27,7 +27,7 @@ public record RedisBinary(Path path, String version, Origin origin) {
      * The environment variable that lists additional server binaries, separated as in the PATH, for tests of features
      * that only some servers have.
      */
-    public static final String FURTHER = "TEST_REDIS_SERVERS";
+    public static final String EXTRA_SERVERS_VARIABLE = "TEST_REDIS_SERVERS";
 
     /** Where a binary came from. */
     public enum Origin {
@@ -53,29 +53,29 @@ public record RedisBinary(Path path, String version, Origin origin) {
      * @throws RedisProcessException if that binary does not run on this machine
      */
     public static RedisBinary find() {
-        String wanted = System.getProperty(PROPERTY, "");
-        return switch (wanted) {
+        String selection = System.getProperty(PROPERTY, "");
+        return switch (selection) {
             case "" -> onPath().orElseGet(RedisBinary::embedded);
             case "embedded" -> embedded();
             case "path" ->
                 onPath().orElseThrow(() -> new RedisProcessException("There is no redis-server on the PATH, but "
                         + PROPERTY + "=path requires one. Install redis-server, or unset the property."));
-            default -> at(Path.of(wanted));
+            default -> at(Path.of(selection));
         };
     }
 
     /** Returns the first binary of {@link #all()} that matches. */
-    public static Optional<RedisBinary> find(Predicate<RedisBinary> kind) {
-        return all().filter(kind).findFirst();
+    public static Optional<RedisBinary> find(Predicate<RedisBinary> filter) {
+        return all().filter(filter).findFirst();
     }
 
-    /** Returns the binary of {@link #find()}, followed by those listed in {@link #FURTHER}. */
+    /** Returns the binary of {@link #find()}, followed by those listed in {@link #EXTRA_SERVERS_VARIABLE}. */
     public static Stream<RedisBinary> all() {
-        Stream<RedisBinary> further = Stream.of(
-                        Objects.requireNonNullElse(System.getenv(FURTHER), "").split(File.pathSeparator, -1))
+        Stream<RedisBinary> extra = Stream.of(
+                        Objects.requireNonNullElse(System.getenv(EXTRA_SERVERS_VARIABLE), "").split(File.pathSeparator, -1))
                 .filter(path -> !path.isBlank())
                 .map(path -> at(Path.of(path)));
-        return Stream.concat(Stream.of(find()), further);
+        return Stream.concat(Stream.of(find()), extra);
     }
 
     /**
@@ -159,7 +159,7 @@ public record RedisBinary(Path path, String version, Origin origin) {
     }
 
     /** Returns whether the server supports atomic slot migration: Redis since 8.4, Valkey since 9. */
-    public boolean movesSlots() {
+    public boolean hasAtomicMigration() {
         return major() > 8 || version.matches("8\\.([4-9]|\\d\\d).*");
     }
 

@@ -25,13 +25,13 @@ public final class RedisConf {
     /** Writes {@code redis.conf}. Only its owner can read the file, because it may contain the password. */
     public static Path write(RedisServerOptions options) throws IOException {
         Path file = options.directory().resolve("redis.conf");
-        Path aside = Files.createTempFile(
+        Path temporary = Files.createTempFile(
                 options.directory(),
                 "redis",
                 ".conf",
                 PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
-        Files.write(aside, lines(options), StandardCharsets.UTF_8);
-        Files.move(aside, file, java.nio.file.StandardCopyOption.REPLACE_EXISTING);
+        Files.write(temporary, lines(options), StandardCharsets.UTF_8);
+        Files.move(temporary, file, java.nio.file.StandardCopyOption.REPLACE_EXISTING);
         return file;
     }
 
@@ -64,9 +64,9 @@ public final class RedisConf {
                 "cluster-replica-no-failover yes",
                 "cluster-allow-replica-migration no",
                 "cluster-require-full-coverage no"));
-        lines.addAll(access(options));
-        options.tls().ifPresent(files -> lines.addAll(encryption(options.port(), files)));
-        lines.addAll(persistence(options));
+        lines.addAll(accessLines(options));
+        options.tls().ifPresent(files -> lines.addAll(tlsLines(options.port(), files)));
+        lines.addAll(persistenceLines(options));
         if (options.syncGuard()) {
             lines.add("repl-diskless-sync yes");
             lines.add("repl-diskless-sync-delay " + SYNC_GUARD_SECONDS);
@@ -75,7 +75,7 @@ public final class RedisConf {
         return List.copyOf(lines);
     }
 
-    private static List<String> access(RedisServerOptions options) {
+    private static List<String> accessLines(RedisServerOptions options) {
         List<String> lines = new ArrayList<>();
         options.endpoint().unixSocket().ifPresent(path -> {
             lines.add("unixsocket " + quoted(path.toString()));
@@ -90,7 +90,7 @@ public final class RedisConf {
         return lines;
     }
 
-    private static List<String> encryption(int port, RedisServerOptions.Tls files) {
+    private static List<String> tlsLines(int port, RedisServerOptions.Tls files) {
         return List.of(
                 "tls-port " + port,
                 "tls-cluster yes",
@@ -112,7 +112,7 @@ public final class RedisConf {
         return bind.startsWith("127.") || bind.equals("::1") || bind.equals("localhost");
     }
 
-    private static List<String> persistence(RedisServerOptions options) {
+    private static List<String> persistenceLines(RedisServerOptions options) {
         // RDB snapshots stay off: a restart reads the AOF, and forks add latency.
         return List.of("save \"\"", "appendonly " + (options.persistent() ? "yes" : "no"));
     }

@@ -18,7 +18,7 @@ public final class RedisDirectory {
      * The fork of a killed server can make one attempt fail for each file that it creates or renames, including its
      * log.
      */
-    private static final int DELETING_PASSES = 10;
+    private static final int DELETE_ATTEMPTS = 10;
 
     private RedisDirectory() {}
 
@@ -43,7 +43,7 @@ public final class RedisDirectory {
                 deleteListed(root);
                 return;
             } catch (UncheckedIOException e) {
-                if (pass == DELETING_PASSES) {
+                if (pass == DELETE_ATTEMPTS) {
                     throw e;
                 }
             }
@@ -61,7 +61,7 @@ public final class RedisDirectory {
     }
 
     /** Returns the last lines of the logs, for an error message. */
-    static String logEnd(List<Path> logs) {
+    static String logTail(List<Path> logs) {
         return logs.stream()
                 .filter(Files::exists)
                 .map(log -> log + ":\n" + lastLines(log))

@@ -23,7 +23,7 @@ final class RedisVersionProbe {
         Matcher matcher = VERSION.matcher(output);
         if (!matcher.find()) {
             throw new RedisProcessException(binary + " --version did not print a redis-server version: \""
-                    + output.strip() + "\". " + remedy(output));
+                    + output.strip() + "\". " + advice(output));
         }
         return matcher.group(1);
     }
@@ -48,34 +48,34 @@ final class RedisVersionProbe {
         return outputOf(binary, "--port", "0", "--" + setting, value).contains("not listen anywhere");
     }
 
-    private static String outputOf(Path binary, String... words) {
+    private static String outputOf(Path binary, String... arguments) {
         try {
             // Use a file instead of a pipe: reading a pipe would block forever if the program did not exit.
             Path output = Files.createTempFile("redis-version", ".txt");
             try {
-                List<String> command = new ArrayList<>(List.of(words));
+                List<String> command = new ArrayList<>(List.of(arguments));
                 command.add(0, binary.toString());
                 Process process = new ProcessBuilder(command)
                         .redirectErrorStream(true)
                         .redirectOutput(output.toFile())
                         .start();
-                awaitEnd(binary, process);
+                awaitExit(binary, process);
                 return Files.readString(output, StandardCharsets.UTF_8);
             } finally {
                 Files.delete(output);
             }
         } catch (IOException e) {
             throw new RedisProcessException(
-                    binary + " cannot be run: " + e.getMessage() + ". " + remedy(String.valueOf(e.getMessage())), e);
+                    binary + " cannot be run: " + e.getMessage() + ". " + advice(String.valueOf(e.getMessage())), e);
         }
     }
 
-    private static void awaitEnd(Path binary, Process process) {
+    private static void awaitExit(Path binary, Process process) {
         try {
             if (!process.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
                 process.destroyForcibly();
                 throw new RedisProcessException(
-                        binary + " did not exit within " + TIMEOUT_SECONDS + " s. " + remedy(""));
+                        binary + " did not exit within " + TIMEOUT_SECONDS + " s. " + advice(""));
             }
         } catch (InterruptedException e) {
             process.destroyForcibly();
@@ -84,7 +84,7 @@ final class RedisVersionProbe {
         }
     }
 
-    private static String remedy(String output) {
+    private static String advice(String output) {
         String cause = output.contains("libssl") || output.contains("libcrypto")
                 ? "It needs OpenSSL 3 (libssl.so.3), which this machine lacks. "
                 : "";

@@ -11,10 +11,10 @@ public final class CommandScanner {
 
     private final RespParser parser = new RespParser(MAX_LINE_BYTES);
     private final Listener listener;
-    private int wordsLeft;
+    private int argumentsLeft;
     private int index;
     private boolean inCommand;
-    private boolean inWord;
+    private boolean inArgument;
 
     /** Receives the parts of each command in stream order. */
     public interface Listener {
@@ -24,16 +24,16 @@ public final class CommandScanner {
          * @param index the argument's position; 0 for the command name
          * @param length the argument's length in bytes
          */
-        void wordBegins(int index, long length);
+        void onArgumentStart(int index, long length);
 
         /** Called with one or more bytes of the current argument. The bytes are valid only during the call. */
-        void part(byte[] bytes, int from, int count);
+        void onArgumentBytes(byte[] bytes, int from, int count);
 
         /** Called when the current argument is complete. */
-        void wordEnds();
+        void onArgumentEnd();
 
         /** Called after the CRLF that follows the command's last argument. */
-        void commandEnds();
+        void onCommandEnd();
     }
 
     public CommandScanner(Listener listener) {
@@ -62,26 +62,26 @@ public final class CommandScanner {
     }
 
     /** Returns how many arguments of the current command have not been read completely. */
-    public int wordsLeft() {
-        return wordsLeft;
+    public int argumentsLeft() {
+        return argumentsLeft;
     }
 
     private void onToken(byte[] bytes, int from, int to) {
         switch (parser.token()) {
             case LINE -> onLine();
             case BULK_PART -> {
-                listener.part(bytes, from, to - from);
-                endWordIfComplete();
+                listener.onArgumentBytes(bytes, from, to - from);
+                endArgumentIfComplete();
             }
             case BULK_END -> {
-                inWord = false;
-                inCommand = wordsLeft > 0;
+                inArgument = false;
+                inCommand = argumentsLeft > 0;
                 if (!inCommand) {
-                    listener.commandEnds();
+                    listener.onCommandEnd();
                 }
             }
             case NONE, BLANK -> {
-                if (!inWord && parser.kind() != 0) {
+                if (!inArgument && parser.kind() != 0) {
                     requireExpectedKind();
                     inCommand = true;
                 }
@@ -92,32 +92,32 @@ public final class CommandScanner {
     private void onLine() {
         requireExpectedKind();
         long length = parser.length();
-        if (length < 0 || (wordsLeft == 0 && length > Integer.MAX_VALUE)) {
+        if (length < 0 || (argumentsLeft == 0 && length > Integer.MAX_VALUE)) {
             throw new IllegalArgumentException("'" + parser.kind() + length + "' is not a valid length in a command");
         }
-        if (wordsLeft == 0) {
-            wordsLeft = (int) length;
+        if (argumentsLeft == 0) {
+            argumentsLeft = (int) length;
             index = 0;
             inCommand = length > 0;
         } else {
-            inWord = true;
-            listener.wordBegins(index, length);
-            endWordIfComplete();
+            inArgument = true;
+            listener.onArgumentStart(index, length);
+            endArgumentIfComplete();
         }
     }
 
     private void requireExpectedKind() {
-        char expected = wordsLeft == 0 ? '*' : '$';
+        char expected = argumentsLeft == 0 ? '*' : '$';
         if (parser.kind() != expected) {
             throw new IllegalArgumentException("expected '" + expected + "', got byte " + (int) parser.kind());
         }
     }
 
-    private void endWordIfComplete() {
+    private void endArgumentIfComplete() {
         if (parser.bulkLeft() == 0) {
             index++;
-            wordsLeft--;
-            listener.wordEnds();
+            argumentsLeft--;
+            listener.onArgumentEnd();
         }
     }
 }

@@ -8,7 +8,7 @@ public final class KeyCommands {
      * A longer argument counts as a key only in a position that cannot hold a value. Values may be larger than the
      * reader's heap.
      */
-    private static final int LONGEST_GUESS = 64 * 1024;
+    private static final int MAX_GUESSED_KEY_BYTES = 64 * 1024;
 
     private static final Set<String> ONE_KEY = Set.of(
             "APPEND",
@@ -79,10 +79,10 @@ public final class KeyCommands {
      * @param index 1 for the first argument after the command name
      */
     public static boolean mayBeKey(String name, int index, long length) {
-        return index == 1 || (!hasOneKey(name) && (length <= LONGEST_GUESS || isFurtherKey(name, index)));
+        return index == 1 || (!hasOneKey(name) && (length <= MAX_GUESSED_KEY_BYTES || isAdditionalKey(name, index)));
     }
 
-    private static boolean isFurtherKey(String name, int index) {
+    private static boolean isAdditionalKey(String name, int index) {
         return switch (name) {
             case "DEL", "UNLINK", "SORT", "GEORADIUS", "GEORADIUSBYMEMBER" -> true;
             case "MSET", "MSETNX" -> index % 2 == 1;

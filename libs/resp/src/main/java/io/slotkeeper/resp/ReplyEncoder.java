@@ -6,10 +6,10 @@ import java.util.List;
 /** Encodes replies in RESP2 or RESP3. */
 public final class ReplyEncoder {
     private final RespWriter out = new RespWriter(256);
-    private final boolean newer;
+    private final boolean resp3;
 
     private ReplyEncoder(int protocol) {
-        this.newer = protocol >= 3;
+        this.resp3 = protocol >= 3;
     }
 
     /**
@@ -26,26 +26,26 @@ public final class ReplyEncoder {
     private void put(Reply reply) {
         if (reply instanceof Reply.Status status) {
             out.line('+', status.text());
-        } else if (reply instanceof Reply.Problem problem) {
-            out.line('-', problem.text());
-        } else if (reply instanceof Reply.Whole number) {
+        } else if (reply instanceof Reply.ErrorValue error) {
+            out.line('-', error.text());
+        } else if (reply instanceof Reply.IntegerReply number) {
             out.line(':', Long.toString(number.value()));
-        } else if (reply instanceof Reply.Text text) {
-            out.word(text.bytes().getBytes(StandardCharsets.ISO_8859_1));
-        } else if (reply instanceof Reply.Nothing) {
-            out.line(newer ? '_' : '$', newer ? "" : "-1");
-        } else if (reply instanceof Reply.Items items) {
+        } else if (reply instanceof Reply.BulkString text) {
+            out.bulkString(text.bytes().getBytes(StandardCharsets.ISO_8859_1));
+        } else if (reply instanceof Reply.Nil) {
+            out.line(resp3 ? '_' : '$', resp3 ? "" : "-1");
+        } else if (reply instanceof Reply.ArrayReply items) {
             put('*', items.items(), items.items().size());
-        } else if (reply instanceof Reply.Fields fields) {
+        } else if (reply instanceof Reply.MapReply fields) {
             int size = fields.namesAndValues().size();
-            put(newer ? '%' : '*', fields.namesAndValues(), newer ? size / 2 : size);
-        } else if (reply instanceof Reply.Event event) {
-            put(newer ? '>' : '*', event.items(), event.items().size());
+            put(resp3 ? '%' : '*', fields.namesAndValues(), resp3 ? size / 2 : size);
+        } else if (reply instanceof Reply.PushReply event) {
+            put(resp3 ? '>' : '*', event.items(), event.items().size());
         }
     }
 
-    private void put(char sign, List<Reply> items, int size) {
-        out.number(sign, size);
+    private void put(char type, List<Reply> items, int size) {
+        out.number(type, size);
         items.forEach(this::put);
     }
 }

@@ -11,7 +11,7 @@ import java.util.List;
 
 /** Reads RESP2 replies from a blocking stream. Not thread-safe. */
 public final class RespReader {
-    private static final int LINE_BREAK = 2;
+    private static final int CRLF_LENGTH = 2;
 
     private final InputStream in;
     private final String server;
@@ -32,7 +32,7 @@ public final class RespReader {
      *
      * @throws EOFException if the connection closes before the reply is complete
      */
-    public Answer read() throws IOException {
+    public ServerReply read() throws IOException {
         byte[] line = readLine();
         if (line.length == 0) {
             throw new IOException(server + " sent an empty line instead of a reply");
@@ -40,16 +40,16 @@ public final class RespReader {
         char kind = (char) line[0];
         byte[] rest = Arrays.copyOfRange(line, 1, line.length);
         if (kind != '$' && kind != '*') {
-            return Answer.line(kind, rest);
+            return ServerReply.scalar(kind, rest);
         }
-        int length = number(new String(rest, StandardCharsets.US_ASCII));
+        int length = parseLength(new String(rest, StandardCharsets.US_ASCII));
         if (length < 0) {
-            return Answer.nothing();
+            return ServerReply.nil();
         }
-        return kind == '$' ? Answer.line(kind, text(length)) : Answer.list(elements(length));
+        return kind == '$' ? ServerReply.scalar(kind, text(length)) : ServerReply.array(readElements(length));
     }
 
-    private static int number(String digits) throws IOException {
+    private static int parseLength(String digits) throws IOException {
         try {
             return Integer.parseInt(digits);
         } catch (NumberFormatException e) {
@@ -59,14 +59,14 @@ public final class RespReader {
 
     private byte[] text(int length) throws IOException {
         byte[] text = in.readNBytes(length);
-        if (in.readNBytes(LINE_BREAK).length < LINE_BREAK) {
-            throw ended();
+        if (in.readNBytes(CRLF_LENGTH).length < CRLF_LENGTH) {
+            throw connectionClosed();
         }
         return text;
     }
 
-    private List<Answer> elements(int count) throws IOException {
-        List<Answer> replies = new ArrayList<>();
+    private List<ServerReply> readElements(int count) throws IOException {
+        List<ServerReply> replies = new ArrayList<>();
         for (int i = 0; i < count; i++) {
             replies.add(read());
         }
@@ -78,7 +78,7 @@ public final class RespReader {
         ByteArrayOutputStream line = new ByteArrayOutputStream();
         for (int next = in.read(); next != '\n'; next = in.read()) {
             if (next < 0) {
-                throw ended();
+                throw connectionClosed();
             }
             if (next != '\r') {
                 line.write(next);
@@ -87,7 +87,7 @@ public final class RespReader {
         return line.toByteArray();
     }
 
-    private EOFException ended() {
+    private EOFException connectionClosed() {
         return new EOFException(server + " closed the connection");
     }
 }

@@ -30,8 +30,8 @@ public final class RespWriter {
     }
 
     /** Returns the encoded start of a command, for reuse: the array length, which includes the name, and the name. */
-    public static byte[] beginning(int words, String name) {
-        return new RespWriter(64).begin(words).word(bytes(name)).toArray();
+    public static byte[] commandPrefix(int arguments, String name) {
+        return new RespWriter(64).arrayHeader(arguments).bulkString(bytes(name)).toArray();
     }
 
     public boolean isEmpty() {
@@ -45,41 +45,41 @@ public final class RespWriter {
     }
 
     /** Appends a whole command. */
-    public RespWriter command(String... words) {
-        begin(words.length);
-        for (String word : words) {
-            word(bytes(word));
+    public RespWriter command(String... arguments) {
+        arrayHeader(arguments.length);
+        for (String bulkString : arguments) {
+            bulkString(bytes(bulkString));
         }
         return this;
     }
 
     /** Appends a whole command. */
-    public RespWriter command(byte[]... words) {
-        begin(words.length);
-        for (byte[] word : words) {
-            word(word);
+    public RespWriter command(byte[]... arguments) {
+        arrayHeader(arguments.length);
+        for (byte[] bulkString : arguments) {
+            bulkString(bulkString);
         }
         return this;
     }
 
     /** Appends the header of an array with this many elements. */
-    public RespWriter begin(int words) {
-        return number('*', words);
+    public RespWriter arrayHeader(int arguments) {
+        return number('*', arguments);
     }
 
     /** Appends one bulk string. */
-    public RespWriter word(byte[] word) {
-        return beginWord(word.length).raw(word, 0, word.length).lineBreak();
+    public RespWriter bulkString(byte[] bulkString) {
+        return bulkStringHeader(bulkString.length).raw(bulkString, 0, bulkString.length).lineBreak();
     }
 
     /** Appends the header of a bulk string. The caller appends the content and the CRLF. */
-    public RespWriter beginWord(long wordLength) {
-        return number('$', wordLength);
+    public RespWriter bulkStringHeader(long contentLength) {
+        return number('$', contentLength);
     }
 
     /** Appends a line that consists of a RESP type byte and the given text. */
-    public RespWriter line(char sign, String rest) {
-        return raw(new byte[] {(byte) sign})
+    public RespWriter line(char type, String rest) {
+        return raw(new byte[] {(byte) type})
                 .raw(rest.getBytes(StandardCharsets.ISO_8859_1))
                 .lineBreak();
     }
@@ -97,9 +97,9 @@ public final class RespWriter {
     }
 
     /** Appends a line with a RESP type byte and a non-negative number, usually a length. */
-    public RespWriter number(char sign, long number) {
+    public RespWriter number(char type, long number) {
         if (number > Integer.MAX_VALUE) {
-            return line(sign, Long.toString(number));
+            return line(type, Long.toString(number));
         }
         // Use an int: without C2, each division of a long is a call into the JVM.
         int rest = (int) number;
@@ -108,7 +108,7 @@ public final class RespWriter {
             digits++;
         }
         reserve(1 + digits);
-        bytes[length] = (byte) sign;
+        bytes[length] = (byte) type;
         for (int place = digits; place > 0; place--, rest /= 10) {
             bytes[length + place] = (byte) ('0' + rest % 10);
         }

@@ -15,23 +15,23 @@ class CommandScannerTest {
     private final StringBuilder word = new StringBuilder();
     private final CommandScanner scanner = new CommandScanner(new CommandScanner.Listener() {
         @Override
-        public void wordBegins(int index, long length) {
+        public void onArgumentStart(int index, long length) {
             word.setLength(0);
             word.append(index).append(':');
         }
 
         @Override
-        public void part(byte[] bytes, int from, int count) {
+        public void onArgumentBytes(byte[] bytes, int from, int count) {
             word.append(new String(bytes, from, count, StandardCharsets.ISO_8859_1));
         }
 
         @Override
-        public void wordEnds() {
+        public void onArgumentEnd() {
             heard.add(word.toString());
         }
 
         @Override
-        public void commandEnds() {
+        public void onCommandEnd() {
             heard.add(".");
         }
     });

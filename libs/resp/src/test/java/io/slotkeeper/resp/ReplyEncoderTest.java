@@ -16,14 +16,14 @@ class ReplyEncoderTest {
         Reply word = Reply.text("é\n");
         return Stream.of(
                 arguments(Reply.OK, "+OK|", "+OK|"),
-                arguments(Reply.problem("ERR no\r\n+OK"), "-ERR no  +OK|", "-ERR no  +OK|"),
+                arguments(Reply.error("ERR no\r\n+OK"), "-ERR no  +OK|", "-ERR no  +OK|"),
                 arguments(Reply.number(-5), ":-5|", ":-5|"),
                 arguments(word, "$2|é\n|", "$2|é\n|"),
-                arguments(Reply.NOTHING, "$-1|", "_|"),
+                arguments(Reply.NIL, "$-1|", "_|"),
                 arguments(Reply.items(), "*0|", "*0|"),
                 arguments(Reply.items(Reply.number(1), Reply.texts(List.of("a"))), "*2|:1|*1|$1|a|", "*2|:1|*1|$1|a|"),
                 arguments(Reply.fields("a", "1", "b", ""), "*4|$1|a|$1|1|$1|b|$0||", "%2|$1|a|$1|1|$1|b|$0||"),
-                arguments(new Reply.Event(List.of(Reply.text("m"))), "*1|$1|m|", ">1|$1|m|"));
+                arguments(new Reply.PushReply(List.of(Reply.text("m"))), "*1|$1|m|", ">1|$1|m|"));
     }
 
     @ParameterizedTest

@@ -19,11 +19,11 @@ class RespReaderTest {
         RespReader reader = reading("+OK\r\n-NOPERM no\r\n:7\r\n$4\r\na\r\nb\r\n$-1\r\n*2\r\n$1\r\na\r\n*0\r\n");
 
         assertThat(reader.read()).hasToString("+OK");
-        assertThat(reader.read().code()).isEqualTo("NOPERM");
+        assertThat(reader.read().errorCode()).isEqualTo("NOPERM");
         assertThat(reader.read().integer()).isEqualTo(7);
         assertThat(reader.read().text()).isEqualTo("a\r\nb");
-        assertThat(reader.read().isAbsent()).isTrue();
-        assertThat(reader.read().elements()).extracting(Answer::toString).containsExactly("$a", "*0");
+        assertThat(reader.read().isNil()).isTrue();
+        assertThat(reader.read().elements()).extracting(ServerReply::toString).containsExactly("$a", "*0");
         assertThatThrownBy(reader::read)
                 .isInstanceOf(EOFException.class)
                 .hasMessage("the server closed the connection");

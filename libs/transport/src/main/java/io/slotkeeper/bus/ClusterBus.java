@@ -1,6 +1,6 @@
 package io.slotkeeper.bus;
 
-import io.slotkeeper.bus.line.Lines;
+import io.slotkeeper.bus.line.MessageTransport;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 
@@ -20,13 +20,13 @@ public interface ClusterBus extends MemberRegistry {
     /**
      * Returns the transport for heartbeats, leases, commands and all other messages between agents and coordinators.
      */
-    Lines lines();
+    MessageTransport transport();
 
     /**
      * Returns the Vert.x instance whose single event loop runs the control connections. Code on that event loop sends
      * and receives without a thread switch.
      */
-    Vertx carrier();
+    Vertx controlVertx();
 
     /** Leaves the cluster and closes Vert.x. */
     Future<Void> close();

@@ -1,7 +1,7 @@
 package io.slotkeeper.bus;
 
-import io.slotkeeper.bus.line.LineStation;
-import io.slotkeeper.bus.line.Lines;
+import io.slotkeeper.bus.line.ConnectionManager;
+import io.slotkeeper.bus.line.MessageTransport;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
@@ -23,16 +23,16 @@ public final class HazelcastBus implements ClusterBus {
     }
 
     private final Vertx vertx;
-    private final LineStation station;
+    private final ConnectionManager connections;
     private final MemberWatch membership;
     private final Supplier<Future<Void>> leave;
     private final boolean eventBusShared;
 
-    /** Assembles the components that {@link BusStart} has started. */
-    HazelcastBus(Vertx vertx, LineStation station, MemberWatch membership, Supplier<Future<Void>> leave) {
+    /** Assembles the components that {@link BusStarter} has started. */
+    HazelcastBus(Vertx vertx, ConnectionManager connections, MemberWatch membership, Supplier<Future<Void>> leave) {
         this.vertx = vertx;
         this.eventBusShared = vertx.isClustered();
-        this.station = station;
+        this.connections = connections;
         this.membership = membership;
         this.leave = leave;
     }
@@ -49,7 +49,7 @@ public final class HazelcastBus implements ClusterBus {
      */
     public static Future<ClusterBus> start(BusOptions options) {
         Promise<ClusterBus> promise = Promise.promise();
-        BusStart start = new BusStart(options);
+        BusStarter start = new BusStarter(options);
         Thread thread = new Thread(
                 () -> start.run(promise), "bus-start-" + options.self().name());
         thread.start();
@@ -67,13 +67,13 @@ public final class HazelcastBus implements ClusterBus {
     }
 
     @Override
-    public Lines lines() {
-        return station.lines();
+    public MessageTransport transport() {
+        return connections.transport();
     }
 
     @Override
-    public Vertx carrier() {
-        return station.vertx();
+    public Vertx controlVertx() {
+        return connections.vertx();
     }
 
     @Override
@@ -98,6 +98,6 @@ public final class HazelcastBus implements ClusterBus {
 
     @Override
     public Future<Void> close() {
-        return station.close().transform(closed -> leave.get());
+        return connections.close().transform(closed -> leave.get());
     }
 }

@@ -89,7 +89,7 @@ final class HazelcastConfiguration {
             Map.entry("hazelcast.health.monitoring.level", "OFF"),
             Map.entry("hazelcast.slow.operation.detector.enabled", "false"));
 
-    private static final Map<String, String> FEW_THREADS = Map.of(
+    private static final Map<String, String> THREAD_COUNTS = Map.of(
             "hazelcast.io.thread.count", "1",
             "hazelcast.operation.thread.count", "2",
             "hazelcast.operation.generic.thread.count", "2",
@@ -111,7 +111,7 @@ final class HazelcastConfiguration {
         config.getJetConfig().setEnabled(false).setFlowControlPeriodMs(NEVER_MILLIS);
         config.getCRDTReplicationConfig().setReplicationPeriodMillis(NEVER_MILLIS);
         PROPERTIES.forEach(config::setProperty);
-        FEW_THREADS.forEach(config::setProperty);
+        THREAD_COUNTS.forEach(config::setProperty);
         if (self.role() == BusMember.Role.AGENT) {
             // Agents send Hazelcast heartbeats less often, because each one goes to every member.
             config.setProperty("hazelcast.heartbeat.interval.seconds", "2");

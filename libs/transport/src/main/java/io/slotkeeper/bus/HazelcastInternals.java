@@ -14,11 +14,11 @@ import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 
 /**
- * Provides operations that Hazelcast's public API lacks. Only this class, {@link MemberStart} and {@link PatientJoiner}
+ * Provides operations that Hazelcast's public API lacks. Only this class, {@link MemberFactory} and {@link BackoffJoiner}
  * use Hazelcast's internal classes.
  */
 final class HazelcastInternals {
-    private static final String LOOK_AT_FUTURES = "CompletableFutureTask{}";
+    private static final String FUTURE_POLLING_TASK = "CompletableFutureTask{}";
 
     private HazelcastInternals() {}
 
@@ -33,11 +33,11 @@ final class HazelcastInternals {
      * <p>One task polls, ten times per second, for futures that only the Management Center and maps with a backing
      * store create. Each poll wakes three threads. The other tasks collect metrics that nothing reads.
      */
-    static void endIdleWork(HazelcastInstance member) {
+    static void cancelIdleTasks(HazelcastInstance member) {
         ScheduledThreadPoolExecutor scheduler = scheduler(member);
         // Run on the scheduler's only thread: no other task is executing then, so all tasks are in the queue.
         scheduler.execute(() -> List.copyOf(scheduler.getQueue()).stream()
-                .filter(task -> task.toString().contains(LOOK_AT_FUTURES))
+                .filter(task -> task.toString().contains(FUTURE_POLLING_TASK))
                 .forEach(task -> ((Future<?>) task).cancel(false)));
         metricsScheduler(member).ifPresent(metrics -> {
             // Keep the scheduler usable, because a member that rejoins schedules its tasks again.

@@ -2,7 +2,7 @@ package io.slotkeeper.bus;
 
 import io.slotkeeper.bus.legacy.LegacyReceiver;
 import io.slotkeeper.bus.legacy.LegacySender;
-import io.slotkeeper.bus.line.Lines;
+import io.slotkeeper.bus.line.MessageTransport;
 import io.slotkeeper.bus.line.Series;
 import io.slotkeeper.core.codec.MalformedEncodingException;
 import io.slotkeeper.core.protocol.AddressNames;
@@ -25,26 +25,26 @@ public final class Heartbeats {
     private Optional<Heartbeat> previous = Optional.empty();
 
     /** Creates the sender of one agent. */
-    public Heartbeats(Lines lines) {
-        this.series = lines.series(AddressNames.HEARTBEATS);
-        this.legacy = new LegacySender(lines);
+    public Heartbeats(MessageTransport transport) {
+        this.series = transport.series(AddressNames.HEARTBEATS);
+        this.legacy = new LegacySender(transport);
     }
 
     public void send(Heartbeat heartbeat) {
         previous.ifPresentOrElse(
-                before -> series.repeat(heartbeat.encodeAfter(before), heartbeat::encode),
+                before -> series.sendDelta(heartbeat.encodeAfter(before), heartbeat::encode),
                 () -> series.send(heartbeat.encode()));
         legacy.send(heartbeat, previous);
         previous = Optional.of(heartbeat);
     }
 
     /** Receives the heartbeats of all agents on the caller's context. Malformed messages are logged and dropped. */
-    public static void listen(Lines lines, Consumer<Heartbeat> listener) {
-        lines.hearSeries(AddressNames.HEARTBEATS, () -> {
+    public static void listen(MessageTransport transport, Consumer<Heartbeat> listener) {
+        transport.subscribeSeries(AddressNames.HEARTBEATS, () -> {
             HeartbeatReader reader = new HeartbeatReader();
             return lenient(message -> listener.accept(reader.read(message)));
         });
-        LegacyReceiver.listen(lines, listener, Heartbeats::lenient);
+        LegacyReceiver.listen(transport, listener, Heartbeats::lenient);
     }
 
     private static Consumer<byte[]> lenient(Consumer<byte[]> listener) {

@@ -26,9 +26,9 @@ import org.slf4j.LoggerFactory;
 final class LiteMember {
     private static final Logger LOG = LoggerFactory.getLogger(LiteMember.class);
     private static final int CONNECT_TIMEOUT_MILLIS = 500;
-    private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+    private static final long RETRY_DELAY_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
     /** The check interval while a coordinator is a member. Any membership change ends the wait early. */
-    private static final long REST_NANOS = TimeUnit.SECONDS.toNanos(10);
+    private static final long IDLE_CHECK_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     private final BusOptions options;
     private final MemberWatch membership;
@@ -36,9 +36,9 @@ final class LiteMember {
     private final Promise<Void> left = Promise.promise();
     private final Thread thread;
     private volatile boolean leaving;
-    private boolean told;
+    private boolean waitLogged;
     /** The last known coordinator addresses. They may differ from the configured seeds if coordinators have moved. */
-    private Set<String> found = Set.of();
+    private Set<String> discoveredSeeds = Set.of();
 
     private LiteMember(BusOptions options, MemberWatch membership) {
         this.options = options;
@@ -48,10 +48,10 @@ final class LiteMember {
     }
 
     /** Starts the member on a new thread. */
-    static LiteMember begin(BusOptions options, MemberWatch membership) {
+    static LiteMember start(BusOptions options, MemberWatch membership) {
         LiteMember member = new LiteMember(options, membership);
-        membership.onLeft(gone -> LockSupport.unpark(member.thread));
-        membership.onJoined(come -> LockSupport.unpark(member.thread));
+        membership.onLeft(departed -> LockSupport.unpark(member.thread));
+        membership.onJoined(arrived -> LockSupport.unpark(member.thread));
         member.thread.setDaemon(true);
         member.thread.start();
         return member;
@@ -67,18 +67,18 @@ final class LiteMember {
     private void run() {
         Optional<HazelcastInstance> hazelcast = Optional.empty();
         while (!leaving) {
-            long pause = PAUSE_NANOS;
+            long pause = RETRY_DELAY_NANOS;
             try {
                 if (hazelcast.isEmpty()) {
                     hazelcast = seed().map(seed -> join());
-                } else if (isAlone(hazelcast.get())) {
+                } else if (hasNoCoordinator(hazelcast.get())) {
                     Optional<String> seed = seed();
                     if (seed.isPresent()) {
                         rejoin(hazelcast.get(), seed.get());
                     }
                 } else {
-                    found = membership.seeds();
-                    pause = REST_NANOS;
+                    discoveredSeeds = membership.seeds();
+                    pause = IDLE_CHECK_NANOS;
                 }
             } catch (HazelcastInstanceNotActiveException e) {
                 LOG.warn("{} has lost its cluster membership and is rejoining.", name, e);
@@ -95,31 +95,31 @@ final class LiteMember {
     }
 
     private HazelcastInstance join() {
-        HazelcastInstance joined = MemberStart.run(HazelcastConfiguration.of(options), options.identity());
-        HazelcastInternals.endIdleWork(joined);
-        membership.follow(joined);
-        told = false;
+        HazelcastInstance joined = MemberFactory.start(HazelcastConfiguration.of(options), options.identity());
+        HazelcastInternals.cancelIdleTasks(joined);
+        membership.track(joined);
+        waitLogged = false;
         return joined;
     }
 
     /** Returns a seed that accepts connections, if there is one. */
     private Optional<String> seed() {
-        Optional<String> seed = Stream.concat(options.seeds().stream(), found.stream())
+        Optional<String> seed = Stream.concat(options.seeds().stream(), discoveredSeeds.stream())
                 .filter(s -> HostAddress.accepts(s, CONNECT_TIMEOUT_MILLIS))
                 .findFirst();
-        if (seed.isEmpty() && !told) {
+        if (seed.isEmpty() && !waitLogged) {
             LOG.info("{} is waiting for a coordinator at {}.", name, options.seeds());
-            told = true;
+            waitLogged = true;
         }
         return seed;
     }
 
-    private static boolean isAlone(HazelcastInstance hazelcast) {
+    private static boolean hasNoCoordinator(HazelcastInstance hazelcast) {
         return hazelcast.getCluster().getMembers().stream().allMatch(Member::isLiteMember);
     }
 
     private void rejoin(HazelcastInstance hazelcast, String seed) {
         HazelcastInternals.clusterService(hazelcast).merge(new Address(HostAddress.parse(seed)));
-        told = false;
+        waitLogged = false;
     }
 }

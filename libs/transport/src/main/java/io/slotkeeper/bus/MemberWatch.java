@@ -33,16 +33,16 @@ final class MemberWatch implements MembershipListener {
     private Map<UUID, BusMember> known = new HashMap<>();
 
     private volatile Optional<Cluster> cluster = Optional.empty();
-    private volatile KnownLines knownLines = new KnownLines(Set.of(), Set.of());
+    private volatile CachedAddresses cachedAddresses = new CachedAddresses(Set.of(), Set.of());
 
     /**
      * Caches the control addresses for a member list. They are requested constantly, and a large cluster has a thousand
      * members.
      */
-    private record KnownLines(Set<Member> members, Set<SocketAddress> lines) {}
+    private record CachedAddresses(Set<Member> members, Set<SocketAddress> controlAddresses) {}
 
     /** Starts tracking the cluster of this Hazelcast instance. */
-    void follow(HazelcastInstance hazelcast) {
+    void track(HazelcastInstance hazelcast) {
         cluster = Optional.of(hazelcast.getCluster());
         hazelcast.getCluster().addMembershipListener(this);
         hazelcast.getLifecycleService().addLifecycleListener(event -> {
@@ -68,29 +68,29 @@ final class MemberWatch implements MembershipListener {
     }
 
     /** Returns the control addresses of the coordinators among the members. */
-    Set<SocketAddress> lines() {
+    Set<SocketAddress> controlAddresses() {
         Set<Member> members = current();
-        KnownLines last = knownLines;
+        CachedAddresses last = cachedAddresses;
         if (!last.members().equals(members)) {
-            last = new KnownLines(members, linesOf(members));
-            knownLines = last;
+            last = new CachedAddresses(members, controlAddressesOf(members));
+            cachedAddresses = last;
         }
-        return last.lines();
+        return last.controlAddresses();
     }
 
-    private static Set<SocketAddress> linesOf(Set<Member> members) {
+    private static Set<SocketAddress> controlAddressesOf(Set<Member> members) {
         return members.stream()
-                .map(member -> member.getAttribute(AddressNames.MEMBER_LINES))
+                .map(member -> member.getAttribute(AddressNames.MEMBER_CONNECT_ADDRESS))
                 .filter(Objects::nonNull)
                 .map(HostAddress::parse)
-                .map(lines -> SocketAddress.inetSocketAddress(lines.getPort(), lines.getHostString()))
+                .map(controlAddresses -> SocketAddress.inetSocketAddress(controlAddresses.getPort(), controlAddresses.getHostString()))
                 .collect(Collectors.toUnmodifiableSet());
     }
 
     /** Returns the Hazelcast addresses of the coordinators among the members, in the format of seeds. */
     Set<String> seeds() {
         return current().stream()
-                .filter(member -> member.getAttribute(AddressNames.MEMBER_LINES) != null)
+                .filter(member -> member.getAttribute(AddressNames.MEMBER_CONNECT_ADDRESS) != null)
                 .map(member -> member.getAddress().getHost() + ":"
                         + member.getAddress().getPort())
                 .collect(Collectors.toSet());

@@ -22,11 +22,11 @@ import java.util.function.Function;
  */
 public final class RedisPing {
     private static final int TIMEOUT_MILLIS = 400;
-    private static final Buffer QUESTION = Buffer.buffer("CLUSTER MYID\r\n");
-    private static final String NAME_FOLLOWS = "$40\r\n";
-    private static final int NAME_LENGTH = 40;
+    private static final Buffer CLUSTER_MYID = Buffer.buffer("CLUSTER MYID\r\n");
+    private static final String NODE_ID_PREFIX = "$40\r\n";
+    private static final int NODE_ID_LENGTH = 40;
     /** An empty TLS ClientHello. A TLS server responds to it with an alert. */
-    private static final Buffer GREETING = Buffer.buffer(new byte[] {22, 3, 1, 0, 4, 1, 0, 0, 0});
+    private static final Buffer EMPTY_CLIENT_HELLO = Buffer.buffer(new byte[] {22, 3, 1, 0, 4, 1, 0, 0, 0});
 
     private static final int TLS_ALERT = 21;
     private static final int TLS_HANDSHAKE = 22;
@@ -38,53 +38,53 @@ public final class RedisPing {
     }
 
     /** Returns what responds at the address of the expected node. The future fails if nothing responds in time. */
-    public Future<Presence> at(String host, int port, NodeId expected) {
-        Future<Presence> named = say(QUESTION, host, port, heard -> named(heard, expected));
-        Future<Presence> encrypted = say(GREETING, host, port, RedisPing::encrypted);
-        return Future.any(named, encrypted).map(any -> named.succeeded() ? named.result() : encrypted.result());
+    public Future<Presence> probe(String host, int port, NodeId expected) {
+        Future<Presence> plainResult = exchange(CLUSTER_MYID, host, port, received -> plainResult(received, expected));
+        Future<Presence> tlsResult = exchange(EMPTY_CLIENT_HELLO, host, port, RedisPing::tlsResult);
+        return Future.any(plainResult, tlsResult).map(any -> plainResult.succeeded() ? plainResult.result() : tlsResult.result());
     }
 
     /** Interprets the reply to {@code CLUSTER MYID}. Returns empty while the reply is incomplete. */
-    private static Optional<Presence> named(Buffer heard, NodeId expected) {
-        if (isTls(heard)) {
+    private static Optional<Presence> plainResult(Buffer received, NodeId expected) {
+        if (isTls(received)) {
             return Optional.of(Presence.SOMEBODY);
         }
-        String text = heard.toString(StandardCharsets.ISO_8859_1);
+        String text = received.toString(StandardCharsets.ISO_8859_1);
         if (!text.startsWith("$")) {
-            return Optional.of(Presence.ofRefusal(text));
+            return Optional.of(Presence.ofError(text));
         }
-        int begin = NAME_FOLLOWS.length();
-        return text.length() < begin + NAME_LENGTH
+        int begin = NODE_ID_PREFIX.length();
+        return text.length() < begin + NODE_ID_LENGTH
                 ? Optional.empty()
-                : Optional.of(Presence.of(expected, text.substring(begin, begin + NAME_LENGTH)));
+                : Optional.of(Presence.of(expected, text.substring(begin, begin + NODE_ID_LENGTH)));
     }
 
     /** Interprets the reply to the ClientHello. A reply that is not TLS is ignored. */
-    private static Optional<Presence> encrypted(Buffer heard) {
-        return isTls(heard) ? Optional.of(Presence.SOMEBODY) : Optional.empty();
+    private static Optional<Presence> tlsResult(Buffer received) {
+        return isTls(received) ? Optional.of(Presence.SOMEBODY) : Optional.empty();
     }
 
-    private static boolean isTls(Buffer heard) {
-        int first = heard.getByte(0);
+    private static boolean isTls(Buffer received) {
+        int first = received.getByte(0);
         return first == TLS_ALERT || first == TLS_HANDSHAKE;
     }
 
-    private Future<Presence> say(Buffer words, String host, int port, Function<Buffer, Optional<Presence>> meaning) {
-        return client.connect(port, host).compose(socket -> answer(socket, words, meaning));
+    private Future<Presence> exchange(Buffer request, String host, int port, Function<Buffer, Optional<Presence>> parser) {
+        return client.connect(port, host).compose(socket -> readReply(socket, request, parser));
     }
 
-    private static Future<Presence> answer(
-            NetSocket socket, Buffer words, Function<Buffer, Optional<Presence>> meaning) {
+    private static Future<Presence> readReply(
+            NetSocket socket, Buffer request, Function<Buffer, Optional<Presence>> parser) {
         Promise<Presence> answered = Promise.promise();
-        Buffer heard = Buffer.buffer();
+        Buffer received = Buffer.buffer();
         socket.handler(bytes -> {
-            heard.appendBuffer(bytes);
-            meaning.apply(heard).ifPresent(answered::tryComplete);
+            received.appendBuffer(bytes);
+            parser.apply(received).ifPresent(answered::tryComplete);
         });
         socket.closeHandler(closed -> answered.tryFail("the server closed the connection"));
         // A TLS server may reset a plain-text connection, and vice versa.
         socket.exceptionHandler(answered::tryFail);
-        return socket.write(words)
+        return socket.write(request)
                 .compose(written -> answered.future().timeout(TIMEOUT_MILLIS, TimeUnit.MILLISECONDS))
                 .onComplete(result -> socket.close());
     }

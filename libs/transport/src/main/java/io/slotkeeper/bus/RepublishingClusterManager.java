@@ -29,13 +29,13 @@ import org.slf4j.LoggerFactory;
 final class RepublishingClusterManager extends HazelcastClusterManager {
     private static final Logger LOG = LoggerFactory.getLogger(RepublishingClusterManager.class);
     /** The delays after which subscriptions are republished, to give the member lists time to converge. */
-    private static final List<Long> SETTLE_MILLIS = List.of(500L, 2_000L, 6_000L, 15_000L);
+    private static final List<Long> REPUBLISH_DELAYS_MILLIS = List.of(500L, 2_000L, 6_000L, 15_000L);
 
     private static final String VERTX_MEMBER = "__vertx.nodeId";
 
     private final AtomicLong changes = new AtomicLong();
     /** The addresses whose subscribers Vert.x may have cached. */
-    private final Set<String> askedFor = ConcurrentHashMap.newKeySet();
+    private final Set<String> cachedAddresses = ConcurrentHashMap.newKeySet();
 
     private RegistrationListener registrations;
     private Vertx vertx;
@@ -60,7 +60,7 @@ final class RepublishingClusterManager extends HazelcastClusterManager {
     public synchronized void memberAdded(MembershipEvent event) {
         if (hasEventBus(event.getMember())) {
             super.memberAdded(event);
-            settle();
+            scheduleRepublish();
         }
     }
 
@@ -68,7 +68,7 @@ final class RepublishingClusterManager extends HazelcastClusterManager {
     public synchronized void memberRemoved(MembershipEvent event) {
         if (hasEventBus(event.getMember())) {
             super.memberRemoved(event);
-            settle();
+            scheduleRepublish();
         }
     }
 
@@ -93,9 +93,9 @@ final class RepublishingClusterManager extends HazelcastClusterManager {
     }
 
     /** Schedules the republishing. A later membership change supersedes the schedule. */
-    private void settle() {
+    private void scheduleRepublish() {
         long current = changes.incrementAndGet();
-        for (long delay : SETTLE_MILLIS) {
+        for (long delay : REPUBLISH_DELAYS_MILLIS) {
             vertx.setTimer(delay, timer -> {
                 if (changes.get() == current) {
                     republishSoon();
@@ -111,14 +111,14 @@ final class RepublishingClusterManager extends HazelcastClusterManager {
     private Void republish() {
         if (getHazelcastInstance().getLifecycleService().isRunning() && getNodeInfo() != null) {
             super.stateChanged(new LifecycleEvent(LifecycleState.MERGED));
-            forgetSubscribers();
+            invalidateSubscriberCache();
         }
         return null;
     }
 
     @Override
     public void getRegistrations(String address, Completable<List<RegistrationInfo>> promise) {
-        askedFor.add(address);
+        cachedAddresses.add(address);
         super.getRegistrations(address, promise);
     }
 
@@ -127,9 +127,9 @@ final class RepublishingClusterManager extends HazelcastClusterManager {
      * change, and ignores the notification that all registrations are lost. An application that subscribed before this
      * member discovered it would otherwise never receive a message.
      */
-    private void forgetSubscribers() {
-        for (String address : List.copyOf(askedFor)) {
-            askedFor.remove(address);
+    private void invalidateSubscriberCache() {
+        for (String address : List.copyOf(cachedAddresses)) {
+            cachedAddresses.remove(address);
             registrations.registrationsUpdated(new RegistrationUpdateEvent(address, List.of()));
         }
     }

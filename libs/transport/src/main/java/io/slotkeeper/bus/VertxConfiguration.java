@@ -19,7 +19,7 @@ final class VertxConfiguration {
     }
 
     /** Returns the options for the instance that runs the control connections and the control loop. */
-    static VertxOptions ofLines() {
+    static VertxOptions ofControlConnections() {
         return small().setWorkerPoolSize(1).setInternalBlockingPoolSize(1);
     }
 

@@ -1,7 +1,7 @@
 package io.slotkeeper.bus;
 
 import io.slotkeeper.bus.BusMember.Role;
-import io.slotkeeper.bus.line.Lines;
+import io.slotkeeper.bus.line.MessageTransport;
 import io.slotkeeper.core.protocol.AddressNames;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -36,21 +36,21 @@ public final class BusProcess {
         bus.onJoined(member -> say("JOINED " + member.name()));
         bus.onLeft(member -> say("LEFT " + member.name()));
         if (self.role() == Role.COORDINATOR) {
-            coordinate(bus.vertx(), bus.lines());
+            coordinate(bus.vertx(), bus.transport());
         } else {
-            serve(bus.vertx(), bus.lines(), self.name());
+            serve(bus.vertx(), bus.transport(), self.name());
         }
     }
 
-    private static void serve(Vertx vertx, Lines lines, String name) {
-        lines.answer(AddressNames.agent(name, "i"), Future::succeededFuture);
+    private static void serve(Vertx vertx, MessageTransport lines, String name) {
+        lines.handleRequests(AddressNames.agent(name, "i"), Future::succeededFuture);
         vertx.setPeriodic(PERIOD_MILLIS, id -> lines.send(AddressNames.REPORTS, name.getBytes(StandardCharsets.UTF_8)));
     }
 
-    private static void coordinate(Vertx vertx, Lines lines) {
-        lines.hear(AddressNames.REPORTS, message -> sayOnce("HEARD " + new String(message, StandardCharsets.UTF_8)));
+    private static void coordinate(Vertx vertx, MessageTransport lines) {
+        lines.subscribe(AddressNames.REPORTS, message -> sayOnce("HEARD " + new String(message, StandardCharsets.UTF_8)));
         for (String agent : List.of("a1", "a2")) {
-            vertx.setPeriodic(PERIOD_MILLIS, id -> lines.ask(AddressNames.agent(agent, "i"), new byte[] {1}, 500)
+            vertx.setPeriodic(PERIOD_MILLIS, id -> lines.request(AddressNames.agent(agent, "i"), new byte[] {1}, 500)
                     .onSuccess(reply -> sayOnce("ANSWERED " + agent)));
         }
     }

@@ -23,7 +23,7 @@ final class ChildJvm implements AutoCloseable {
     }
 
     static ChildJvm start(String... arguments) throws IOException {
-        List<String> command = JavaCommand.likeThis(BusProcess.class, arguments);
+        List<String> command = JavaCommand.forMainClass(BusProcess.class, arguments);
         ChildJvm child = new ChildJvm(
                 new ProcessBuilder(command).redirectErrorStream(true).start());
         Thread reader = new Thread(child::read, "output-of-" + arguments[1]);

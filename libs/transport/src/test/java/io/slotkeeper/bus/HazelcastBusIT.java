@@ -78,7 +78,7 @@ class HazelcastBusIT {
             // On its only thread: a task that runs is not in the queue.
             List<RunnableScheduledFuture<?>> tasks =
                     scheduler.submit(() -> regular(scheduler)).get();
-            HazelcastInternals.endIdleWork(member);
+            HazelcastInternals.cancelIdleTasks(member);
             Awaitility.await().untilAsserted(() -> assertThat(tasks)
                     .filteredOn(RunnableScheduledFuture::isCancelled)
                     .hasSize(1));
@@ -86,7 +86,7 @@ class HazelcastBusIT {
                     HazelcastInternals.metricsScheduler(member).orElseThrow();
             Awaitility.await().untilAsserted(() -> {
                 // Its second thread may have been at a task the first time.
-                HazelcastInternals.endIdleWork(member);
+                HazelcastInternals.cancelIdleTasks(member);
                 assertThat(regular(metrics)).isEmpty();
             });
         } finally {

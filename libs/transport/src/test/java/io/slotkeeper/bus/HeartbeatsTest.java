@@ -2,22 +2,22 @@ package io.slotkeeper.bus;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.slotkeeper.bus.line.LineStation;
-import io.slotkeeper.bus.line.Lines;
+import io.slotkeeper.bus.line.ConnectionManager;
+import io.slotkeeper.bus.line.MessageTransport;
 import io.slotkeeper.bus.line.Series;
 import io.slotkeeper.core.protocol.AddressNames;
 import io.slotkeeper.core.protocol.AgentIdentity;
-import io.slotkeeper.core.protocol.AgentNote;
+import io.slotkeeper.core.protocol.AgentLeaseStatus;
 import io.slotkeeper.core.protocol.AgentReport;
 import io.slotkeeper.core.protocol.DataReport;
 import io.slotkeeper.core.protocol.FeatureLevel;
-import io.slotkeeper.core.protocol.Guarding;
+import io.slotkeeper.core.protocol.GuardStatus;
 import io.slotkeeper.core.protocol.Heartbeat;
 import io.slotkeeper.core.protocol.KillReason;
 import io.slotkeeper.core.protocol.NodeCondition;
 import io.slotkeeper.core.protocol.NodeLoad;
 import io.slotkeeper.core.protocol.NodeProblem;
-import io.slotkeeper.core.protocol.OutsideReport;
+import io.slotkeeper.core.protocol.ExternalAddressReport;
 import io.slotkeeper.core.protocol.ProcessState;
 import io.vertx.core.Vertx;
 import io.vertx.core.net.SocketAddress;
@@ -35,11 +35,11 @@ import org.junit.jupiter.api.Test;
 /** Agents and coordinators of this release and of earlier ones, over real connections. */
 class HeartbeatsTest {
     private static final AgentIdentity AGENT = new AgentIdentity("a1", "i1", "", "127.0.0.1", 7000, 17_000);
-    private static final AgentNote NOTE = new AgentNote("a1", "i1", 1000, "", KillReason.NONE, 7, 0, Optional.empty());
+    private static final AgentLeaseStatus NOTE = new AgentLeaseStatus("a1", "i1", 1000, "", KillReason.NONE, 7, 0, Optional.empty());
     private static final DataReport DATA = new DataReport("a1", "run", "history", Optional.empty(), 60, -1, 0, "");
     private static final NodeCondition CONDITION =
             NodeCondition.of("a1", "i1", Optional.empty(), Optional.empty(), Optional.empty());
-    private static final OutsideReport OUTSIDE = new OutsideReport("a1", Optional.empty());
+    private static final ExternalAddressReport OUTSIDE = new ExternalAddressReport("a1", Optional.empty());
     private static final NodeLoad LOAD = new NodeLoad("a1", Map.of(NodeLoad.CLIENTS, 1L));
 
     private final Vertx vertx = Vertx.vertx();
@@ -55,14 +55,14 @@ class HeartbeatsTest {
     @Test
     void eachCoordinatorGetsTheProtocolOfItsRelease() {
         Heartbeats.listen(coordinator(), received::add);
-        Lines old = coordinator();
+        MessageTransport old = coordinator();
         List<Object> messages = new CopyOnWriteArrayList<>();
-        old.hear(AddressNames.NOTES, message -> messages.add(AgentNote.decode(message)));
-        old.hear(AddressNames.DATA, message -> messages.add(DataReport.decode(message)));
-        old.hear(AddressNames.CONDITIONS, message -> messages.add(NodeCondition.decode(message)));
-        old.hear(AddressNames.OUTSIDE, message -> messages.add(OutsideReport.decode(message)));
-        old.hear(AddressNames.LOADS, message -> messages.add(NodeLoad.decode(message)));
-        old.hear(
+        old.subscribe(AddressNames.NOTES, message -> messages.add(AgentLeaseStatus.decode(message)));
+        old.subscribe(AddressNames.DATA, message -> messages.add(DataReport.decode(message)));
+        old.subscribe(AddressNames.CONDITIONS, message -> messages.add(NodeCondition.decode(message)));
+        old.subscribe(AddressNames.OUTSIDE, message -> messages.add(ExternalAddressReport.decode(message)));
+        old.subscribe(AddressNames.LOADS, message -> messages.add(NodeLoad.decode(message)));
+        old.subscribe(
                 AddressNames.REPORTS,
                 message -> messages.add(AgentReport.decode(message).identity()));
         Heartbeats sender = new Heartbeats(agent());
@@ -85,7 +85,7 @@ class HeartbeatsTest {
     @Test
     void theMessagesOfThePreviousReleaseBecomeHeartbeats() {
         Heartbeats.listen(coordinator(), received::add);
-        Lines agent = agent();
+        MessageTransport agent = agent();
         Series reports = agent.series(AddressNames.REPORTS);
 
         repeat(
@@ -105,7 +105,7 @@ class HeartbeatsTest {
     @Test
     void anAgentOfTheFirstReleaseIsRecognised() {
         Heartbeats.listen(coordinator(), received::add);
-        Lines agent = agent();
+        MessageTransport agent = agent();
 
         repeat(() -> agent.send(AddressNames.REPORTS, next().report().encode()), () -> received.stream()
                 .anyMatch(heartbeat -> heartbeat.level() == FeatureLevel.V0_1));
@@ -132,7 +132,7 @@ class HeartbeatsTest {
                         0,
                         0,
                         NodeProblem.NONE,
-                        Guarding.NONE,
+                        GuardStatus.NONE,
                         Optional.empty()));
     }
 
@@ -148,16 +148,16 @@ class HeartbeatsTest {
                 Optional.empty());
     }
 
-    private Lines coordinator() {
-        LineStation station = new LineStation(vertx);
+    private MessageTransport coordinator() {
+        ConnectionManager station = new ConnectionManager(vertx);
         coordinators.add(
                 SocketAddress.inetSocketAddress(station.listen("127.0.0.1", 0).await(), "127.0.0.1"));
-        return station.lines();
+        return station.transport();
     }
 
-    private Lines agent() {
-        LineStation station = new LineStation(vertx);
+    private MessageTransport agent() {
+        ConnectionManager station = new ConnectionManager(vertx);
         station.dial(() -> Set.copyOf(coordinators));
-        return station.lines();
+        return station.transport();
     }
 }

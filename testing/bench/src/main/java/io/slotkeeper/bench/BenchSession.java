@@ -54,23 +54,23 @@ public final class BenchSession {
      */
     public <C extends Disposable, R> R with(Supplier<C> start, Function<C, R> use) {
         try (C cluster = start.get()) {
-            own(cluster);
+            register(cluster);
             try {
                 return use.apply(cluster);
             } finally {
-                disown(cluster);
+                unregister(cluster);
             }
         }
     }
 
-    private synchronized void own(Disposable cluster) {
+    private synchronized void register(Disposable cluster) {
         if (stopping) {
             throw new BenchFailure("Stopped.");
         }
         open.add(cluster);
     }
 
-    private synchronized void disown(Disposable cluster) {
+    private synchronized void unregister(Disposable cluster) {
         open.remove(cluster);
     }
 

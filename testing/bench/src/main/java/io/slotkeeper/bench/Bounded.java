@@ -112,8 +112,8 @@ final class Bounded {
     }
 
     /** 1 to 1000 connections of simulated agents. */
-    static final class Lines extends CountConverter {
-        Lines() {
+    static final class Connections extends CountConverter {
+        Connections() {
             super("a number of connections", 1, 1000);
         }
     }

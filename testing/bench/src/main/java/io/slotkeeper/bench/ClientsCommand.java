@@ -3,7 +3,7 @@ package io.slotkeeper.bench;
 import io.slotkeeper.bench.clients.ClientFault;
 import io.slotkeeper.bench.clients.ClientsBench;
 import io.slotkeeper.bench.cluster.BenchSetup;
-import io.slotkeeper.cli.config.ConstantConverter;
+import io.slotkeeper.cli.config.EnumConverter;
 import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -52,7 +52,7 @@ final class ClientsCommand implements Callable<Integer> {
     int ballast;
 
     @Mixin
-    ClientChoice choice;
+    ClientsOption choice;
 
     @Mixin
     RedisServerOption redis;
@@ -64,16 +64,16 @@ final class ClientsCommand implements Callable<Integer> {
     public Integer call() {
         choice.check(spec);
         return output.measure((session, progress) -> {
-            choice.leftOut().ifPresent(progress);
+            choice.skippedNotice().ifPresent(progress);
             // Use the production priority. All clients share the cluster, so this favours none of them.
-            BenchSetup layout = redis.layout(SHARDS, 1).withPrecedence();
+            BenchSetup layout = redis.layout(SHARDS, 1).withHighPriority();
             return new ClientsBench(layout, rounds, ballast, choice.libraries(), progress)
-                    .run(session, choice.present(), !choice.adaptersOnly, faults);
+                    .run(session, choice.available(), !choice.adaptersOnly, faults);
         });
     }
 
     /** Converts fault labels. */
-    static final class FaultConverter extends ConstantConverter<ClientFault> {
+    static final class FaultConverter extends EnumConverter<ClientFault> {
         FaultConverter() {
             super(ClientFault.class, "is not a fault");
         }

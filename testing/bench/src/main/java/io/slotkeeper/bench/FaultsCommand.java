@@ -3,7 +3,7 @@ package io.slotkeeper.bench;
 import io.slotkeeper.bench.faults.BenchFault;
 import io.slotkeeper.bench.faults.FaultBench;
 import io.slotkeeper.bench.faults.FaultBench.Contender;
-import io.slotkeeper.cli.config.ConstantConverter;
+import io.slotkeeper.cli.config.EnumConverter;
 import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -83,14 +83,14 @@ final class FaultsCommand implements Callable<Integer> {
     }
 
     /** Converts fault labels. */
-    static final class KindConverter extends ConstantConverter<BenchFault> {
+    static final class KindConverter extends EnumConverter<BenchFault> {
         KindConverter() {
             super(BenchFault.class, "is not a fault");
         }
     }
 
     /** Converts lower-case variant names. */
-    static final class VariantConverter extends ConstantConverter<Contender> {
+    static final class VariantConverter extends EnumConverter<Contender> {
         VariantConverter() {
             super(Contender.class, "is not a variant");
         }

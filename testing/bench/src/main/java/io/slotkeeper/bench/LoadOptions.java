@@ -4,7 +4,7 @@ import io.slotkeeper.bench.cluster.BenchSetup;
 import io.slotkeeper.bench.cluster.ProcessesContender;
 import io.slotkeeper.bench.cluster.QuickstartContender;
 import io.slotkeeper.bench.cluster.SlotkeeperContender;
-import io.slotkeeper.cli.config.ConstantConverter;
+import io.slotkeeper.cli.config.EnumConverter;
 import io.slotkeeper.commandline.DurationConverter;
 import java.time.Duration;
 import picocli.CommandLine.Mixin;
@@ -78,7 +78,7 @@ final class LoadOptions {
     }
 
     /** Converts lower-case mode names. */
-    static final class ModeConverter extends ConstantConverter<Mode> {
+    static final class ModeConverter extends EnumConverter<Mode> {
         ModeConverter() {
             super(Mode.class, "is not a mode");
         }

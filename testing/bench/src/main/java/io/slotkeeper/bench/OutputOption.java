@@ -1,7 +1,7 @@
 package io.slotkeeper.bench;
 
 import io.slotkeeper.bench.report.Report;
-import io.slotkeeper.cli.config.ConstantConverter;
+import io.slotkeeper.cli.config.EnumConverter;
 import io.slotkeeper.commandline.ExitCode;
 import io.slotkeeper.commandline.Terminal;
 import java.util.function.BiFunction;
@@ -57,7 +57,7 @@ final class OutputOption {
     }
 
     /** Converts lower-case format names. */
-    static final class FormatConverter extends ConstantConverter<Format> {
+    static final class FormatConverter extends EnumConverter<Format> {
         FormatConverter() {
             super(Format.class, "is not an output format");
         }

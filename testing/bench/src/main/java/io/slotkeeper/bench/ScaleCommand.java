@@ -36,10 +36,10 @@ final class ScaleCommand implements Callable<Integer> {
             names = "--lines",
             paramLabel = "N",
             defaultValue = "100",
-            converter = Bounded.Lines.class,
+            converter = Bounded.Connections.class,
             description =
                     "Maximum number of agent connections to each coordinator. Real agents have one each, but 1000 connections cost this process a whole core. Default: ${DEFAULT-VALUE}.")
-    int lines;
+    int connections;
 
     @Option(
             names = "--subscribers",
@@ -75,6 +75,6 @@ final class ScaleCommand implements Callable<Integer> {
             throw new ParameterException(spec.commandLine(), "--nodes takes even numbers, because each shard has two nodes.");
         }
         return output.measure((session, progress) ->
-                new ScaleBench(nodes, lines, subscribers, Duration.ofSeconds(seconds), kills, progress).run(session));
+                new ScaleBench(nodes, connections, subscribers, Duration.ofSeconds(seconds), kills, progress).run(session));
     }
 }

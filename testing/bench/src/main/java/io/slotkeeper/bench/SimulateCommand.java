@@ -84,7 +84,7 @@ final class SimulateCommand implements Callable<Integer> {
         }
         SimulateBench.Result result = run(bench);
         if (!trace) {
-            tell(terminal, result);
+            printResult(terminal, result);
         }
         return (result.clean() == (flaw == null) ? ExitCode.OK : ExitCode.FAILED).code();
     }
@@ -99,7 +99,7 @@ final class SimulateCommand implements Callable<Integer> {
         }
     }
 
-    private void tell(Terminal terminal, SimulateBench.Result result) {
+    private void printResult(Terminal terminal, SimulateBench.Result result) {
         output.show(terminal, result::json, to -> {
             result.print(to);
             if (flaw != null) {

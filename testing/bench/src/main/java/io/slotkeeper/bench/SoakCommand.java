@@ -4,7 +4,7 @@ import io.slotkeeper.bench.cluster.BenchSetup;
 import io.slotkeeper.bench.cluster.ProcessesContender;
 import io.slotkeeper.bench.soak.CpuLimits;
 import io.slotkeeper.bench.soak.SoakBench;
-import io.slotkeeper.bench.soak.Strain;
+import io.slotkeeper.bench.soak.CpuStress;
 import io.slotkeeper.commandline.DurationConverter;
 import java.time.Duration;
 import java.util.OptionalDouble;
@@ -24,8 +24,8 @@ import picocli.CommandLine.Spec;
         description =
                 "Run a cluster under load while other processes saturate all CPUs, and count failovers, killed servers and" + " refused writes. Exits with 1 if any of these occurs, a map version is missed," + " or a write is lost.")
 final class SoakCommand implements Callable<Integer> {
-    private static final Duration SHORTEST = Duration.ofSeconds(1);
-    private static final double LEAST_SHARE = 0.01;
+    private static final Duration MIN_DURATION = Duration.ofSeconds(1);
+    private static final double MIN_CPU_SHARE = 0.01;
 
     @Spec
     CommandSpec spec;
@@ -57,10 +57,10 @@ final class SoakCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        if (time.compareTo(SHORTEST) < 0) {
+        if (time.compareTo(MIN_DURATION) < 0) {
             throw new ParameterException(spec.commandLine(), "--for is " + time.toMillis() + " ms; use 1s or more.");
         }
-        if (cpuLimit != null && !(cpuLimit >= LEAST_SHARE && cpuLimit <= 1)) {
+        if (cpuLimit != null && !(cpuLimit >= MIN_CPU_SHARE && cpuLimit <= 1)) {
             throw new ParameterException(spec.commandLine(), "--cpu-limit is " + cpuLimit + "; use 0.01 to 1.");
         }
         if (cpuLimit != null && options.mode != LoadOptions.Mode.PROCESSES) {
@@ -68,15 +68,15 @@ final class SoakCommand implements Callable<Integer> {
                     spec.commandLine(), "--cpu-limit needs processes to limit: add --mode processes.");
         }
         return options.output.measure((session, progress) -> {
-            BenchSetup layout = options.layout().withPrecedence();
+            BenchSetup layout = options.layout().withHighPriority();
             int busy = burners == null ? 2 * Runtime.getRuntime().availableProcessors() : burners;
             OptionalDouble limit = cpuLimit == null ? OptionalDouble.empty() : OptionalDouble.of(cpuLimit);
-            SoakBench soak = new SoakBench(options.load(), new Strain(time, busy, limit), progress);
+            SoakBench soak = new SoakBench(options.load(), new CpuStress(time, busy, limit), progress);
             return cpuLimit == null
                     ? soak.run(session, () -> options.startSlotkeeper(layout))
                     : session.with(
                             () -> new CpuLimits(cpuLimit),
-                            limits -> soak.run(session, () -> ProcessesContender.startLimited(layout, limits::hold)));
+                            limits -> soak.run(session, () -> ProcessesContender.startLimited(layout, limits::limit)));
         });
     }
 }

@@ -212,7 +212,7 @@ class ClusterLifeIT {
                 .as("calls of the operator")
                 .anyMatch(
                         call -> call.verb().equals("delete") && call.resource().equals("pods"))
-                .allSatisfy(call -> assertThat(OperatorRights.everywhere())
+                .allSatisfy(call -> assertThat(OperatorRights.clusterRules())
                         .as(call.toString())
                         .anyMatch(call::isAllowedBy)));
     }

@@ -46,11 +46,11 @@ class AdapterRetriesIT extends AdaptersAtAShard {
 
     @Test
     void aPopOfVertxFollowsASwitchoverHoweverLongItHasWaited() {
-        Duration patience = Duration.ofSeconds(2);
-        FollowingRedis redis = redis(RetryPolicy.DEFAULT.withPatience(patience));
+        Duration timeout = Duration.ofSeconds(2);
+        FollowingRedis redis = redis(RetryPolicy.DEFAULT.withPatience(timeout));
         Future<String> job = text(redis.send(cmd(Command.BLPOP, "jobs", 0)));
         awaitInfo(primary, "blocked_clients", "1");
-        assertThat(job).failsWithin(patience).withThrowableOfType(TimeoutException.class);
+        assertThat(job).failsWithin(timeout).withThrowableOfType(TimeoutException.class);
         // With a newer map than that of its first attempt, the second one comes at once.
         coordinator.skipTo(inMap(primary), inMap(replica));
 

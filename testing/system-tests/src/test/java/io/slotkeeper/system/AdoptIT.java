@@ -111,7 +111,7 @@ class AdoptIT implements PrintLogs.Source {
         try (WriteLoad load = cluster.load(2)) {
             load.awaitMore(200, SystemCluster.SOON);
             long killed = cluster.server(former).kill9();
-            load.awaitAckOfAnother(
+            load.awaitAckFromOtherNode(
                     cluster.server(former).address(), killed, slot -> slot > 5500 && slot < 10_900, SystemCluster.SOON);
             cluster.awaitHistory(entries, "s2", "PRIMARY_ACTIVATED", "PRIMARY_CRASHED");
             cluster.heal();

@@ -12,7 +12,7 @@ import io.slotkeeper.client.SlotMapSubscription;
 import io.slotkeeper.client.jedis.JedisAdapter;
 import io.slotkeeper.client.lettuce.FollowingClusterClient;
 import io.slotkeeper.client.vertx.FollowingRedis;
-import io.slotkeeper.testkit.Gaps;
+import io.slotkeeper.testkit.OutageMeter;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.redis.client.RedisAPI;
@@ -50,7 +50,7 @@ final class Applications implements AutoCloseable {
     private static final Duration PAUSE = Duration.ofMillis(5);
 
     private final int threads;
-    private final Map<String, Gaps> running = new LinkedHashMap<>();
+    private final Map<String, OutageMeter> running = new LinkedHashMap<>();
     private final Deque<AutoCloseable> resources = new ArrayDeque<>();
 
     /** How an application uses its client. */
@@ -203,7 +203,7 @@ final class Applications implements AutoCloseable {
     }
 
     private void run(String name, Client client) {
-        running.put(name, open(Gaps.start(threads, PAUSE.multipliedBy(threads / THREADS), (thread, number) -> {
+        running.put(name, open(OutageMeter.start(threads, PAUSE.multipliedBy(threads / THREADS), (thread, number) -> {
             String key = name + ":" + thread + ":" + number % KEYS;
             client.set(key, Long.toString(number));
             // The last write before a crash can be lost: Redis answers before it replicates.
@@ -223,7 +223,7 @@ final class Applications implements AutoCloseable {
 
     /** Does damage, and looks at what each application noticed. */
     void judge(String fault, Duration longest, Runnable damage) {
-        running.values().forEach(Gaps::reset);
+        running.values().forEach(OutageMeter::reset);
         damage.run();
         running.forEach((name, gaps) -> {
             System.out.printf(

@@ -30,7 +30,7 @@ class AtomicMigrationIT {
     @BeforeAll
     static void start() {
         assumeTrue(
-                RedisBinary.find().movesSlots(), "this server cannot move slots by itself; Valkey 9 and Redis 8.4 can");
+                RedisBinary.find().hasAtomicMigration(), "this server cannot move slots by itself; Valkey 9 and Redis 8.4 can");
         cluster = SystemCluster.start(SystemOptions.of("atomic", 3, 1).withCoordinatorFlags("--migrate-atomic"));
     }
 

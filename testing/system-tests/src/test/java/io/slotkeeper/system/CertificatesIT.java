@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.slotkeeper.bus.access.ClusterFiles;
 import io.slotkeeper.bus.access.ClusterRole;
-import io.slotkeeper.cli.certs.Authority;
+import io.slotkeeper.cli.certs.CertificateAuthority;
 import io.slotkeeper.testkit.HistoryChecker;
 import io.slotkeeper.testkit.WriteLoad;
 import java.nio.file.Path;
@@ -34,8 +34,8 @@ class CertificatesIT implements PrintLogs.Source {
 
     @BeforeAll
     void start(@TempDir Path directory) {
-        try (Authority own = Authority.in(directory.resolve("own"));
-                Authority other = Authority.in(directory.resolve("other"))) {
+        try (CertificateAuthority own = CertificateAuthority.open(directory.resolve("own"));
+                CertificateAuthority other = CertificateAuthority.open(directory.resolve("other"))) {
             coordinator = own.issue("c", ClusterRole.COORDINATOR, List.of(), DAYS);
             agent = own.issue("a", ClusterRole.AGENT, List.of(), DAYS);
             foreign = other.issue("c", ClusterRole.COORDINATOR, List.of(), DAYS);
@@ -49,7 +49,7 @@ class CertificatesIT implements PrintLogs.Source {
 
     private static String[] flags(ClusterFiles files) {
         return new String[] {
-            "--cluster-ca-file=" + files.authority(),
+            "--cluster-ca-file=" + files.ca(),
             "--cluster-cert-file=" + files.certificate(),
             "--cluster-key-file=" + files.key()
         };

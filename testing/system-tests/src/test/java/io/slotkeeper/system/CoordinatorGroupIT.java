@@ -75,7 +75,7 @@ class CoordinatorGroupIT {
             long killed = cluster.server(former).kill9();
             streams.forEach(frames -> frames.awaitPrimary("s1", heir, version, SystemCluster.SOON));
             System.out.printf("Published %.0f ms after the kill%n", (System.nanoTime() - killed) / 1e6);
-            load.awaitAckOfAnother(
+            load.awaitAckFromOtherNode(
                     cluster.server(former).address(), killed, slot -> cluster.owns("s1", slot), SystemCluster.SOON);
             streams.forEach(FrameRecorder::assertGapFree);
         } finally {
@@ -310,10 +310,10 @@ class CoordinatorGroupIT {
         assertRefused(cluster.coordinators().start(id, elsewhere), "another coordinator with the id " + id + " runs");
     }
 
-    private static void assertRefused(JavaProcess misfit, String why) {
+    private static void assertRefused(JavaProcess misfit, String reason) {
         try (misfit) {
             assertThat(misfit.awaitExit(SystemCluster.SOON)).isEqualTo(1);
-            assertThat(misfit.output()).contains(why);
+            assertThat(misfit.output()).contains(reason);
         }
     }
 

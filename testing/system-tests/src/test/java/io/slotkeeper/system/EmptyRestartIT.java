@@ -14,7 +14,7 @@ import io.slotkeeper.testkit.History;
 import io.slotkeeper.testkit.HistoryChecker;
 import io.slotkeeper.testkit.RedisProbe;
 import io.slotkeeper.testkit.WriteLoad;
-import io.slotkeeper.transfer.backup.LossWatch;
+import io.slotkeeper.transfer.backup.KeyLossDetector;
 import io.slotkeeper.transfer.backup.RestoreTarget;
 import io.slotkeeper.transfer.node.NodeAccess;
 import java.io.IOException;
@@ -146,11 +146,11 @@ class EmptyRestartIT implements PrintLogs.Source {
         String primary = cluster.primary("s1");
         String replica = cluster.replicas("s1").get(0);
         long keys = keys(replica);
-        try (LossWatch restore = watchOfRestore()) {
+        try (KeyLossDetector restore = watchOfRestore()) {
             cluster.coordinator().kill9();
             cluster.agents().restartEmpty(primary, UnaryOperator.identity()).awaitAnswering(SystemCluster.SOON);
             assertThat(keys(primary)).isZero();
-            FutureTask<SlotSet> lost = new FutureTask<>(restore::lost);
+            FutureTask<SlotSet> lost = new FutureTask<>(restore::pollLostSlots);
             new Thread(lost, "restore").start();
             Await.throughout(
                     LONGER_THAN_A_SYNC,
@@ -162,10 +162,10 @@ class EmptyRestartIT implements PrintLogs.Source {
         }
     }
 
-    private LossWatch watchOfRestore() throws IOException {
+    private KeyLossDetector watchOfRestore() throws IOException {
         CoordinatorClient client =
                 new CoordinatorClient(List.of(URI.create(cluster.rest().base())));
-        return new LossWatch(new RestoreTarget(client, new NodeAccess(RedisAccess.none(), Optional.empty(), false)));
+        return new KeyLossDetector(new RestoreTarget(client, new NodeAccess(RedisAccess.none(), Optional.empty(), false)));
     }
 
     /** By default Redis writes a dump now and then, and comes back with the last one. */

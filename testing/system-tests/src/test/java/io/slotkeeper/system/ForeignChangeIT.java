@@ -120,8 +120,8 @@ class ForeignChangeIT {
     }
 
     private static SystemCluster hidingKeys(String name) {
-        Optional<RedisBinary> hiding = RedisBinary.find(binary -> binary.movesSlots() && !binary.isValkey());
-        assumeTrue(hiding.isPresent(), "no Redis 8.4 or later here; name one in " + RedisBinary.FURTHER);
+        Optional<RedisBinary> hiding = RedisBinary.find(binary -> binary.hasAtomicMigration() && !binary.isValkey());
+        assumeTrue(hiding.isPresent(), "no Redis 8.4 or later here; name one in " + RedisBinary.EXTRA_SERVERS_VARIABLE);
         return SystemCluster.start(
                 SystemOptions.of(name, 2, 0).withBinary(hiding.orElseThrow()).inOneJvm());
     }

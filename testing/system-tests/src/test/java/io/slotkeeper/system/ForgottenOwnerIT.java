@@ -18,7 +18,7 @@ class ForgottenOwnerIT {
     @Test
     void aSourceThatStartsFromAnOldDumpCostsTheOwnerNoKey() {
         Optional<RedisBinary> server = RedisBinary.find(binary -> binary.isValkey() || binary.major() >= 8);
-        assumeTrue(server.isPresent(), "no Valkey and no Redis 8 here; name one in " + RedisBinary.FURTHER);
+        assumeTrue(server.isPresent(), "no Valkey and no Redis 8 here; name one in " + RedisBinary.EXTRA_SERVERS_VARIABLE);
         SystemOptions options = SystemOptions.of("forgotten", 3, 0)
                 .withBinary(server.orElseThrow())
                 .inOneJvm();

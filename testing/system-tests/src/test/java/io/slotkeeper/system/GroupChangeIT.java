@@ -121,8 +121,8 @@ class GroupChangeIT implements PrintLogs.Source {
         assertThat(result.out()).contains(text);
     }
 
-    private static void refused(CommandResult result, String why) {
+    private static void refused(CommandResult result, String reason) {
         assertThat(result.code()).as(result.toString()).isNotZero();
-        assertThat(result.err()).contains(why);
+        assertThat(result.err()).contains(reason);
     }
 }

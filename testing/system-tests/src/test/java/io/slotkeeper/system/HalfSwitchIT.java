@@ -94,8 +94,8 @@ class HalfSwitchIT implements PrintLogs.Source {
     @ParameterizedTest(name = "the source has given it away: {0}")
     @ValueSource(booleans = {true, false})
     void aSlotComesBackWithAllKeysToAShardThatGaveItAwayAtomically(boolean given) {
-        Optional<RedisBinary> server = RedisBinary.find(binary -> binary.movesSlots() && !binary.isValkey());
-        assumeTrue(server.isPresent(), "no Redis 8.4 or later here; name one in " + RedisBinary.FURTHER);
+        Optional<RedisBinary> server = RedisBinary.find(binary -> binary.hasAtomicMigration() && !binary.isValkey());
+        assumeTrue(server.isPresent(), "no Redis 8.4 or later here; name one in " + RedisBinary.EXTRA_SERVERS_VARIABLE);
         start(server.orElseThrow(), 1);
         for (String shard : List.of("s2", "s1")) {
             CommandResult moved = cluster.cli("move", "--slots", Integer.toString(SLOT), "--to", shard);
@@ -120,7 +120,7 @@ class HalfSwitchIT implements PrintLogs.Source {
     /** On Redis 8 where there is one: that ends when it loses slots by gossip while its writes are paused. */
     @Test
     void aSourceWithoutReplicasSurvivesASlowReadThatOutlastsItsPause() {
-        RedisBinary server = RedisBinary.find(binary -> binary.movesSlots() && !binary.isValkey())
+        RedisBinary server = RedisBinary.find(binary -> binary.hasAtomicMigration() && !binary.isValkey())
                 .orElseGet(RedisBinary::find);
         assumeTrue(server.major() >= 7 && !server.isValkey(), "needs Redis 7 or later, to deny a subcommand");
         start(server, 0);

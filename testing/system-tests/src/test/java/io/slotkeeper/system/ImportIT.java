@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.slotkeeper.local.FreePorts;
 import io.slotkeeper.local.RedisBinary;
 import io.slotkeeper.local.RedisServerOptions;
-import io.slotkeeper.testkit.HalfMoved;
+import io.slotkeeper.testkit.HalfMigratedSlot;
 import io.slotkeeper.testkit.NativeCluster;
 import io.slotkeeper.testkit.RedisProbe;
 import io.slotkeeper.testkit.RedisServer;
@@ -310,8 +310,8 @@ class ImportIT {
 
     @Test
     void aClusterWhoseReshardingIsStuckIsRefused(SystemCluster cluster) {
-        try (HalfMoved stuck = new HalfMoved()) {
-            stuck.beginToMove();
+        try (HalfMigratedSlot stuck = new HalfMigratedSlot()) {
+            stuck.startMigration();
             assertThat(cluster.cli("import", "redis://" + stuck.owner(), "--cut-over")
                             .err())
                     .contains("Nothing was imported: the slots 77 of", "half moved");

@@ -3,7 +3,7 @@ package io.slotkeeper.system;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.slotkeeper.transfer.importer.ImportMark;
+import io.slotkeeper.transfer.importer.ImportMarker;
 import io.slotkeeper.transfer.importer.ImportPlan;
 import java.io.IOException;
 import java.util.List;
@@ -185,7 +185,7 @@ class ImportSafetyIT extends SourceAndCluster {
     @Test
     void aPatternLimitsWhatIsCopiedAndWhatIsDeleted() {
         atSource("SET app:1 v", "SET other v");
-        target.set(ImportMark.NAME, "{\"source\":\"%s\",\"match\":\"app:*\",\"positions\":[]}".formatted(address()));
+        target.set(ImportMarker.NAME, "{\"source\":\"%s\",\"match\":\"app:*\",\"positions\":[]}".formatted(address()));
         target.set("app:deleted", "v");
         target.set("own", "v");
 

@@ -64,7 +64,7 @@ class MembershipIT {
             ClusterBus bus = await(HazelcastBus.start(new BusOptions(self, HOST, agentPort, seeds, Optional.empty())));
             try {
                 RedisAddress node = RedisAddress.tcp(HOST, redis.server(0).port());
-                await(new Agent(bus.vertx(), bus.lines(), AgentOptions.of("a1", node)).start());
+                await(new Agent(bus.vertx(), bus.transport(), AgentOptions.of("a1", node)).start());
                 awaitAgent(coordinator, "joined", true);
             } finally {
                 await(bus.close());
@@ -117,7 +117,7 @@ class MembershipIT {
                 TopologyOptions.OFF,
                 NotifyOptions.NONE,
                 new ControlOptions(
-                        defaults.wanted(),
+                        defaults.desiredSize(),
                         new DetectionSettings(HEARTBEAT_TIMEOUT_MILLIS, 0),
                         defaults.failover(),
                         defaults.leases(),

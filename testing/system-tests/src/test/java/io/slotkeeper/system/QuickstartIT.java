@@ -9,7 +9,7 @@ import io.slotkeeper.admin.CoordinatorClient;
 import io.slotkeeper.admin.Json;
 import io.slotkeeper.bus.access.ClusterFiles;
 import io.slotkeeper.bus.access.ClusterRole;
-import io.slotkeeper.cli.certs.Authority;
+import io.slotkeeper.cli.certs.CertificateAuthority;
 import io.slotkeeper.local.FreePorts;
 import io.slotkeeper.local.ProcessReaper;
 import io.slotkeeper.system.QuickstartProcess.Ports;
@@ -142,7 +142,7 @@ class QuickstartIT {
         Set<Integer> guarded = Visitor.with(own, ClusterRole.COORDINATOR).letInAt(open);
         assertThat(guarded).contains(ports.cluster(), ports.cluster() + 10, ports.raft());
         assertThat(Visitor.withNothing().letInAt(guarded)).isEmpty();
-        try (Authority other = Authority.in(directory.resolve("other"))) {
+        try (CertificateAuthority other = CertificateAuthority.open(directory.resolve("other"))) {
             ClusterFiles foreign = other.issue("c", ClusterRole.COORDINATOR, List.of(), 1);
             assertThat(Visitor.with(foreign, ClusterRole.COORDINATOR).letInAt(guarded))
                     .isEmpty();

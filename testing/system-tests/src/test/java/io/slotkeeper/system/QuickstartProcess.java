@@ -63,7 +63,7 @@ final class QuickstartProcess implements AutoCloseable {
             Path own = Files.createTempDirectory(directory, "run");
             Path temporary = Files.createDirectory(own.resolve("tmp"));
             Path output = own.resolve("output");
-            List<String> command = new ArrayList<>(Signals.heedingInterrupts());
+            List<String> command = new ArrayList<>(Signals.defaultSigintPrefix());
             command.addAll(SlotkeeperJvm.command(List.of("-Xmn32m", "-Djava.io.tmpdir=" + temporary)));
             command.addAll(words);
             ProcessBuilder builder =

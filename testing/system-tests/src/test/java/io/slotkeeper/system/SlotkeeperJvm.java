@@ -86,7 +86,7 @@ public final class SlotkeeperJvm {
     }
 
     private static List<String> java(List<String> options) {
-        List<String> command = JavaCommand.begin();
+        List<String> command = JavaCommand.base();
         command.addAll(OPTIONS);
         command.addAll(JavaCommand.withoutWarnings());
         command.add(FEW_PARTITIONS);
@@ -133,7 +133,7 @@ public final class SlotkeeperJvm {
 
         private static void write(Path archive) throws IOException {
             List<String> command = java(List.of("-XX:DumpLoadedClassList=" + archive + ".classes"));
-            command.addAll(List.of("-cp", classPath(), MAIN, "rehearse", "--archive=" + archive));
+            command.addAll(List.of("-cp", classPath(), MAIN, "build-cds", "--archive=" + archive));
             ProcessBuilder builder = new ProcessBuilder(command)
                     .redirectErrorStream(true)
                     .redirectOutput(Path.of("target", "rehearse.log").toFile());

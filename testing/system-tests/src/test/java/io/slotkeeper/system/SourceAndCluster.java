@@ -38,7 +38,7 @@ abstract class SourceAndCluster {
     @BeforeAll
     void startCluster() {
         RedisBinary binary = RedisBinary.find(kind)
-                .orElseGet(() -> Assumptions.abort("needs " + name + ": name it in " + RedisBinary.FURTHER));
+                .orElseGet(() -> Assumptions.abort("needs " + name + ": name it in " + RedisBinary.EXTRA_SERVERS_VARIABLE));
         cluster = SystemCluster.start(SystemOptions.of(name, 1, 0).inOneJvm().withBinary(binary));
     }
 

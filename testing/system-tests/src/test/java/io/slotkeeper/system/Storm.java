@@ -212,7 +212,7 @@ final class Storm implements AutoCloseable {
         }
         if (fault.name().matches("(SWITCHOVER|PAUSE|SHUTDOWN)_BY_HAND|LONG_SCRIPT")) {
             // For as long as the target has them wait: a limit in docs/design/slots.md.
-            data.letKeysLiveLonger(Duration.ofMinutes(1));
+            data.setExpiryTolerance(Duration.ofMinutes(1));
         }
         strikes.strike(fault, hosts, other);
         if (fault.restartsFromFile() && fault.name().startsWith("RESTART")) {

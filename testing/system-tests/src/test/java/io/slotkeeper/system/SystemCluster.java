@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.slotkeeper.admin.CoordinatorClient;
-import io.slotkeeper.admin.FollowedSlots;
+import io.slotkeeper.admin.SlotMapFollower;
 import io.slotkeeper.agent.node.NodeSettings;
 import io.slotkeeper.core.protocol.FenceValue;
 import io.slotkeeper.testkit.Certificates;
@@ -169,9 +169,9 @@ final class SystemCluster extends ClusterByRest implements AutoCloseable {
     }
 
     /** Follows the changes by the client of the command line, which knows all coordinators. */
-    FollowedSlots follow(long since) {
+    SlotMapFollower follow(long since) {
         List<URI> all = coordinators.bases().stream().map(URI::create).toList();
-        return new FollowedSlots(new CoordinatorClient(all), since, notice -> System.out.println("stream: " + notice));
+        return new SlotMapFollower(new CoordinatorClient(all), since, notice -> System.out.println("stream: " + notice));
     }
 
     int httpPort() {

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slotkeeper.bus.access.ClusterFiles;
 import io.slotkeeper.bus.access.ClusterRole;
-import io.slotkeeper.cli.certs.Authority;
+import io.slotkeeper.cli.certs.CertificateAuthority;
 import io.slotkeeper.testkit.HistoryChecker;
 import io.slotkeeper.testkit.WriteLoad;
 import java.nio.file.Path;
@@ -80,7 +80,7 @@ class UpgradeIT {
             load.awaitMore(100, SystemCluster.SOON);
             String primary = cluster.primary("s1");
             long killed = cluster.server(primary).kill9();
-            load.awaitAckOfAnother(
+            load.awaitAckFromOtherNode(
                     cluster.server(primary).address(), killed, slot -> cluster.owns("s1", slot), SystemCluster.SOON);
             cluster.heal();
         }
@@ -90,7 +90,7 @@ class UpgradeIT {
     @Test
     void getsCertificatesOnTheWay(@TempDir Path directory) {
         try (SystemCluster cluster = start("upgrade-certificates", Release.earlier());
-                Authority authority = Authority.in(directory);
+                CertificateAuthority authority = CertificateAuthority.open(directory);
                 WriteLoad load = cluster.load(2)) {
             load.awaitMore(100, SystemCluster.SOON);
             String[] coordinator = flags(authority.issue("c", ClusterRole.COORDINATOR, List.of(), DAYS));
@@ -111,7 +111,7 @@ class UpgradeIT {
 
     private static String[] flags(ClusterFiles files) {
         return new String[] {
-            "--cluster-ca-file=" + files.authority(),
+            "--cluster-ca-file=" + files.ca(),
             "--cluster-cert-file=" + files.certificate(),
             "--cluster-key-file=" + files.key()
         };

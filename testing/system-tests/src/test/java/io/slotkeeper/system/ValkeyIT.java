@@ -25,7 +25,7 @@ class ValkeyIT {
 
     static RedisBinary valkeyOrSkip() {
         Optional<RedisBinary> valkey = RedisBinary.find(RedisBinary::isValkey);
-        assumeTrue(valkey.isPresent(), "no Valkey here; name one in " + RedisBinary.FURTHER);
+        assumeTrue(valkey.isPresent(), "no Valkey here; name one in " + RedisBinary.EXTRA_SERVERS_VARIABLE);
         return valkey.orElseThrow();
     }
 

@@ -43,11 +43,11 @@ public final class Browser implements AutoCloseable {
     private static ChromeDriver shared;
 
     private final ChromeDriver driver;
-    private final String first;
+    private final String initialWindow;
 
     private Browser(ChromeDriver driver) {
         this.driver = driver;
-        first = driver.getWindowHandle();
+        initialWindow = driver.getWindowHandle();
         driver.switchTo().newWindow(WindowType.TAB);
     }
 
@@ -80,11 +80,11 @@ public final class Browser implements AutoCloseable {
                 .build();
         ChromeDriver started = new ChromeDriver(service, options);
         started.manage().timeouts().pageLoadTimeout(Duration.ofSeconds(60));
-        Runtime.getRuntime().addShutdownHook(new Thread(() -> end(started, profile), "browser-shutdown"));
+        Runtime.getRuntime().addShutdownHook(new Thread(() -> shutDown(started, profile), "browser-shutdown"));
         return started;
     }
 
-    private static void end(ChromeDriver driver, Path profile) {
+    private static void shutDown(ChromeDriver driver, Path profile) {
         driver.quit();
         try (Stream<Path> files = Files.walk(profile)) {
             for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
@@ -162,7 +162,7 @@ public final class Browser implements AutoCloseable {
     }
 
     /** Emulates a preferred colour scheme: {@code light} or {@code dark}. */
-    public void prefer(String scheme) {
+    public void emulateColorScheme(String scheme) {
         driver.executeCdpCommand(
                 "Emulation.setEmulatedMedia",
                 Map.of("features", List.of(Map.of("name", "prefers-color-scheme", "value", scheme))));
@@ -171,6 +171,6 @@ public final class Browser implements AutoCloseable {
     @Override
     public void close() {
         driver.close();
-        driver.switchTo().window(first);
+        driver.switchTo().window(initialWindow);
     }
 }

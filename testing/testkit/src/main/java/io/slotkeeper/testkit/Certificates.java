@@ -32,7 +32,7 @@ public record Certificates(Path authority, Path certificate, Path key, SslOption
     private static final String PASSWORD = "changeit";
 
     /** JVM options that cut keytool's CPU time to a third. The key store's password is not a secret. */
-    private static final List<String> QUICKLY = List.of(
+    private static final List<String> FAST_OPTIONS = List.of(
             "-J-XX:TieredStopAtLevel=1",
             "-J-XX:+UseSerialGC",
             "-J-Dkeystore.pkcs12.keyPbeIterationCount=1",
@@ -105,14 +105,14 @@ public record Certificates(Path authority, Path certificate, Path key, SslOption
     }
 
     private static void keytool(Path directory, String alias, String subject, String... more) throws IOException {
-        List<String> words = new ArrayList<>(List.of(
+        List<String> command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "keytool").toString(), "-genkeypair"));
-        words.addAll(QUICKLY);
-        words.addAll(List.of("-storetype", STORE, "-keystore", store(directory).toString(), "-storepass", PASSWORD));
-        words.addAll(List.of("-keyalg", "EC", "-groupname", "secp256r1", "-validity", "7"));
-        words.addAll(List.of("-alias", alias, "-dname", subject));
-        words.addAll(List.of(more));
-        Process process = new ProcessBuilder(words).redirectErrorStream(true).start();
+        command.addAll(FAST_OPTIONS);
+        command.addAll(List.of("-storetype", STORE, "-keystore", store(directory).toString(), "-storepass", PASSWORD));
+        command.addAll(List.of("-keyalg", "EC", "-groupname", "secp256r1", "-validity", "7"));
+        command.addAll(List.of("-alias", alias, "-dname", subject));
+        command.addAll(List.of(more));
+        Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
         String output = new String(process.getInputStream().readAllBytes(), Charset.defaultCharset());
         if (process.onExit().join().exitValue() != 0) {
             throw new IOException("keytool: " + output);

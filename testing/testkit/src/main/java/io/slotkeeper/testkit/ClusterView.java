@@ -24,11 +24,11 @@ public record ClusterView(List<Primary> primaries) {
     /** Queries all addresses with this login, and skips nodes that are down. */
     public static ClusterView read(List<HostAndPort> addresses, Login login) {
         return new ClusterView(addresses.stream()
-                .flatMap(address -> ask(address, login).stream())
+                .flatMap(address -> query(address, login).stream())
                 .toList());
     }
 
-    private static Optional<Primary> ask(HostAndPort address, Login login) {
+    private static Optional<Primary> query(HostAndPort address, Login login) {
         try (RedisProbe probe = new RedisProbe(address, login)) {
             return Optional.of(probe.myself())
                     .filter(self -> self.primary() && self.slots().count() > 0)

@@ -94,13 +94,13 @@ public final class HistoryChecker {
                 batch.forEach(ack -> RedisConnections.send(connection, "GET", ack.key()));
                 List<Object> replies = connection.getMany(batch.size());
                 for (int i = 0; i < batch.size(); i++) {
-                    judge(batch.get(i), replies.get(i), lost, unreadable);
+                    classify(batch.get(i), replies.get(i), lost, unreadable);
                 }
             }
         }
     }
 
-    private static void judge(Ack ack, Object reply, List<Ack> lost, List<Ack> unreadable) {
+    private static void classify(Ack ack, Object reply, List<Ack> lost, List<Ack> unreadable) {
         if (reply instanceof Exception) {
             unreadable.add(ack);
         } else if (!Objects.equals(RedisConnections.decoded(reply), ack.value())) {

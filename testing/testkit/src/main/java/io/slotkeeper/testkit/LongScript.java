@@ -7,7 +7,7 @@ import redis.clients.jedis.exceptions.JedisBusyException;
 
 /** Runs a Lua script until it is closed. Meanwhile the server answers almost every command with {@code BUSY}. */
 public final class LongScript implements AutoCloseable {
-    private static final int PATIENCE_MILLIS = 60_000;
+    private static final int TIMEOUT_MILLIS = 60_000;
 
     private final Jedis control;
     private final CompletableFuture<Void> running;
@@ -22,13 +22,13 @@ public final class LongScript implements AutoCloseable {
                 control.close();
                 throw new IllegalStateException(
                         "the script did not keep running",
-                        running.handle((none, why) -> why).join());
+                        running.handle((none, failure) -> failure).join());
             }
         }
     }
 
     private static Jedis connect(HostAndPort server) {
-        return new Jedis(server.getHost(), server.getPort(), PATIENCE_MILLIS);
+        return new Jedis(server.getHost(), server.getPort(), TIMEOUT_MILLIS);
     }
 
     private static void spin(HostAndPort server) {

@@ -46,7 +46,7 @@ public final class RedisServer extends LocalServer {
      * Kills the process if it is running, and starts it again in the same directory. Returns before the server answers.
      */
     public synchronized RedisServer restart() {
-        endNow();
+        killAndWait();
         return start();
     }
 
@@ -55,13 +55,13 @@ public final class RedisServer extends LocalServer {
      * (nodes.conf).
      */
     public synchronized RedisServer restartEmpty() {
-        endNow();
+        killAndWait();
         RedisDirectory.deleteData(options().directory());
         return start();
     }
 
     @Override
-    protected boolean answers() {
+    protected boolean answersPing() {
         try (RedisProbe probe = new RedisProbe(address(), Login.to(options()))) {
             return "PONG".equals(probe.command("PING"));
         } catch (JedisException e) {

@@ -24,7 +24,7 @@ public final class Signals {
      *
      * @return empty if SIGINT is not ignored, or if that cannot be determined
      */
-    public static List<String> heedingInterrupts() {
+    public static List<String> defaultSigintPrefix() {
         try (Stream<String> status = Files.lines(Path.of("/proc/self/status"))) {
             boolean ignored = status.filter(line -> line.startsWith("SigIgn:"))
                     .map(line -> line.substring("SigIgn:".length()).trim())

@@ -100,7 +100,7 @@ public final class WriteLoad implements AutoCloseable {
      * @param killedAt {@link System#nanoTime()} just before the signal
      * @throws AssertionError on timeout
      */
-    public Ack awaitAckOfAnother(HostAndPort killed, long killedAt, IntPredicate slots, Duration timeout) {
+    public Ack awaitAckFromOtherNode(HostAndPort killed, long killedAt, IntPredicate slots, Duration timeout) {
         return await(
                 () -> firstAckSentAfter(
                         killedAt, ack -> slots.test(ack.slot()) && !ack.node().equals(killed)),
@@ -145,19 +145,19 @@ public final class WriteLoad implements AutoCloseable {
         }
     }
 
-    private Optional<Ack> firstAckSentAfter(long nanoTime, Predicate<Ack> which) {
+    private Optional<Ack> firstAckSentAfter(long nanoTime, Predicate<Ack> filter) {
         return writers.stream()
-                .flatMap(writer -> writer.firstAckSentAfter(nanoTime, which).stream())
+                .flatMap(writer -> writer.firstAckSentAfter(nanoTime, filter).stream())
                 .min(Comparator.comparingLong(ack -> ack.times().acked()));
     }
 
-    private <T> T await(java.util.function.Supplier<Optional<T>> condition, Duration timeout, String what) {
+    private <T> T await(java.util.function.Supplier<Optional<T>> condition, Duration timeout, String description) {
         long deadline = System.nanoTime() + timeout.toNanos();
         Optional<T> result = condition.get();
         while (result.isEmpty()) {
             writers.forEach(Writer::rethrow);
             if (System.nanoTime() - deadline > 0 || Thread.currentThread().isInterrupted()) {
-                throw new AssertionError("Timed out after " + timeout + " waiting for " + what + "; failed attempts: " + history().errors());
+                throw new AssertionError("Timed out after " + timeout + " waiting for " + description + "; failed attempts: " + history().errors());
             }
             LockSupport.parkNanos(POLL_NANOS);
             result = condition.get();

@@ -24,9 +24,9 @@ final class Writer implements Runnable {
      * The retry interval for a write that has been failing for long. On few cores, the cluster needs the CPU to
      * recover.
      */
-    private static final long RETRY_LATER_NANOS = 2_000_000;
+    private static final long SLOW_RETRY_NANOS = 2_000_000;
 
-    private static final long LONG_REFUSED_NANOS = 200_000_000;
+    private static final long SLOW_RETRY_AFTER_NANOS = 200_000_000;
 
     private final int index;
     private final WriteLoadOptions options;
@@ -34,7 +34,7 @@ final class Writer implements Runnable {
     private final WriterConnections connections;
     private final List<Ack> acks = new ArrayList<>();
     private volatile boolean stopped;
-    private volatile RuntimeException death;
+    private volatile RuntimeException failure;
 
     Writer(int index, WriteLoadOptions options, Map<String, LongAdder> errors) {
         this.index = index;
@@ -55,7 +55,7 @@ final class Writer implements Runnable {
                 }
             }
         } catch (RuntimeException e) {
-            death = e;
+            failure = e;
         }
     }
 
@@ -64,7 +64,7 @@ final class Writer implements Runnable {
     }
 
     void rethrow() {
-        RuntimeException cause = death;
+        RuntimeException cause = failure;
         if (cause != null) {
             throw new IllegalStateException("Writer " + index + " died: " + cause.getMessage(), cause);
         }
@@ -86,11 +86,11 @@ final class Writer implements Runnable {
      * Searches backwards, because the result is near the end. One writer's acknowledgements are in the order in which
      * the writes were sent.
      */
-    Optional<Ack> firstAckSentAfter(long nanoTime, Predicate<Ack> which) {
+    Optional<Ack> firstAckSentAfter(long nanoTime, Predicate<Ack> filter) {
         synchronized (acks) {
             Ack first = null;
             for (int i = acks.size() - 1; i >= 0 && acks.get(i).times().sent() - nanoTime >= 0; i--) {
-                if (which.test(acks.get(i))) {
+                if (filter.test(acks.get(i))) {
                     first = acks.get(i);
                 }
             }
@@ -127,7 +127,7 @@ final class Writer implements Runnable {
         if (redirection instanceof JedisAskDataException) {
             connections.askNext();
         } else {
-            connections.learn(slot, redirection.getTargetNode());
+            connections.setOwner(slot, redirection.getTargetNode());
         }
         return redirection.getTargetNode();
     }
@@ -138,10 +138,10 @@ final class Writer implements Runnable {
         if (!(error instanceof JedisDataException)) {
             connections.drop(failed);
         }
-        boolean longRefused = System.nanoTime() - firstSent > LONG_REFUSED_NANOS;
+        boolean longRefused = System.nanoTime() - firstSent > SLOW_RETRY_AFTER_NANOS;
         // Poll, as applications do: they are not notified when a node is back.
-        LockSupport.parkNanos(longRefused ? RETRY_LATER_NANOS : RETRY_NANOS);
-        return connections.another();
+        LockSupport.parkNanos(longRefused ? SLOW_RETRY_NANOS : RETRY_NANOS);
+        return connections.nextNode();
     }
 
     private static String kind(JedisException error) {
@@ -151,7 +151,7 @@ final class Writer implements Runnable {
     }
 
     private void record(Ack ack) {
-        connections.learn(ack.slot(), ack.node());
+        connections.setOwner(ack.slot(), ack.node());
         synchronized (acks) {
             acks.add(ack);
         }

@@ -29,13 +29,13 @@ final class WriterConnections implements AutoCloseable {
         return owner == null ? node(next) : owner;
     }
 
-    void learn(int slot, HostAndPort owner) {
+    void setOwner(int slot, HostAndPort owner) {
         owners.put(slot, owner);
         known.add(owner);
     }
 
     /** Returns the next known node, round-robin. */
-    HostAndPort another() {
+    HostAndPort nextNode() {
         next = (next + 1) % known.size();
         return node(next);
     }

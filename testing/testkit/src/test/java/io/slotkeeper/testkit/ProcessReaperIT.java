@@ -97,7 +97,7 @@ class ProcessReaperIT {
     }
 
     private void startOwner(String mode) throws IOException {
-        List<String> command = new ArrayList<>(Signals.heedingInterrupts());
+        List<String> command = new ArrayList<>(Signals.defaultSigintPrefix());
         command.addAll(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-cp",

@@ -47,7 +47,7 @@ class WriteLoadIT {
             load.awaitMore(200, TIMEOUT);
             RedisServer killed = cluster.primaryOf(SLOT);
             long killedAt = killed.kill9();
-            Ack first = load.awaitAckOfAnother(killed.address(), killedAt, slot -> slot == SLOT, TIMEOUT);
+            Ack first = load.awaitAckFromOtherNode(killed.address(), killedAt, slot -> slot == SLOT, TIMEOUT);
             // Native failover waits for the node timeout of 1 s first.
             assertThat(first.times().acked() - killedAt)
                     .isGreaterThan(Duration.ofMillis(500).toNanos());

@@ -5,14 +5,14 @@ import io.slotkeeper.agent.node.ClusterNodesReply;
 import io.slotkeeper.agent.node.NodeRequests;
 import io.slotkeeper.agent.node.NodeWatch;
 import io.slotkeeper.agent.node.Request;
-import io.slotkeeper.agent.order.OrderHandler;
+import io.slotkeeper.agent.order.CommandHandler;
 import io.slotkeeper.agent.order.Outcome;
 import io.slotkeeper.agent.order.Permit;
-import io.slotkeeper.agent.slots.SlotCommands;
+import io.slotkeeper.agent.slots.SlotRequests;
 import io.slotkeeper.core.protocol.Capability;
 import io.slotkeeper.core.protocol.NodeRole;
-import io.slotkeeper.core.protocol.NodeView;
-import io.slotkeeper.core.protocol.SlotOrder;
+import io.slotkeeper.core.protocol.ReportedNodeState;
+import io.slotkeeper.core.protocol.SlotCommand;
 import io.slotkeeper.core.slot.SlotSet;
 import io.vertx.core.Future;
 import java.util.ArrayList;
@@ -20,35 +20,35 @@ import java.util.List;
 import java.util.Optional;
 
 /** Assigns unowned slots to the node. The node accepts writes shortly afterwards. */
-final class AssignSlotsHandler implements OrderHandler<SlotOrder.AssignSlots> {
+final class AssignSlotsHandler implements CommandHandler<SlotCommand.AssignSlots> {
 
     private final NodeWatch node;
-    private final ShortRejoin shortRejoin;
+    private final RejoinDelayShortener shortRejoin;
 
-    AssignSlotsHandler(NodeWatch node, ShortRejoin shortRejoin) {
+    AssignSlotsHandler(NodeWatch node, RejoinDelayShortener shortRejoin) {
         this.node = node;
         this.shortRejoin = shortRejoin;
     }
 
     @Override
-    public Future<Outcome> handle(SlotOrder.AssignSlots order, Permit permit) {
+    public Future<Outcome> handle(SlotCommand.AssignSlots command, Permit permit) {
         return node.refresh().compose(read -> {
-            Optional<NodeView> view = node.state().view();
+            Optional<ReportedNodeState> view = node.state().view();
             Optional<ClusterNodesReply> nodes = node.clusterNodes();
             if (view.isEmpty() || nodes.isEmpty()) {
                 return Future.succeededFuture(Outcome.failed(
                         "the node cannot be used: " + node.state().problem().text()));
             }
-            SlotSet missing = order.slots().minus(view.get().slots());
+            SlotSet missing = command.slots().minus(view.get().slots());
             Optional<String> obstacle = obstacle(view.get(), nodes.get(), missing);
             if (missing.isEmpty() || obstacle.isPresent()) {
                 return Future.succeededFuture(obstacle.map(Outcome::failed).orElse(Outcome.DONE));
             }
-            return assign(order, missing, view.get());
+            return assign(command, missing, view.get());
         });
     }
 
-    private static Optional<String> obstacle(NodeView view, ClusterNodesReply nodes, SlotSet missing) {
+    private static Optional<String> obstacle(ReportedNodeState view, ClusterNodesReply nodes, SlotSet missing) {
         if (view.role() == NodeRole.REPLICA) {
             return Optional.of("the node is a replica; only a primary can own slots");
         }
@@ -59,39 +59,39 @@ final class AssignSlotsHandler implements OrderHandler<SlotOrder.AssignSlots> {
         return nodes.lines().stream()
                 .filter(line -> !line.myself() && line.slots().intersects(missing))
                 .findFirst()
-                .map(AssignSlotsHandler::taken);
+                .map(AssignSlotsHandler::alreadyOwnedMessage);
     }
 
-    private static String taken(ClusterNodeLine owner) {
+    private static String alreadyOwnedMessage(ClusterNodeLine owner) {
         return "node " + owner.id().abbreviated() + " owns some of these slots (" + owner.slots()
                 + "); only slots without an owner can be assigned";
     }
 
-    private Future<Outcome> assign(SlotOrder.AssignSlots order, SlotSet missing, NodeView view) {
+    private Future<Outcome> assign(SlotCommand.AssignSlots command, SlotSet missing, ReportedNodeState view) {
         List<Request> requests = new ArrayList<>();
-        boolean epoch = view.configEpoch() == 0 && order.configEpoch() > 0;
-        if (epoch) {
+        boolean setEpoch = view.configEpoch() == 0 && command.configEpoch() > 0;
+        if (setEpoch) {
             // Redis rejects this if the node already knows other nodes or has an epoch, and then resolves the epochs
             // itself.
-            requests.add(NodeRequests.of("CLUSTER", "SET-CONFIG-EPOCH", Long.toString(order.configEpoch())));
+            requests.add(NodeRequests.of("CLUSTER", "SET-CONFIG-EPOCH", Long.toString(command.configEpoch())));
         }
         boolean ranges = view.implies(Capability.SLOT_RANGES);
-        requests.addAll(ranges ? addRanges(missing) : SlotCommands.inParts("ADDSLOTS", missing));
+        requests.addAll(ranges ? addRanges(missing) : SlotRequests.chunked("ADDSLOTS", missing));
         boolean alone = view.knownNodes() <= 1;
         return (alone ? shortRejoin.run(requests) : node.run(requests))
-                .map(replies -> Outcome.ofReplies(replies.subList(epoch ? 1 : 0, replies.size())))
-                .compose(outcome -> node.refresh().map(read -> verified(order.slots(), outcome)));
+                .map(replies -> Outcome.ofReplies(replies.subList(setEpoch ? 1 : 0, replies.size())))
+                .compose(outcome -> node.refresh().map(read -> verifyOwnership(command.slots(), outcome)));
     }
 
-    private Outcome verified(SlotSet slots, Outcome outcome) {
-        SlotSet missing = slots.minus(node.state().view().map(NodeView::slots).orElse(SlotSet.empty()));
+    private Outcome verifyOwnership(SlotSet slots, Outcome outcome) {
+        SlotSet missing = slots.minus(node.state().view().map(ReportedNodeState::slots).orElse(SlotSet.empty()));
         if (missing.isEmpty()) {
-            return Outcome.DONE.read();
+            return Outcome.DONE.markFresh();
         }
         return outcome.text().isEmpty()
                 ? Outcome.failed("the node still does not own slots " + missing + " after the assignment")
-                        .read()
-                : outcome.read();
+                        .markFresh()
+                : outcome.markFresh();
     }
 
     private static List<Request> addRanges(SlotSet slots) {

@@ -4,10 +4,10 @@ import io.slotkeeper.agent.node.EpochReply;
 import io.slotkeeper.agent.node.NodeReply;
 import io.slotkeeper.agent.node.NodeRequests;
 import io.slotkeeper.agent.node.NodeWatch;
-import io.slotkeeper.agent.order.OrderHandler;
+import io.slotkeeper.agent.order.CommandHandler;
 import io.slotkeeper.agent.order.Outcome;
 import io.slotkeeper.agent.order.Permit;
-import io.slotkeeper.core.protocol.Order;
+import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.slot.SlotSet;
 import io.vertx.core.Future;
 import java.util.List;
@@ -17,11 +17,11 @@ import java.util.List;
  * refused during a cutover: with a newer epoch the node would win the slots back, and their new owner would delete the
  * keys.
  */
-final class BumpEpochHandler implements OrderHandler<Order.BumpEpoch> {
+final class BumpEpochHandler implements CommandHandler<AgentCommand.BumpEpoch> {
     private final NodeWatch node;
-    private final CopyPause pause;
+    private final CutoverPause pause;
 
-    BumpEpochHandler(NodeWatch node, CopyPause pause) {
+    BumpEpochHandler(NodeWatch node, CutoverPause pause) {
         this.node = node;
         this.pause = pause;
     }
@@ -30,13 +30,13 @@ final class BumpEpochHandler implements OrderHandler<Order.BumpEpoch> {
      * Takes the epoch from the reply, because a replica's reported state shows its primary's epoch instead of its own.
      */
     @Override
-    public Future<Outcome> handle(Order.BumpEpoch order, Permit permit) {
-        String objection = pause.objection(SlotSet.empty());
-        if (!objection.isEmpty()) {
-            return Future.succeededFuture(Outcome.failed(objection));
+    public Future<Outcome> handle(AgentCommand.BumpEpoch command, Permit permit) {
+        String conflict = pause.conflictWith(SlotSet.empty());
+        if (!conflict.isEmpty()) {
+            return Future.succeededFuture(Outcome.failed(conflict));
         }
-        return node.runAndRead(List.of(NodeRequests.of("CLUSTER", "BUMPEPOCH")))
-                .map(replies -> outcome(replies.get(0), order.above()).read());
+        return node.runAndRefresh(List.of(NodeRequests.of("CLUSTER", "BUMPEPOCH")))
+                .map(replies -> outcome(replies.get(0), command.above()).markFresh());
     }
 
     private static Outcome outcome(NodeReply reply, long above) {

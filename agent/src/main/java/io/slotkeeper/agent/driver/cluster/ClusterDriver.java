@@ -1,7 +1,7 @@
 package io.slotkeeper.agent.driver.cluster;
 
 import io.slotkeeper.agent.AgentOptions;
-import io.slotkeeper.agent.copy.SlotSwitches;
+import io.slotkeeper.agent.copy.SlotCutovers;
 import io.slotkeeper.agent.driver.ClientPause;
 import io.slotkeeper.agent.driver.NodeDriver;
 import io.slotkeeper.agent.driver.Promotion;
@@ -17,7 +17,7 @@ import io.slotkeeper.agent.order.Outcome;
 import io.slotkeeper.agent.order.Permit;
 import io.slotkeeper.agent.slots.AtomicSlotsHandler;
 import io.slotkeeper.agent.slots.DisownSlotsHandler;
-import io.slotkeeper.agent.slots.FencedImports;
+import io.slotkeeper.agent.slots.FencedImportCleaner;
 import io.slotkeeper.agent.slots.FinishedCopies;
 import io.slotkeeper.agent.slots.MoveKeysHandler;
 import io.slotkeeper.agent.slots.OpenSlotsHandler;
@@ -27,10 +27,10 @@ import io.slotkeeper.agent.slots.ScanSlotsHandler;
 import io.slotkeeper.agent.slots.SetSlotsHandler;
 import io.slotkeeper.agent.slots.SlotLanes;
 import io.slotkeeper.agent.slots.TakeSlotsHandler;
-import io.slotkeeper.core.protocol.NodeView;
-import io.slotkeeper.core.protocol.Order;
-import io.slotkeeper.core.protocol.OrderType;
-import io.slotkeeper.core.protocol.SlotOrder;
+import io.slotkeeper.core.protocol.ReportedNodeState;
+import io.slotkeeper.core.protocol.AgentCommand;
+import io.slotkeeper.core.protocol.CommandType;
+import io.slotkeeper.core.protocol.SlotCommand;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.util.List;
@@ -45,12 +45,12 @@ public final class ClusterDriver implements NodeDriver {
     private final AgentOptions options;
     private final NodeSettings settings;
     private final NodeWatch node;
-    private final ShortRejoin shortRejoin;
-    private final Visitor visitor;
+    private final RejoinDelayShortener rejoinDelay;
+    private final NodeAddressProbe addressProbe;
     private final MeetHandler meet;
     private final FollowHandler follow;
-    private final FencedImports imports;
-    private String addressCheckedRun = "";
+    private final FencedImportCleaner imports;
+    private String addressCheckedRunId = "";
 
     /** Creates the driver without connecting. */
     public ClusterDriver(Vertx vertx, AgentOptions options, NodeSettings settings, NodeWatch.Listener listener) {
@@ -58,11 +58,11 @@ public final class ClusterDriver implements NodeDriver {
         this.options = options;
         this.settings = settings;
         this.node = new NodeWatch(vertx, options, settings, new ClusterProbe(), this::fence, listener);
-        this.shortRejoin = new ShortRejoin(vertx, node, settings);
-        this.visitor = new Visitor(vertx, options);
-        this.meet = new MeetHandler(vertx, node, new HostResolver(vertx), shortRejoin, visitor);
+        this.rejoinDelay = new RejoinDelayShortener(vertx, node, settings);
+        this.addressProbe = new NodeAddressProbe(vertx, options);
+        this.meet = new MeetHandler(vertx, node, new HostResolver(vertx), rejoinDelay, addressProbe);
         this.follow = new FollowHandler(node);
-        this.imports = new FencedImports(node);
+        this.imports = new FencedImportCleaner(node);
     }
 
     @Override
@@ -77,17 +77,17 @@ public final class ClusterDriver implements NodeDriver {
 
     @Override
     public Promotion promotion() {
-        return new ClusterPromotion(vertx, node, shortRejoin::hasten);
+        return new ClusterPromotion(vertx, node, rejoinDelay::shorten);
     }
 
     @Override
-    public Promotion warmUpPromotion(WatchedNode harmless) {
-        return new ClusterPromotion(vertx, harmless, () -> {});
+    public Promotion warmUpPromotion(WatchedNode dryRunNode) {
+        return new ClusterPromotion(vertx, dryRunNode, () -> {});
     }
 
     @Override
-    public Future<Outcome> follow(Order.Follow order, Permit permit) {
-        return follow.handle(order, permit);
+    public Future<Outcome> follow(AgentCommand.Follow command, Permit permit) {
+        return follow.handle(command, permit);
     }
 
     /** A replica redirects writes to its primary, so only a primary needs a fence. */
@@ -98,71 +98,71 @@ public final class ClusterDriver implements NodeDriver {
 
     @Override
     public void addHandlers(Registry registry, ClientPause pause, NodeCommands unfenced) {
-        CopyPause copyPause = new CopyPause(pause);
+        CutoverPause cutoverPause = new CutoverPause(pause);
         ForgetHandler forget = new ForgetHandler(node);
-        registry.on(OrderType.MEET, Order.Meet.class, meet);
-        registry.on(OrderType.LOOK, Order.Look.class, new LookHandler(visitor));
-        registry.on(OrderType.SURVEY, Order.Survey.class, forget::survey);
-        registry.on(OrderType.FORGET, Order.Forget.class, forget);
-        registry.on(OrderType.YIELD, Order.Yield.class, new YieldHandler(node, unfenced));
-        registry.on(OrderType.RETIRE, Order.Retire.class, new RetireHandler(node, unfenced));
-        registry.on(OrderType.DISCLAIM, Order.Disclaim.class, new DisclaimHandler(node));
-        registry.on(OrderType.BUMP_EPOCH, Order.BumpEpoch.class, new BumpEpochHandler(node, copyPause));
-        registry.on(OrderType.ASSIGN_SLOTS, SlotOrder.AssignSlots.class, new AssignSlotsHandler(node, shortRejoin));
-        addMigrationHandlers(registry, copyPause);
+        registry.on(CommandType.MEET, AgentCommand.Meet.class, meet);
+        registry.on(CommandType.LOOK, AgentCommand.ProbeNode.class, new ProbeAddressHandler(addressProbe));
+        registry.on(CommandType.SURVEY, AgentCommand.CheckMembers.class, forget::survey);
+        registry.on(CommandType.FORGET, AgentCommand.Forget.class, forget);
+        registry.on(CommandType.YIELD, AgentCommand.Yield.class, new YieldHandler(node, unfenced));
+        registry.on(CommandType.RETIRE, AgentCommand.Retire.class, new RetireHandler(node, unfenced));
+        registry.on(CommandType.DISCLAIM, AgentCommand.DropSlotClaims.class, new DisclaimHandler(node));
+        registry.on(CommandType.BUMP_EPOCH, AgentCommand.BumpEpoch.class, new BumpEpochHandler(node, cutoverPause));
+        registry.on(CommandType.ASSIGN_SLOTS, SlotCommand.AssignSlots.class, new AssignSlotsHandler(node, rejoinDelay));
+        addMigrationHandlers(registry, cutoverPause);
     }
 
-    private void addMigrationHandlers(Registry registry, CopyPause copyPause) {
+    private void addMigrationHandlers(Registry registry, CutoverPause cutoverPause) {
         NodeCommands side = new ServingNode(new SideConnection(vertx, options));
         SideConnection firstLane = new SideConnection(vertx, options);
-        NodeCommands marks = new ServingNode(firstLane);
+        NodeCommands slotStateConnection = new ServingNode(firstLane);
         SlotLanes lanes = new SlotLanes(vertx, options, firstLane);
-        registry.on(OrderType.TAKE_SLOTS, SlotOrder.TakeSlots.class, new TakeSlotsHandler(node, marks));
-        registry.on(OrderType.DISOWN_SLOTS, SlotOrder.DisownSlots.class, new DisownSlotsHandler(node));
-        registry.on(OrderType.SET_SLOTS, SlotOrder.SetSlots.class, new SetSlotsHandler(vertx, node, lanes));
-        registry.on(OrderType.MOVE_KEYS, SlotOrder.MoveKeys.class, new MoveKeysHandler(vertx, options, side, node));
+        registry.on(CommandType.TAKE_SLOTS, SlotCommand.TakeSlots.class, new TakeSlotsHandler(node, slotStateConnection));
+        registry.on(CommandType.DISOWN_SLOTS, SlotCommand.DisownSlots.class, new DisownSlotsHandler(node));
+        registry.on(CommandType.SET_SLOTS, SlotCommand.SetSlots.class, new SetSlotsHandler(vertx, node, lanes));
+        registry.on(CommandType.MOVE_KEYS, SlotCommand.MoveKeys.class, new MoveKeysHandler(vertx, options, side, node));
         FinishedCopies finished = new FinishedCopies();
-        SlotSwitches switches = new SlotSwitches(vertx, options);
+        SlotCutovers switches = new SlotCutovers(vertx, options);
         registry.on(
-                OrderType.COPY_SLOTS,
-                SlotOrder.CopySlots.class,
+                CommandType.COPY_SLOTS,
+                SlotCommand.CopySlots.class,
                 new CopySlotsHandler(
-                        vertx, options, side, node, new CopySlotsHandler.Handover(copyPause, finished, switches)));
+                        vertx, options, side, node, new CopySlotsHandler.CutoverState(cutoverPause, finished, switches)));
         registry.on(
-                OrderType.SWITCH_SLOTS,
-                SlotOrder.SwitchSlots.class,
-                new SwitchSlotsHandler(vertx, switches, node, copyPause));
-        AtomicSlotsHandler atomic = new AtomicSlotsHandler(vertx, options, node, marks);
+                CommandType.SWITCH_SLOTS,
+                SlotCommand.CutOverSlots.class,
+                new CutoverHandler(vertx, switches, node, cutoverPause));
+        AtomicSlotsHandler atomic = new AtomicSlotsHandler(vertx, options, node, slotStateConnection);
         registry.on(
-                OrderType.MIGRATE_SLOTS, SlotOrder.MigrateSlots.class, (order, permit) -> atomic.migrate(order, permit)
-                        .recover(Outcome::givenUp));
-        registry.on(OrderType.SETTLE_SLOTS, SlotOrder.SettleSlots.class, (order, permit) -> atomic.settle(order, permit)
-                .recover(Outcome::givenUp));
+                CommandType.MIGRATE_SLOTS, SlotCommand.MigrateSlots.class, (command, permit) -> atomic.migrate(command, permit)
+                        .recover(Outcome::fromFailure));
+        registry.on(CommandType.SETTLE_SLOTS, SlotCommand.SettleSlots.class, (command, permit) -> atomic.settle(command, permit)
+                .recover(Outcome::fromFailure));
         registry.on(
-                OrderType.PURGE_SLOTS, SlotOrder.PurgeSlots.class, new PurgeSlotsHandler(vertx, options, side, lanes));
+                CommandType.PURGE_SLOTS, SlotCommand.PurgeSlots.class, new PurgeSlotsHandler(vertx, options, side, lanes));
         registry.on(
-                OrderType.RESTORE_KEYS,
-                SlotOrder.RestoreKeys.class,
+                CommandType.RESTORE_KEYS,
+                SlotCommand.RestoreKeys.class,
                 new RestoreKeysHandler(vertx, options, side, finished));
-        registry.on(OrderType.SCAN_SLOTS, SlotOrder.ScanSlots.class, new ScanSlotsHandler(side));
-        OpenSlotsHandler openSlots = new OpenSlotsHandler(node, marks);
-        registry.on(OrderType.COUNT_KEYS, SlotOrder.CountKeys.class, openSlots::count);
-        registry.on(OrderType.CLOSE_SLOTS, SlotOrder.CloseSlots.class, openSlots::close);
+        registry.on(CommandType.SCAN_SLOTS, SlotCommand.ScanSlots.class, new ScanSlotsHandler(side));
+        OpenSlotsHandler openSlots = new OpenSlotsHandler(node, slotStateConnection);
+        registry.on(CommandType.COUNT_KEYS, SlotCommand.CountKeys.class, openSlots::count);
+        registry.on(CommandType.CLOSE_SLOTS, SlotCommand.CloseSlots.class, openSlots::close);
     }
 
     @Override
     public void onState(NodeState state) {
         state.view().ifPresent(this::correctOwnAddress);
-        imports.stateRead(state);
+        imports.onNodeState(state);
     }
 
     /**
      * Corrects the node's own address once per process. A node that restarts at a new address may rejoin without
      * {@code CLUSTER MEET}, and would keep redirecting clients to its old address.
      */
-    private void correctOwnAddress(NodeView view) {
-        if (view.configured() && !view.runId().equals(addressCheckedRun)) {
-            addressCheckedRun = view.runId();
+    private void correctOwnAddress(ReportedNodeState view) {
+        if (view.configured() && !view.runId().equals(addressCheckedRunId)) {
+            addressCheckedRunId = view.runId();
             meet.correctOwnAddress().onFailure(e -> LOG.debug("Failed to check the node's own address", e));
         }
     }

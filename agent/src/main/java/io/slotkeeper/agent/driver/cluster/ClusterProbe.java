@@ -19,7 +19,7 @@ import java.util.Optional;
  * {@code CLUSTER INFO}.
  */
 final class ClusterProbe implements TopologyProbe {
-    private final CopiedAddress copiedAddress = new CopiedAddress();
+    private final PrimaryAddressTracker primaryAddress = new PrimaryAddressTracker();
     private InfoReply replication = InfoReply.parse("");
     private InfoReply cluster = InfoReply.parse("");
     private Optional<ClusterNodesReply> nodes = Optional.empty();
@@ -81,7 +81,7 @@ final class ClusterProbe implements TopologyProbe {
         ClusterNodeLine self = all.myself();
         Optional<NodeId> followed = listsClientAddresses(settings)
                 ? self.primary()
-                : copiedAddress.followed(all, replication, server.isValkey());
+                : primaryAddress.followedPrimary(all, replication, server.isValkey());
         nodes = Optional.of(all);
         position = Optional.of(new Position(
                 self.id(),
@@ -90,7 +90,7 @@ final class ClusterProbe implements TopologyProbe {
                 self.slots(),
                 all.digest(),
                 all.knownNodes(),
-                all.looseEnds()));
+                all.anomalies()));
         summaryAtFullProbe = summary();
     }
 
@@ -139,7 +139,7 @@ final class ClusterProbe implements TopologyProbe {
 
     @Override
     public boolean isImporting() {
-        return position.filter(own -> own.looseEnds().openSlots().stream()
+        return position.filter(own -> own.anomalies().openSlots().stream()
                         .anyMatch(open -> open.direction() == OpenSlotGroup.Direction.IMPORTING))
                 .isPresent();
     }

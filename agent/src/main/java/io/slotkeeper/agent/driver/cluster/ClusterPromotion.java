@@ -1,6 +1,6 @@
 package io.slotkeeper.agent.driver.cluster;
 
-import io.slotkeeper.agent.driver.OpenTakeovers;
+import io.slotkeeper.agent.driver.PendingTakeovers;
 import io.slotkeeper.agent.driver.Promotion;
 import io.slotkeeper.agent.node.ClusterNodeLine;
 import io.slotkeeper.agent.node.NodeReply;
@@ -10,13 +10,13 @@ import io.slotkeeper.agent.node.StaleReplica;
 import io.slotkeeper.agent.node.WatchedNode;
 import io.slotkeeper.agent.order.Outcome;
 import io.slotkeeper.agent.order.Retry;
-import io.slotkeeper.agent.slots.SlotCommands;
+import io.slotkeeper.agent.slots.SlotRequests;
 import io.slotkeeper.core.driver.cluster.Takeover;
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.protocol.FormerPrimary;
 import io.slotkeeper.core.protocol.NodeRole;
-import io.slotkeeper.core.protocol.NodeView;
-import io.slotkeeper.core.protocol.Order;
+import io.slotkeeper.core.protocol.ReportedNodeState;
+import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.slot.SlotSet;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -33,19 +33,19 @@ import java.util.function.Function;
  * former primaries whose latest claims the node has not received.
  */
 final class ClusterPromotion implements Promotion {
-    private static final long LONGEST_HEARSAY_NANOS = 1_000_000_000L;
+    private static final long FOREIGN_SLOTS_TIMEOUT_NANOS = 1_000_000_000L;
     /**
      * How long to wait for the node to learn its primary's slots. Without them the node cannot be promoted, and the
      * leader picks another replica.
      */
-    private static final long LONGEST_UNAWARE_NANOS = 200_000_000L;
+    private static final long NO_SLOTS_TIMEOUT_NANOS = 200_000_000L;
     /**
      * How long to wait for the node to learn the rest of its primary's slots. Nodes perform handshakes ten times per
      * second.
      */
-    private static final long LONGEST_PARTIAL_NANOS = 500_000_000L;
+    private static final long PARTIAL_SLOTS_TIMEOUT_NANOS = 500_000_000L;
 
-    private static final long HEARSAY_POLL_MILLIS = 2;
+    private static final long GOSSIP_POLL_MILLIS = 2;
     private static final Request TAKEOVER = NodeRequests.of("CLUSTER", "FAILOVER", "TAKEOVER");
 
     /**
@@ -58,106 +58,106 @@ final class ClusterPromotion implements Promotion {
 
     private final Vertx vertx;
     private final WatchedNode node;
-    private final Runnable hastenRejoin;
+    private final Runnable shortenRejoinDelay;
 
     /**
      * Creates the promotion steps for a node.
      *
-     * @param hastenRejoin shortens the delay before the new primary accepts writes after it was in a minority
+     * @param shortenRejoinDelay shortens the delay before the new primary accepts writes after it was in a minority
      */
-    ClusterPromotion(Vertx vertx, WatchedNode node, Runnable hastenRejoin) {
+    ClusterPromotion(Vertx vertx, WatchedNode node, Runnable shortenRejoinDelay) {
         this.vertx = vertx;
         this.node = node;
-        this.hastenRejoin = hastenRejoin;
+        this.shortenRejoinDelay = shortenRejoinDelay;
     }
 
     @Override
-    public Future<Optional<String>> prepare(Order.Promote order) {
-        return unheard(order)
-                .compose(unheard -> unheard.isEmpty()
-                        ? refreshFor(order).map(Optional.<String>empty())
+    public Future<Optional<String>> prepare(AgentCommand.Promote command) {
+        return awaitSlotGossip(command)
+                .compose(foreignSlots -> foreignSlots.isEmpty()
+                        ? refreshIfNeeded(command).map(Optional.<String>empty())
                         : Future.succeededFuture(Optional.of(
-                                "the node has not learned yet that slots " + unheard + " belong to another shard")));
+                                "the node has not learned yet that slots " + foreignSlots + " belong to another shard")));
     }
 
     /**
      * Refreshes the node's state only if needed, which saves most promotions a round trip. The known slots and slot
      * states may be a second old.
      */
-    private Future<Void> refreshFor(Order.Promote order) {
+    private Future<Void> refreshIfNeeded(AgentCommand.Promote command) {
         boolean known = node.isViewFresh()
-                && order.marks().isEmpty()
-                && slotsOf(takeover(order), Takeover::added).isEmpty();
+                && command.slotStates().isEmpty()
+                && slotsOf(takeover(command), Takeover::slotsToAdd).isEmpty();
         return known ? Future.succeededFuture() : node.refresh();
     }
 
     /** Refuses a takeover that would bring no slots, because a primary without slots could only delete its keys. */
     @Override
-    public Optional<String> obstacle(Order.Promote order) {
-        return isUnaware(takeover(order))
-                ? Optional.of("the node has not learned yet that slots " + order.slots() + " belong to its primary")
+    public Optional<String> obstacle(AgentCommand.Promote command) {
+        return bringsNoSlots(takeover(command))
+                ? Optional.of("the node has not learned yet that slots " + command.slots() + " belong to its primary")
                 : Optional.empty();
     }
 
     @Override
-    public Future<Outcome> execute(Order.Promote order, OpenTakeovers takeovers, BooleanSupplier stillAllowed) {
-        Optional<Takeover> slots = takeover(order);
-        Optional<NodeId> before = node.state().view().flatMap(NodeView::primary);
-        boolean unannounced = !slotsOf(slots, Takeover::added).isEmpty();
+    public Future<Outcome> execute(AgentCommand.Promote command, PendingTakeovers takeovers, BooleanSupplier stillAllowed) {
+        Optional<Takeover> slots = takeover(command);
+        Optional<NodeId> before = node.state().view().flatMap(ReportedNodeState::primary);
+        boolean unannounced = !slotsOf(slots, Takeover::slotsToAdd).isEmpty();
         return takeovers
-                .track(send(order, slots, stillAllowed), node)
+                .track(send(command, slots, stillAllowed), node)
                 .compose(replies ->
-                        unannounced ? node.run(introductions()).map(told -> replies) : Future.succeededFuture(replies))
+                        unannounced ? node.run(meetRequests()).map(meetReplies -> replies) : Future.succeededFuture(replies))
                 .compose(replies -> {
-                    Outcome outcome = verified(order.slots(), TakeoverCommands.error(replies))
-                            .read();
-                    Optional<NodeId> rival = before.filter(this::isTied);
-                    return rival.isEmpty()
+                    Outcome outcome = verifyPromotion(command.slots(), TakeoverCommands.error(replies))
+                            .markFresh();
+                    Optional<NodeId> tiedPrimary = before.filter(this::hasEpochTie);
+                    return tiedPrimary.isEmpty()
                             ? Future.succeededFuture(outcome)
-                            : node.runAndRead(List.of(NodeRequests.of(
-                                            "CLUSTER", "FORGET", rival.get().hex())))
+                            : node.runAndRefresh(List.of(NodeRequests.of(
+                                            "CLUSTER", "FORGET", tiedPrimary.get().hex())))
                                     .map(forgotten -> outcome);
                 })
-                .onSuccess(outcome -> hasten());
+                .onSuccess(outcome -> shortenRejoinDelayIfNeeded());
     }
 
     /**
      * Sends the takeover. If Valkey does not allow the script, falls back to the plain takeover, which is better than a
      * shard without a primary.
      */
-    private Future<List<NodeReply>> send(Order.Promote order, Optional<Takeover> slots, BooleanSupplier stillAllowed) {
+    private Future<List<NodeReply>> send(AgentCommand.Promote command, Optional<Takeover> slots, BooleanSupplier stillAllowed) {
         if (!mayBeValkey()) {
-            return node.runAndRead(takeOverRequests(order, slots, TAKEOVER));
+            return node.runAndRefresh(takeOverRequests(command, slots, TAKEOVER));
         }
-        return node.runAndRead(takeOverRequests(order, slots, UNREPLICATED_TAKEOVER))
-                .compose(replies -> StaleReplica.hasRefused(replies) && maySendAgain(order, stillAllowed)
+        return node.runAndRefresh(takeOverRequests(command, slots, UNREPLICATED_TAKEOVER))
+                .compose(replies -> StaleReplica.hasRefused(replies) && maySendAgain(command, stillAllowed)
                         ? StaleReplica.run(
-                                node::runAndRead, takeOverRequests(order, takeover(order), UNREPLICATED_TAKEOVER))
+                                node::runAndRefresh, takeOverRequests(command, takeover(command), UNREPLICATED_TAKEOVER))
                         : Future.succeededFuture(replies))
-                .compose(replies -> maySendAgain(order, stillAllowed)
-                        ? node.runAndRead(takeOverRequests(order, takeover(order), TAKEOVER))
+                .compose(replies -> maySendAgain(command, stillAllowed)
+                        ? node.runAndRefresh(takeOverRequests(command, takeover(command), TAKEOVER))
                         : Future.succeededFuture(replies));
     }
 
-    private boolean maySendAgain(Order.Promote order, BooleanSupplier stillAllowed) {
-        return takeover(order).isPresent() && stillAllowed.getAsBoolean();
+    private boolean maySendAgain(AgentCommand.Promote command, BooleanSupplier stillAllowed) {
+        return takeover(command).isPresent() && stillAllowed.getAsBoolean();
     }
 
     private boolean mayBeValkey() {
-        return node.state().view().filter(NodeView::mayBeValkey).isPresent();
+        return node.state().view().filter(ReportedNodeState::mayBeValkey).isPresent();
     }
 
     /**
      * Shortens the rejoin delay. A node that has long been unable to reach most primaries keeps rejecting writes for
      * seconds after they are back.
      */
-    private void hasten() {
+    private void shortenRejoinDelayIfNeeded() {
         boolean refuses = node.state()
                 .view()
                 .filter(view -> view.role() == NodeRole.PRIMARY && !view.clusterOk())
                 .isPresent();
         if (refuses) {
-            hastenRejoin.run();
+            shortenRejoinDelay.run();
         }
     }
 
@@ -169,11 +169,11 @@ final class ClusterPromotion implements Promotion {
      * <p>Redis would break the tie by node ID, so the node must forget the previous primary until the leader has
      * resolved the tie.
      */
-    private boolean isTied(NodeId before) {
+    private boolean hasEpochTie(NodeId before) {
         long own = node.state()
                 .view()
                 .filter(view -> view.role() == NodeRole.PRIMARY)
-                .map(NodeView::configEpoch)
+                .map(ReportedNodeState::configEpoch)
                 .orElse(Long.MAX_VALUE);
         return node.clusterNodes()
                 .flatMap(nodes -> nodes.node(before))
@@ -188,12 +188,12 @@ final class ClusterPromotion implements Promotion {
      * <p>A node that is already promoted gets no transaction: it has those states, and Valkey 9 fails an assertion when
      * a primary with replicas receives slot commands in a transaction.
      */
-    private List<Request> takeOverRequests(Order.Promote order, Optional<Takeover> slots, Request takeover) {
+    private List<Request> takeOverRequests(AgentCommand.Promote command, Optional<Takeover> slots, Request takeover) {
         List<Request> requests = TakeoverCommands.around(takeover, slots, node);
-        slots.map(Takeover::marks).orElse(order.marks()).forEach(mark -> mark.slots().stream()
-                .forEach(slot -> requests.addAll(SlotCommands.set(mark.kind(), slot, mark.node()))));
-        order.formers().stream()
-                .filter(this::isUnheard)
+        slots.map(Takeover::slotStates).orElse(command.slotStates()).forEach(mark -> mark.slots().stream()
+                .forEach(slot -> requests.addAll(SlotRequests.set(mark.kind(), slot, mark.node()))));
+        command.formerPrimaries().stream()
+                .filter(this::isClaimUnknown)
                 .forEach(former -> requests.add(
                         NodeRequests.of("CLUSTER", "FORGET", former.node().hex())));
         boolean promoted = node.state()
@@ -204,7 +204,7 @@ final class ClusterPromotion implements Promotion {
             requests.add(0, NodeRequests.of("MULTI"));
             requests.add(NodeRequests.of("EXEC"));
         }
-        if (!promoted && node.state().view().filter(NodeView::syncHeld).isPresent()) {
+        if (!promoted && node.state().view().filter(ReportedNodeState::fullSyncBlocked).isPresent()) {
             requests.add(0, NodeRequests.MARK_AS_ELECTED);
         }
         return requests;
@@ -215,10 +215,10 @@ final class ClusterPromotion implements Promotion {
      * above those that the node knows. That may be too low if the node does not replicate from the former primary yet,
      * or does not know its latest epoch.
      */
-    private boolean isUnheard(FormerPrimary former) {
+    private boolean isClaimUnknown(FormerPrimary former) {
         boolean follows = node.state()
                 .view()
-                .flatMap(NodeView::primary)
+                .flatMap(ReportedNodeState::primary)
                 .filter(former.node()::equals)
                 .isPresent();
         return node.clusterNodes()
@@ -235,33 +235,33 @@ final class ClusterPromotion implements Promotion {
      * their owner would delete its keys. A replica that still assigns the shard's slots to an earlier primary would get
      * no slots.
      */
-    private Future<SlotSet> unheard(Order.Promote order) {
+    private Future<SlotSet> awaitSlotGossip(AgentCommand.Promote command) {
         long start = System.nanoTime();
         return Retry.until(
                 () -> {
-                    Optional<Takeover> slots = takeover(order);
-                    SlotSet unheard = slotsOf(slots, Takeover::foreign);
+                    Optional<Takeover> slots = takeover(command);
+                    SlotSet foreignSlots = slotsOf(slots, Takeover::foreignSlots);
                     long waited = System.nanoTime() - start;
-                    boolean over =
-                            unheard.isEmpty() ? waited >= patienceNanos(order, slots) : waited > LONGEST_HEARSAY_NANOS;
-                    return Future.succeededFuture(over ? Optional.of(unheard) : Optional.empty());
+                    boolean finished =
+                            foreignSlots.isEmpty() ? waited >= gossipTimeoutNanos(command, slots) : waited > FOREIGN_SLOTS_TIMEOUT_NANOS;
+                    return Future.succeededFuture(finished ? Optional.of(foreignSlots) : Optional.empty());
                 },
-                () -> node.refresh().compose(read -> vertx.timer(HEARSAY_POLL_MILLIS)));
+                () -> node.refresh().compose(read -> vertx.timer(GOSSIP_POLL_MILLIS)));
     }
 
     /**
      * Returns how long to wait for the node to learn the shard's slots. Only a switchover waits for all of them: its
      * old primary is still up to announce them, and would otherwise need a full sync.
      */
-    private static long patienceNanos(Order.Promote order, Optional<Takeover> takeover) {
-        if (order.minOffset() > 0 && takeover.filter(Takeover::isPartial).isPresent()) {
-            return LONGEST_PARTIAL_NANOS;
+    private static long gossipTimeoutNanos(AgentCommand.Promote command, Optional<Takeover> takeover) {
+        if (command.minOffset() > 0 && takeover.filter(Takeover::isPartial).isPresent()) {
+            return PARTIAL_SLOTS_TIMEOUT_NANOS;
         }
-        return isUnaware(takeover) ? LONGEST_UNAWARE_NANOS : 0;
+        return bringsNoSlots(takeover) ? NO_SLOTS_TIMEOUT_NANOS : 0;
     }
 
-    private static boolean isUnaware(Optional<Takeover> takeover) {
-        return takeover.filter(Takeover::isInVain).isPresent();
+    private static boolean bringsNoSlots(Optional<Takeover> takeover) {
+        return takeover.filter(Takeover::gainsNoSlots).isPresent();
     }
 
     private static SlotSet slotsOf(Optional<Takeover> takeover, Function<Takeover, SlotSet> which) {
@@ -269,20 +269,20 @@ final class ClusterPromotion implements Promotion {
     }
 
     /** Predicts the takeover from the node's last reported state; empty if the node is not a replica. */
-    private Optional<Takeover> takeover(Order.Promote order) {
+    private Optional<Takeover> takeover(AgentCommand.Promote command) {
         return node.state()
                 .view()
                 .filter(view -> view.role() == NodeRole.REPLICA)
                 .flatMap(view -> node.clusterNodes())
                 .map(nodes -> new Takeover(
-                        order,
-                        followed().map(ClusterNodeLine::slots),
-                        ofUpperPrimary(),
+                        command,
+                        followedPrimary().map(ClusterNodeLine::slots),
+                        slotsOfUpstreamPrimary(),
                         nodes.lines().stream().map(ClusterNodeLine::slots).toList()));
     }
 
-    private SlotSet ofUpperPrimary() {
-        return followed()
+    private SlotSet slotsOfUpstreamPrimary() {
+        return followedPrimary()
                 .flatMap(ClusterNodeLine::primary)
                 .flatMap(upper -> node.clusterNodes().flatMap(nodes -> nodes.node(upper)))
                 .map(ClusterNodeLine::slots)
@@ -293,23 +293,23 @@ final class ClusterPromotion implements Promotion {
      * Returns {@code CLUSTER MEET} requests for the other nodes. The takeover announced only the slots that it brought,
      * and a handshake announces all slots.
      */
-    private List<Request> introductions() {
+    private List<Request> meetRequests() {
         return node.state()
                 .view()
-                .flatMap(view -> node.clusterNodes().map(nodes -> SlotCommands.meetAll(nodes, view.id())))
+                .flatMap(view -> node.clusterNodes().map(nodes -> SlotRequests.meetAll(nodes, view.id())))
                 .orElse(List.of());
     }
 
-    private Optional<ClusterNodeLine> followed() {
-        return node.state().view().flatMap(NodeView::primary).flatMap(primary -> node.clusterNodes()
+    private Optional<ClusterNodeLine> followedPrimary() {
+        return node.state().view().flatMap(ReportedNodeState::primary).flatMap(primary -> node.clusterNodes()
                 .flatMap(nodes -> nodes.node(primary)));
     }
 
-    private Outcome verified(SlotSet slots, String error) {
+    private Outcome verifyPromotion(SlotSet slots, String error) {
         if (!node.isViewFresh()) {
             return Outcome.unknown("the node replied to the takeover (" + error + ") but did not report its resulting state");
         }
-        Optional<NodeView> view = node.state().view();
+        Optional<ReportedNodeState> view = node.state().view();
         if (view.filter(v -> v.isPrimaryOf(slots)).isPresent()) {
             return Outcome.DONE;
         }

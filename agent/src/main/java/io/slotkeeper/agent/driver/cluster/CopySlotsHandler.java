@@ -1,22 +1,22 @@
 package io.slotkeeper.agent.driver.cluster;
 
 import io.slotkeeper.agent.AgentOptions;
-import io.slotkeeper.agent.copy.HangUps;
-import io.slotkeeper.agent.copy.OpenedByHand;
-import io.slotkeeper.agent.copy.Shutdown;
+import io.slotkeeper.agent.copy.DisconnectTracker;
+import io.slotkeeper.agent.copy.ManualMigrationCleaner;
+import io.slotkeeper.agent.copy.ShutdownCheck;
 import io.slotkeeper.agent.copy.SlotCopy;
-import io.slotkeeper.agent.copy.SlotSwitches;
+import io.slotkeeper.agent.copy.SlotCutovers;
 import io.slotkeeper.agent.node.NodeCommands;
 import io.slotkeeper.agent.node.NodeRequests;
 import io.slotkeeper.agent.node.NodeWatch;
-import io.slotkeeper.agent.order.OrderHandler;
+import io.slotkeeper.agent.order.CommandHandler;
 import io.slotkeeper.agent.order.Outcome;
 import io.slotkeeper.agent.order.Permit;
 import io.slotkeeper.agent.slots.FinishedCopies;
 import io.slotkeeper.core.protocol.CommandReply.Result;
 import io.slotkeeper.core.protocol.MoveProblem;
-import io.slotkeeper.core.protocol.NodeView;
-import io.slotkeeper.core.protocol.SlotOrder;
+import io.slotkeeper.core.protocol.ReportedNodeState;
+import io.slotkeeper.core.protocol.SlotCommand;
 import io.slotkeeper.core.slot.SlotSet;
 import io.slotkeeper.resp.Keyspace;
 import io.vertx.core.Future;
@@ -26,74 +26,74 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Copies slots to another node, running one copy at a time; see {@link SlotCopy}. */
-final class CopySlotsHandler implements OrderHandler<SlotOrder.CopySlots> {
+final class CopySlotsHandler implements CommandHandler<SlotCommand.CopySlots> {
 
     private final Vertx vertx;
     private final AgentOptions options;
     private final NodeCommands node;
     private final NodeWatch watch;
-    private final CopyPause pause;
-    private final OpenedByHand byHand;
+    private final CutoverPause pause;
+    private final ManualMigrationCleaner manuallyOpened;
     private final FinishedCopies finished;
-    private final SlotSwitches switches;
-    private final HangUps hangUps = new HangUps();
+    private final SlotCutovers switches;
+    private final DisconnectTracker hangUps = new DisconnectTracker();
     private Optional<SlotCopy> copy = Optional.empty();
 
     /** The state that a copy shares with the commands that follow it. */
-    record Handover(CopyPause pause, FinishedCopies finished, SlotSwitches switches) {}
+    record CutoverState(CutoverPause pause, FinishedCopies finished, SlotCutovers switches) {}
 
-    CopySlotsHandler(Vertx vertx, AgentOptions options, NodeCommands node, NodeWatch watch, Handover handover) {
+    CopySlotsHandler(Vertx vertx, AgentOptions options, NodeCommands node, NodeWatch watch, CutoverState cutoverState) {
         this.vertx = vertx;
         this.options = options;
         this.node = node;
         this.watch = watch;
-        this.pause = handover.pause();
-        this.byHand = new OpenedByHand(vertx, options, node);
-        this.finished = handover.finished();
-        this.switches = handover.switches();
+        this.pause = cutoverState.pause();
+        this.manuallyOpened = new ManualMigrationCleaner(vertx, options, node);
+        this.finished = cutoverState.finished();
+        this.switches = cutoverState.switches();
     }
 
     @Override
-    public Future<Outcome> handle(SlotOrder.CopySlots order, Permit permit) {
-        String objection = pause.objection(order.slots());
-        if (!objection.isEmpty()) {
-            return Future.succeededFuture(Outcome.failed(objection));
+    public Future<Outcome> handle(SlotCommand.CopySlots command, Permit permit) {
+        String conflict = pause.conflictWith(command.slots());
+        if (!conflict.isEmpty()) {
+            return Future.succeededFuture(Outcome.failed(conflict));
         }
         Future<Outcome> done =
-                switch (order.step()) {
+                switch (command.step()) {
                     case BEGIN ->
-                        stop().compose(stopped -> pause.giveUp(order.slots(), permit))
-                                .compose(resumed -> begin(order, permit));
+                        stop().compose(stopped -> pause.abort(command.slots(), permit))
+                                .compose(resumed -> begin(command, permit));
                     case GO_ON ->
-                        pause.giveUp(order.slots(), permit)
-                                .compose(resumed -> known(order))
-                                .compose(known -> goOn(known, order));
-                    case FINISH -> known(order).compose(known -> finish(known, order, permit));
+                        pause.abort(command.slots(), permit)
+                                .compose(resumed -> runningCopy(command))
+                                .compose(running -> continueCopy(running, command));
+                    case FINISH -> runningCopy(command).compose(running -> finish(running, command, permit));
                     case STOP ->
-                        stop(order)
-                                .compose(stopped -> pause.giveUp(order.slots(), permit))
-                                .compose(resumed -> byHand.close(order.slots()).map(closed -> resumed));
+                        stop(command)
+                                .compose(stopped -> pause.abort(command.slots(), permit))
+                                .compose(resumed -> manuallyOpened.clearSlotStates(command.slots()).map(closed -> resumed));
                 };
-        return done.recover(Outcome::givenUp).map(outcome -> explained(outcome, order));
+        return done.recover(Outcome::fromFailure).map(outcome -> explainFailure(outcome, command));
     }
 
-    private Outcome explained(Outcome outcome, SlotOrder.CopySlots order) {
+    private Outcome explainFailure(Outcome outcome, SlotCommand.CopySlots command) {
         if (outcome.result() != Result.FAILED) {
             return outcome;
         }
-        String why = hangUps.explain(order.slots(), outcome.text());
-        return why.equals(outcome.text()) ? outcome : Outcome.failed(why);
+        String reason = hangUps.recordFailure(command.slots(), outcome.text());
+        return reason.equals(outcome.text()) ? outcome : Outcome.failed(reason);
     }
 
     private Future<Void> stop() {
         copy.ifPresent(SlotCopy::close);
         copy = Optional.empty();
-        watch.expectAnswers();
+        watch.endAllowedSilence();
         return Future.succeededFuture();
     }
 
-    private Future<Void> stop(SlotOrder.CopySlots order) {
-        return copy.filter(now -> now.slots().intersects(order.slots())).isPresent()
+    private Future<Void> stop(SlotCommand.CopySlots command) {
+        return copy.filter(now -> now.slots().intersects(command.slots())).isPresent()
                 ? stop()
                 : Future.succeededFuture();
     }
@@ -102,116 +102,116 @@ final class CopySlotsHandler implements OrderHandler<SlotOrder.CopySlots> {
      * Starts a copy, and checks the command again after connecting. An agent that was suspended while connecting must
      * not write to slots that have since moved to another node.
      */
-    private Future<Outcome> begin(SlotOrder.CopySlots order, Permit permit) {
-        finished.forget(order.slots());
-        SlotCopy fresh = new SlotCopy(vertx, options, node, order);
+    private Future<Outcome> begin(SlotCommand.CopySlots command, Permit permit) {
+        finished.forget(command.slots());
+        SlotCopy fresh = new SlotCopy(vertx, options, node, command);
         copy = Optional.of(fresh);
-        return onlyDatabase0()
-                .compose(only -> Shutdown.refuse(node))
+        return requireOnlyDatabase0()
+                .compose(only -> ShutdownCheck.requireNotShuttingDown(node))
                 .compose(stays -> fresh.begin())
-                .compose(begun -> permit.demanded())
+                .compose(begun -> permit.requireValid())
                 .onFailure(e -> fresh.close())
-                .compose(permitted -> goOn(fresh, order));
+                .compose(permitted -> continueCopy(fresh, command));
     }
 
     /**
      * Fails if the node has keys outside database 0. Some servers support several databases in cluster mode, and those
      * keys would be left behind.
      */
-    private Future<Void> onlyDatabase0() {
+    private Future<Void> requireOnlyDatabase0() {
         return node.run(NodeRequests.INFO_KEYSPACE)
                 .compose(info -> !Keyspace.parse(info.text()).otherDatabases().isEmpty()
-                        ? Future.failedFuture(MoveProblem.OTHER_DATABASES.say(
+                        ? Future.failedFuture(MoveProblem.OTHER_DATABASES.message(
                                 "the node has keys in databases other than 0, and only database 0 can be migrated"))
                         : Future.succeededFuture());
     }
 
-    private Future<SlotCopy> known(SlotOrder.CopySlots order) {
-        Optional<SlotCopy> mine = copy.filter(now -> now.isOf(order));
+    private Future<SlotCopy> runningCopy(SlotCommand.CopySlots command) {
+        Optional<SlotCopy> matching = copy.filter(now -> now.matches(command));
         // The copy may have failed between two commands.
-        return mine.filter(now -> now.problem().isEmpty())
+        return matching.filter(now -> now.failureReason().isEmpty())
                 .map(Future::succeededFuture)
-                .orElse(Future.failedFuture(mine.map(SlotCopy::problem)
+                .orElse(Future.failedFuture(matching.map(SlotCopy::failureReason)
                         .orElse("no copy of these slots is in progress; the copy must start again")));
     }
 
     /** Allows the node to be silent, because serializing a big key may take a long time. */
-    private void excuse(SlotOrder.CopySlots order) {
-        watch.excuse(order.limits().maxMillis() + NodeWatch.LONGEST_VALUE_MILLIS);
+    private void allowSilence(SlotCommand.CopySlots command) {
+        watch.allowSilence(command.limits().maxMillis() + NodeWatch.LARGEST_VALUE_MILLIS);
     }
 
-    private Future<Outcome> goOn(SlotCopy known, SlotOrder.CopySlots order) {
-        excuse(order);
-        switches.prepare(order.slots(), order.target());
-        return known.run(order).map(few -> copied(known, few));
+    private Future<Outcome> continueCopy(SlotCopy running, SlotCommand.CopySlots command) {
+        allowSilence(command);
+        switches.prepare(command.slots(), command.target());
+        return running.run(command).map(caughtUp -> progressOutcome(running, caughtUp));
     }
 
-    private Future<Outcome> finish(SlotCopy known, SlotOrder.CopySlots order, Permit permit) {
-        excuse(order);
-        return pause.begin(order, permit)
-                .map(paused -> paused.result() == Result.DONE ? held(order.slots(), paused) : paused)
+    private Future<Outcome> finish(SlotCopy running, SlotCommand.CopySlots command, Permit permit) {
+        allowSilence(command);
+        return pause.begin(command, permit)
+                .map(paused -> paused.result() == Result.DONE ? verifyStillOwned(command.slots(), paused) : paused)
                 .compose(paused -> paused.result() == Result.DONE
-                        ? copyRest(known, order, paused.offset())
+                        ? copyRest(running, command, paused.offset())
                                 .compose(complete ->
-                                        complete ? complete(known) : Future.succeededFuture(copied(known, false)))
-                                .recover(Outcome::givenUp)
-                                .compose(outcome -> ended(outcome, order, permit))
-                        : pause.giveUp(order.slots(), permit).map(resumed -> paused));
+                                        complete ? completeOutcome(running) : Future.succeededFuture(progressOutcome(running, false)))
+                                .recover(Outcome::fromFailure)
+                                .compose(outcome -> resumeUnlessComplete(outcome, command, permit))
+                        : pause.abort(command.slots(), permit).map(resumed -> paused));
     }
 
     /**
      * Copies the remaining keys and checks the databases again. The replication stream does not reveal every key that
      * enters another database, because {@code MOVE} needs no {@code SELECT}.
      */
-    private Future<Boolean> copyRest(SlotCopy known, SlotOrder.CopySlots order, long offset) {
+    private Future<Boolean> copyRest(SlotCopy running, SlotCommand.CopySlots command, long offset) {
         Future<Void> databases =
-                watch.state().view().filter(NodeView::mayBeValkey).isPresent()
-                        ? onlyDatabase0()
+                watch.state().view().filter(ReportedNodeState::mayBeValkey).isPresent()
+                        ? requireOnlyDatabase0()
                         : Future.succeededFuture();
-        return known.finish(order.within(pause.leftMillis()), offset).compose(databases::map);
+        return running.finish(command.within(pause.remainingCopyMillis()), offset).compose(databases::map);
     }
 
     /**
      * Verifies that the slots have not been migrated or opened by other means since their keys were listed. Otherwise
      * the copied keys are not authoritative.
      */
-    private Outcome held(SlotSet slots, Outcome paused) {
-        boolean held = watch.state()
+    private Outcome verifyStillOwned(SlotSet slots, Outcome paused) {
+        boolean stillOwned = watch.state()
                 .view()
                 .filter(view -> view.slots().containsAll(slots))
-                .filter(view -> !view.looseEnds().open().intersects(slots))
+                .filter(view -> !view.anomalies().open().intersects(slots))
                 .isPresent();
-        return held
+        return stillOwned
                 ? paused
                 : Outcome.failed("the node no longer owns all of slots " + slots + ", or some are IMPORTING or MIGRATING: another tool" + " is migrating them");
     }
 
     /** Returns the outcome of a copy step. A copy changes nothing in the node report, so no refresh is needed. */
-    private static Outcome copied(SlotCopy copy, boolean complete) {
-        return Outcome.DONE.read().with(copy.figures(complete).toMap());
+    private static Outcome progressOutcome(SlotCopy copy, boolean complete) {
+        return Outcome.DONE.markFresh().withStats(copy.stats(complete).toMap());
     }
 
     /**
      * Returns the outcome of a complete copy. The target has the keys even if it does not report its replication
      * position.
      */
-    private Future<Outcome> complete(SlotCopy known) {
-        Outcome outcome = copied(known, true);
-        return known.reached().map(reached -> {
-            Map<String, Long> figures = new HashMap<>(outcome.figures());
+    private Future<Outcome> completeOutcome(SlotCopy running) {
+        Outcome outcome = progressOutcome(running, true);
+        return running.verifyTarget().map(reached -> {
+            Map<String, Long> stats = new HashMap<>(outcome.stats());
             reached.ifPresent(point -> {
-                finished.remember(known.slots(), point);
-                figures.putAll(point.toMap());
+                finished.remember(running.slots(), point);
+                stats.putAll(point.toMap());
             });
-            return outcome.with(figures);
+            return outcome.withStats(stats);
         });
     }
 
     /** Keeps writes paused only if the copy is complete, because the leader never commits an incomplete copy. */
-    private Future<Outcome> ended(Outcome outcome, SlotOrder.CopySlots order, Permit permit) {
-        boolean complete = outcome.result() == Result.DONE && outcome.figures().get("left") == 0;
+    private Future<Outcome> resumeUnlessComplete(Outcome outcome, SlotCommand.CopySlots command, Permit permit) {
+        boolean complete = outcome.result() == Result.DONE && outcome.stats().get("left") == 0;
         return complete
                 ? stop().map(closed -> outcome)
-                : pause.giveUp(order.slots(), permit).map(resumed -> outcome);
+                : pause.abort(command.slots(), permit).map(resumed -> outcome);
     }
 }

@@ -2,11 +2,11 @@ package io.slotkeeper.agent.driver.cluster;
 
 import io.slotkeeper.agent.node.ClusterNodesReply;
 import io.slotkeeper.agent.node.WatchedNode;
-import io.slotkeeper.agent.order.OrderHandler;
+import io.slotkeeper.agent.order.CommandHandler;
 import io.slotkeeper.agent.order.Outcome;
 import io.slotkeeper.agent.order.Permit;
-import io.slotkeeper.agent.slots.SlotCommands;
-import io.slotkeeper.core.protocol.Order;
+import io.slotkeeper.agent.slots.SlotRequests;
+import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.slot.SlotSet;
 import io.vertx.core.Future;
 
@@ -14,7 +14,7 @@ import io.vertx.core.Future;
  * Removes the slot claims of a node that was removed from the cluster. Also clears the IMPORTING states from which
  * Valkey would derive a new claim. The node keeps its keys.
  */
-final class DisclaimHandler implements OrderHandler<Order.Disclaim> {
+final class DisclaimHandler implements CommandHandler<AgentCommand.DropSlotClaims> {
     private final WatchedNode node;
 
     DisclaimHandler(WatchedNode node) {
@@ -22,11 +22,11 @@ final class DisclaimHandler implements OrderHandler<Order.Disclaim> {
     }
 
     @Override
-    public Future<Outcome> handle(Order.Disclaim order, Permit permit) {
-        return node.refresh().compose(read -> permit.demanded()).compose(permitted -> node.clusterNodes()
+    public Future<Outcome> handle(AgentCommand.DropSlotClaims command, Permit permit) {
+        return node.refresh().compose(read -> permit.requireValid()).compose(permitted -> node.clusterNodes()
                 .filter(nodes -> node.isViewFresh())
                 .filter(nodes ->
-                        nodes.lines().stream().anyMatch(line -> order.members().contains(line.id())))
+                        nodes.lines().stream().anyMatch(line -> command.members().contains(line.id())))
                 .map(this::disclaim)
                 .orElseGet(() -> Future.succeededFuture(Outcome.failed(
                         "the node knows no member of this cluster, so its slots may belong to another cluster"))));
@@ -34,10 +34,10 @@ final class DisclaimHandler implements OrderHandler<Order.Disclaim> {
 
     private Future<Outcome> disclaim(ClusterNodesReply nodes) {
         SlotSet slots = nodes.myself().slots().union(nodes.importedFromOwners());
-        return node.runAndRead(SlotCommands.unassign(slots))
+        return node.runAndRefresh(SlotRequests.unassign(slots))
                 .map(replies -> claimsNothing()
-                        ? Outcome.DONE.read()
-                        : Outcome.failed("the node still owns slots after CLUSTER DELSLOTS").read());
+                        ? Outcome.DONE.markFresh()
+                        : Outcome.failed("the node still owns slots after CLUSTER DELSLOTS").markFresh());
     }
 
     private boolean claimsNothing() {

@@ -6,60 +6,60 @@ import io.slotkeeper.agent.node.NodeRequests;
 import io.slotkeeper.agent.node.NodeWatch;
 import io.slotkeeper.agent.node.Request;
 import io.slotkeeper.agent.node.ServingNode;
-import io.slotkeeper.agent.order.OrderHandler;
+import io.slotkeeper.agent.order.CommandHandler;
 import io.slotkeeper.agent.order.Outcome;
 import io.slotkeeper.agent.order.Permit;
-import io.slotkeeper.agent.slots.SlotCommands;
+import io.slotkeeper.agent.slots.SlotRequests;
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.protocol.NodeRole;
-import io.slotkeeper.core.protocol.NodeView;
-import io.slotkeeper.core.protocol.Order;
+import io.slotkeeper.core.protocol.ReportedNodeState;
+import io.slotkeeper.core.protocol.AgentCommand;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
 /** Makes the node a replica of a primary that it already knows. */
-final class FollowHandler implements OrderHandler<Order.Follow> {
+final class FollowHandler implements CommandHandler<AgentCommand.Follow> {
     /** Advances the replication offset by waiting 1 ms for more replicas than exist. */
-    private static final List<Request> LEAVE_HISTORY =
+    private static final List<Request> ADVANCE_OFFSET =
             List.of(NodeRequests.of("CLIENT", "UNPAUSE"), NodeRequests.of("WAIT", "1000", "1"));
 
     private final NodeWatch node;
-    private final StrayReplica stray;
+    private final MislabeledReplica mislabeled;
 
     FollowHandler(NodeWatch node) {
         this.node = node;
-        this.stray = new StrayReplica(node);
+        this.mislabeled = new MislabeledReplica(node);
     }
 
     @Override
-    public Future<Outcome> handle(Order.Follow order, Permit permit) {
+    public Future<Outcome> handle(AgentCommand.Follow command, Permit permit) {
         return node.refresh().compose(read -> {
-            if (follows(order.primary())) {
-                return Future.succeededFuture(Outcome.DONE.read());
+            if (follows(command.primary())) {
+                return Future.succeededFuture(Outcome.DONE.markFresh());
             }
-            Optional<String> obstacle = obstacle(order.primary());
+            Optional<String> obstacle = obstacle(command.primary());
             return obstacle.isPresent()
-                    ? Future.succeededFuture(Outcome.failed(obstacle.get()).read())
-                    : follow(order.primary());
+                    ? Future.succeededFuture(Outcome.failed(obstacle.get()).markFresh())
+                    : follow(command.primary());
         });
     }
 
     private Future<Outcome> follow(NodeId primary) {
-        if (stray.isStray()) {
-            return stray.follow(primary)
-                    .map(tried -> verified(
+        if (mislabeled.isMislabeled()) {
+            return mislabeled.follow(primary)
+                    .map(tried -> verifyFollows(
                             primary, "it is replicating but lists itself as a primary, which is a server bug; restart the node"));
         }
         // A primary gets here only if it was just seen without slots and keys.
-        boolean leads = node.state()
+        boolean isPrimary = node.state()
                 .view()
                 .filter(view -> view.role() == NodeRole.PRIMARY)
                 .isPresent();
-        return (leads ? leaveHistory() : Future.succeededFuture(""))
+        return (isPrimary ? forceFullSync() : Future.succeededFuture(""))
                 .compose(refusal ->
-                        refusal.isEmpty() ? replicate(primary) : Future.succeededFuture(verified(primary, refusal)));
+                        refusal.isEmpty() ? replicate(primary) : Future.succeededFuture(verifyFollows(primary, refusal)));
     }
 
     /**
@@ -72,12 +72,12 @@ final class FollowHandler implements OrderHandler<Order.Follow> {
      *
      * @return the reason for a failure; empty if the step succeeded or was unnecessary
      */
-    private Future<String> leaveHistory() {
+    private Future<String> forceFullSync() {
         return replication().compose(before -> {
             if (!before.isPrimary() || before.number("repl_backlog_active", 0) == 0) {
                 return Future.succeededFuture("");
             }
-            return node.run(LEAVE_HISTORY).compose(replies -> replication()
+            return node.run(ADVANCE_OFFSET).compose(replies -> replication()
                     .map(after -> after.offset() > before.offset()
                             ? ""
                             : "it has no keys, and a full sync could not be forced: " + Outcome.ofReplies(replies).text()));
@@ -91,8 +91,8 @@ final class FollowHandler implements OrderHandler<Order.Follow> {
     private Future<Outcome> replicate(NodeId primary) {
         List<Request> requests = new ArrayList<>(List.of(NodeRequests.of("CLUSTER", "REPLICATE", primary.hex())));
         requests.addAll(announcements(primary));
-        return node.runAndRead(requests)
-                .map(replies -> verified(primary, replies.get(0).error()));
+        return node.runAndRefresh(requests)
+                .map(replies -> verifyFollows(primary, replies.get(0).error()));
     }
 
     /**
@@ -107,32 +107,32 @@ final class FollowHandler implements OrderHandler<Order.Follow> {
         ClusterNodesReply nodes = node.clusterNodes().orElseThrow();
         return nodes.myself().primary().isPresent()
                 ? List.of()
-                : SlotCommands.others(nodes, nodes.myself().id()).stream()
+                : SlotRequests.otherNodes(nodes, nodes.myself().id()).stream()
                         .filter(other -> !other.unreachable() && !other.id().equals(primary))
-                        .map(SlotCommands::meet)
+                        .map(SlotRequests::meet)
                         .toList();
     }
 
-    private Outcome verified(NodeId primary, String error) {
+    private Outcome verifyFollows(NodeId primary, String error) {
         if (follows(primary)) {
-            return Outcome.DONE.read();
+            return Outcome.DONE.markFresh();
         }
-        String why = error.isEmpty() ? "it has a different primary after CLUSTER REPLICATE" : error;
-        return Outcome.failed("the node did not become a replica of " + primary.abbreviated() + ": " + why)
-                .read();
+        String reason = error.isEmpty() ? "it has a different primary after CLUSTER REPLICATE" : error;
+        return Outcome.failed("the node did not become a replica of " + primary.abbreviated() + ": " + reason)
+                .markFresh();
     }
 
     private boolean follows(NodeId primary) {
         return node.state()
                 .view()
                 .filter(view -> view.role() == NodeRole.REPLICA)
-                .flatMap(NodeView::primary)
+                .flatMap(ReportedNodeState::primary)
                 .filter(primary::equals)
                 .isPresent();
     }
 
     private Optional<String> obstacle(NodeId primary) {
-        Optional<NodeView> view = node.state().view();
+        Optional<ReportedNodeState> view = node.state().view();
         Optional<ClusterNodesReply> nodes = node.clusterNodes();
         if (view.isEmpty() || nodes.isEmpty()) {
             return Optional.of(

@@ -5,12 +5,12 @@ import io.slotkeeper.agent.node.ClusterNodesReply;
 import io.slotkeeper.agent.node.NodeRequests;
 import io.slotkeeper.agent.node.NodeWatch;
 import io.slotkeeper.agent.node.Request;
-import io.slotkeeper.agent.order.OrderHandler;
+import io.slotkeeper.agent.order.CommandHandler;
 import io.slotkeeper.agent.order.Outcome;
 import io.slotkeeper.agent.order.Permit;
 import io.slotkeeper.core.protocol.Endpoint;
 import io.slotkeeper.core.protocol.NodeRole;
-import io.slotkeeper.core.protocol.Order;
+import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.Presence;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -22,28 +22,28 @@ import java.util.stream.IntStream;
  * Sends {@code CLUSTER MEET} for each given node that the local node does not know at the given address. Completes
  * without waiting for the handshakes.
  */
-final class MeetHandler implements OrderHandler<Order.Meet> {
+final class MeetHandler implements CommandHandler<AgentCommand.Meet> {
     /** The time within which both nodes complete the handshake. Each node starts its part within 100 ms. */
     private static final long HANDSHAKES_MILLIS = 250;
 
     private final Vertx vertx;
     private final NodeWatch node;
     private final HostResolver resolver;
-    private final ShortRejoin shortRejoin;
-    private final Visitor visitor;
+    private final RejoinDelayShortener rejoinDelay;
+    private final NodeAddressProbe addressProbe;
 
-    MeetHandler(Vertx vertx, NodeWatch node, HostResolver resolver, ShortRejoin shortRejoin, Visitor visitor) {
+    MeetHandler(Vertx vertx, NodeWatch node, HostResolver resolver, RejoinDelayShortener rejoinDelay, NodeAddressProbe addressProbe) {
         this.vertx = vertx;
         this.node = node;
         this.resolver = resolver;
-        this.shortRejoin = shortRejoin;
-        this.visitor = visitor;
+        this.rejoinDelay = rejoinDelay;
+        this.addressProbe = addressProbe;
     }
 
     @Override
-    public Future<Outcome> handle(Order.Meet order, Permit permit) {
+    public Future<Outcome> handle(AgentCommand.Meet command, Permit permit) {
         return node.refresh()
-                .compose(read -> resolver.resolve(order.peers()))
+                .compose(read -> resolver.resolve(command.peers()))
                 .compose(peers -> meet(peers, permit))
                 .compose(outcome -> correctOwnAddress().otherwiseEmpty().map(outcome));
     }
@@ -60,11 +60,11 @@ final class MeetHandler implements OrderHandler<Order.Meet> {
         if (myself.isEmpty()) {
             return Future.succeededFuture();
         }
-        return resolver.resolve(List.of(visitor.ownEndpoint(myself.get())))
+        return resolver.resolve(List.of(addressProbe.ownEndpoint(myself.get())))
                 .map(own -> own.stream()
                         .filter(address -> !address.host().equals(myself.get().host()))
                         .toList())
-                .compose(this::present)
+                .compose(this::withoutReusedAddresses)
                 .compose(own -> own.isEmpty()
                         ? Future.succeededFuture()
                         : node.run(meetRequests(own)).mapEmpty());
@@ -74,20 +74,20 @@ final class MeetHandler implements OrderHandler<Order.Meet> {
         ClusterNodesReply known = node.clusterNodes().orElse(new ClusterNodesReply(List.of()));
         List<Endpoint> unknown = peers.stream()
                 .filter(peer -> known.node(peer.id())
-                        .filter(line -> isThere(line, peer))
+                        .filter(line -> isKnownAtAddress(line, peer))
                         .isEmpty())
                 .toList();
         // Skip the address check for a joining node: it is alone, so it cannot merge two clusters, and other nodes are
         // waiting for it.
-        return joins() ? introduce(unknown, permit) : present(unknown).compose(there -> introduce(there, permit));
+        return isJoining() ? sendMeet(unknown, permit) : withoutReusedAddresses(unknown).compose(verified -> sendMeet(verified, permit));
     }
 
     /**
      * Drops the nodes whose addresses now belong to other servers, because meeting such a server would merge two
      * clusters.
      */
-    private Future<List<Endpoint>> present(List<Endpoint> peers) {
-        List<Future<Presence>> found = peers.stream().map(visitor::visit).toList();
+    private Future<List<Endpoint>> withoutReusedAddresses(List<Endpoint> peers) {
+        List<Future<Presence>> found = peers.stream().map(addressProbe::identify).toList();
         return Future.join(found).map(all -> IntStream.range(0, peers.size())
                 .filter(i -> found.get(i).result() != Presence.ANOTHER)
                 .mapToObj(peers::get)
@@ -105,24 +105,24 @@ final class MeetHandler implements OrderHandler<Order.Meet> {
                 .toList();
     }
 
-    private Future<Outcome> introduce(List<Endpoint> peers, Permit permit) {
+    private Future<Outcome> sendMeet(List<Endpoint> peers, Permit permit) {
         List<Request> requests = meetRequests(peers);
         if (requests.isEmpty()) {
             return Future.succeededFuture(Outcome.DONE);
         }
         if (isNewOwner()) {
-            vertx.setTimer(HANDSHAKES_MILLIS, over -> repeat(requests, permit));
+            vertx.setTimer(HANDSHAKES_MILLIS, timerId -> repeat(requests, permit));
         }
-        return (joins() ? shortRejoin.run(requests) : node.run(requests)).map(Outcome::ofReplies);
+        return (isJoining() ? rejoinDelay.run(requests) : node.run(requests)).map(Outcome::ofReplies);
     }
 
     /**
      * Repeats the requests unless a newer command has arrived. The node may be a former primary by now, which must not
      * meet any node.
      */
-    private void repeat(List<Request> introductions, Permit permit) {
+    private void repeat(List<Request> requests, Permit permit) {
         if (permit.refusal().isEmpty() && isNewOwner()) {
-            node.run(introductions);
+            node.run(requests);
         }
     }
 
@@ -141,14 +141,14 @@ final class MeetHandler implements OrderHandler<Order.Meet> {
     /**
      * Returns whether the node is joining: it is a primary without slots whose {@code cluster_state} is not {@code ok}.
      */
-    private boolean joins() {
+    private boolean isJoining() {
         return node.state()
                 .view()
                 .filter(view -> view.role() == NodeRole.PRIMARY && view.slots().isEmpty() && !view.clusterOk())
                 .isPresent();
     }
 
-    private static boolean isThere(ClusterNodeLine line, Endpoint peer) {
+    private static boolean isKnownAtAddress(ClusterNodeLine line, Endpoint peer) {
         return line.myself()
                 || (line.known() && line.port() == peer.port() && line.host().equals(peer.host()));
     }

@@ -5,12 +5,12 @@ import io.slotkeeper.agent.node.NodeCommands;
 import io.slotkeeper.agent.node.NodeRequests;
 import io.slotkeeper.agent.node.NodeWatch;
 import io.slotkeeper.agent.node.Request;
-import io.slotkeeper.agent.order.OrderHandler;
+import io.slotkeeper.agent.order.CommandHandler;
 import io.slotkeeper.agent.order.Outcome;
 import io.slotkeeper.agent.order.Permit;
 import io.slotkeeper.core.protocol.NodeRole;
-import io.slotkeeper.core.protocol.NodeView;
-import io.slotkeeper.core.protocol.Order;
+import io.slotkeeper.core.protocol.ReportedNodeState;
+import io.slotkeeper.core.protocol.AgentCommand;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,7 +20,7 @@ import java.util.Optional;
  * Removes the node from its cluster. A primary with keys is left unchanged, because it may hold the only copy of that
  * data.
  */
-final class RetireHandler implements OrderHandler<Order.Retire> {
+final class RetireHandler implements CommandHandler<AgentCommand.Retire> {
 
     private static final List<Request> ERASE = List.of(
             NodeRequests.of("FUNCTION", "FLUSH"),
@@ -37,9 +37,9 @@ final class RetireHandler implements OrderHandler<Order.Retire> {
     }
 
     @Override
-    public Future<Outcome> handle(Order.Retire order, Permit permit) {
+    public Future<Outcome> handle(AgentCommand.Retire command, Permit permit) {
         return node.refresh().compose(read -> {
-            Optional<NodeView> view = node.state().view();
+            Optional<ReportedNodeState> view = node.state().view();
             if (view.isEmpty()) {
                 return refused(
                         "the node cannot be used: " + node.state().problem().text());
@@ -59,12 +59,12 @@ final class RetireHandler implements OrderHandler<Order.Retire> {
     }
 
     private Future<Outcome> reset() {
-        return node.runAndRead(List.of(NodeRequests.of("CLUSTER", "RESET", "SOFT")))
+        return node.runAndRefresh(List.of(NodeRequests.of("CLUSTER", "RESET", "SOFT")))
                 .compose(replies ->
                         node.state().view().filter(RetireHandler::isAlone).isPresent()
                                 ? erase()
                                 : Future.succeededFuture(
-                                        Outcome.ofReplies(replies).read()));
+                                        Outcome.ofReplies(replies).markFresh()));
     }
 
     /**
@@ -74,33 +74,33 @@ final class RetireHandler implements OrderHandler<Order.Retire> {
      */
     private Future<Outcome> erase() {
         return unfenced.run(ERASE).map(replies -> {
-            List<String> left = new ArrayList<>();
+            List<String> problems = new ArrayList<>();
             // Redis 6.2 has no functions and rejects the command.
             if (replies.get(0).isError()
                     && InfoReply.parse(replies.get(3).text()).number("number_of_libraries", 0) > 0) {
-                left.add("its functions were not deleted (FUNCTION FLUSH: " + replies.get(0).error() + ")");
+                problems.add("its functions were not deleted (FUNCTION FLUSH: " + replies.get(0).error() + ")");
             }
             if (replies.get(1).isError()) {
-                left.add("its AOF may still hold keys (FLUSHALL: "
+                problems.add("its AOF may still hold keys (FLUSHALL: "
                         + replies.get(1).error() + ")");
             }
             if (replies.get(2).isError()) {
-                left.add("its RDB file may still hold keys (SAVE: "
+                problems.add("its RDB file may still hold keys (SAVE: "
                         + replies.get(2).error() + ")");
             }
-            return left.isEmpty()
-                    ? Outcome.DONE.read()
-                    : Outcome.failed(String.join(", and ", left)
+            return problems.isEmpty()
+                    ? Outcome.DONE.markFresh()
+                    : Outcome.failed(String.join(", and ", problems)
                                     + "; stop the node and delete its data files before it is used again")
-                            .read();
+                            .markFresh();
         });
     }
 
-    private static boolean isAlone(NodeView view) {
+    private static boolean isAlone(ReportedNodeState view) {
         return view.role() == NodeRole.PRIMARY && view.slots().isEmpty() && view.keys() == 0 && view.knownNodes() <= 1;
     }
 
-    private static Future<Outcome> refused(String why) {
-        return Future.succeededFuture(Outcome.failed(why).read());
+    private static Future<Outcome> refused(String reason) {
+        return Future.succeededFuture(Outcome.failed(reason).markFresh());
     }
 }

@@ -3,9 +3,9 @@ package io.slotkeeper.agent.driver.cluster;
 import io.slotkeeper.agent.node.NodeReply;
 import io.slotkeeper.agent.node.Request;
 import io.slotkeeper.agent.node.WatchedNode;
-import io.slotkeeper.agent.slots.SlotCommands;
+import io.slotkeeper.agent.slots.SlotRequests;
 import io.slotkeeper.core.driver.cluster.Takeover;
-import io.slotkeeper.core.protocol.NodeView;
+import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.slotkeeper.core.slot.SlotSet;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,19 +33,19 @@ final class TakeoverCommands {
             requests.add(takeover);
             return requests;
         }
-        Optional<NodeView> valkey = node.state().view().filter(NodeView::mayBeValkey);
-        SlotSet lent = valkey.map(view -> lent(slots.get(), view, node.announcesAfterTransaction()))
+        Optional<ReportedNodeState> valkey = node.state().view().filter(ReportedNodeState::mayBeValkey);
+        SlotSet temporarySlots = valkey.map(view -> temporarySlots(slots.get(), view, node.announcesAfterTransaction()))
                 .orElse(SlotSet.empty());
         // Use one command per slot: a slot without an owner fails its whole command, and the temporary ownership must
         // end regardless of what gossip has changed.
-        lent.stream().mapToObj(SlotCommands::disown).forEach(requests::add);
-        requests.addAll(SlotCommands.inParts("ADDSLOTS", lent));
-        requests.addAll(SlotCommands.inParts("DELSLOTS", slots.get().disowned()));
-        requests.addAll(SlotCommands.inParts("ADDSLOTS", slots.get().added()));
-        boolean deletes = valkey.isPresent()
-                || node.state().view().filter(NodeView::mayTrimAtTakeover).isPresent();
-        requests.add(deletes ? requests.size() : 0, takeover);
-        requests.addAll(SlotCommands.inParts("DELSLOTS", lent));
+        temporarySlots.stream().mapToObj(SlotRequests::disown).forEach(requests::add);
+        requests.addAll(SlotRequests.chunked("ADDSLOTS", temporarySlots));
+        requests.addAll(SlotRequests.chunked("DELSLOTS", slots.get().slotsToUnassign()));
+        requests.addAll(SlotRequests.chunked("ADDSLOTS", slots.get().slotsToAdd()));
+        boolean deletesKeys = valkey.isPresent()
+                || node.state().view().filter(ReportedNodeState::mayTrimAtTakeover).isPresent();
+        requests.add(deletesKeys ? requests.size() : 0, takeover);
+        requests.addAll(SlotRequests.chunked("DELSLOTS", temporarySlots));
         return requests;
     }
 
@@ -53,8 +53,8 @@ final class TakeoverCommands {
      * Returns the slots to own temporarily. Awaited slots are included even if the node was seen importing them,
      * because their IMPORTING state may have been cleared since.
      */
-    private static SlotSet lent(Takeover slots, NodeView view, boolean unheard) {
-        return unheard ? slots.awaited().union(slots.unmarked(view.looseEnds().open())) : slots.awaited();
+    private static SlotSet temporarySlots(Takeover slots, ReportedNodeState view, boolean announcesAfterTransaction) {
+        return announcesAfterTransaction ? slots.awaitedSlots().union(slots.slotsWithoutState(view.anomalies().open())) : slots.awaitedSlots();
     }
 
     /**

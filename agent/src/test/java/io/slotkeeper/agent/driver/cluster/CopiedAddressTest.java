@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class CopiedAddressTest {
     private static final String PRIMARY = "a".repeat(40);
 
-    private final CopiedAddress address = new CopiedAddress();
+    private final PrimaryAddressTracker address = new PrimaryAddressTracker();
 
     /** The list names the port that suits the connection, or none over a unix socket; replication may use the one with TLS. */
     @ParameterizedTest
@@ -36,7 +36,7 @@ class CopiedAddressTest {
         ClusterNodesReply nodes = ClusterNodesReply.parse(PRIMARY + " 127.0.0.1:" + listed
                 + "@31651 master,nofailover - 0 0 1 connected 0-16383\n" + "b".repeat(40) + " 127.0.0.1:" + listed
                 + "@31652 myself,slave,nofailover " + PRIMARY + " 0 0 1 connected\n");
-        return address.followed(
+        return address.followedPrimary(
                 nodes,
                 InfoReply.parse("role:slave\nmaster_host:127.0.0.1\nmaster_port:" + copied + "\nmaster_link_status:"
                         + link + "\n"),

@@ -96,12 +96,12 @@ public record JedisAdapter(
      * @throws redis.clients.jedis.exceptions.JedisClusterOperationException if no seed node responds
      */
     public RedisClusterClient.Builder builder() {
-        FollowingProvider provider = new FollowingProvider(this);
+        SlotMapConnectionProvider provider = new SlotMapConnectionProvider(this);
         RedisClusterClient.Builder builder = RedisClusterClient.builder();
         builder.nodes(nodes)
                 .clientConfig(config)
                 .connectionProvider(provider)
-                .commandExecutor(new PersistentExecutor(provider, policy));
+                .commandExecutor(new RetryingExecutor(provider, policy));
         return builder;
     }
 }

@@ -20,7 +20,7 @@ import redis.clients.jedis.exceptions.JedisException;
  */
 final class NodePool extends ConnectionPool {
     private static final Logger LOG = LoggerFactory.getLogger(NodePool.class);
-    private static final Duration LOOK = Duration.ofMillis(NodeConnections.LOOK_MILLIS);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(NodeConnectionFactory.POLL_MILLIS);
     /** Has one thread for each connection attempt in progress, and none when idle. */
     private static final Executor BACKGROUND = Executors.newCachedThreadPool(task -> {
         Thread thread = new Thread(task, "slotkeeper-jedis-connect");
@@ -28,16 +28,16 @@ final class NodePool extends ConnectionPool {
         return thread;
     });
 
-    private final NodeConnections connections;
+    private final NodeConnectionFactory connectionFactory;
     private volatile boolean departed;
 
-    private NodePool(NodeConnections connections, GenericObjectPoolConfig<Connection> settings) {
-        super(connections, settings);
-        this.connections = connections;
+    private NodePool(NodeConnectionFactory connectionFactory, GenericObjectPoolConfig<Connection> settings) {
+        super(connectionFactory, settings);
+        this.connectionFactory = connectionFactory;
     }
 
     static NodePool of(HostAndPort address, JedisClientConfig config, GenericObjectPoolConfig<Connection> settings) {
-        NodePool pool = new NodePool(new NodeConnections(address, config, BACKGROUND), settings);
+        NodePool pool = new NodePool(new NodeConnectionFactory(address, config, BACKGROUND), settings);
         pool.attachAuthenticationListener(config.getAuthXManager());
         return pool;
     }
@@ -46,13 +46,13 @@ final class NodePool extends ConnectionPool {
      * Records that the node was replaced as primary. Threads that wait for a connection get a
      * {@code JedisConnectionException} unless one becomes available soon.
      */
-    void replaced() {
-        connections.suspect();
+    void onReplaced() {
+        connectionFactory.markSuspect();
     }
 
     /** Records that the node has become a primary. */
-    void promoted() {
-        connections.trust();
+    void onPromoted() {
+        connectionFactory.clearSuspicion();
     }
 
     boolean isUnused() {
@@ -84,21 +84,21 @@ final class NodePool extends ConnectionPool {
     /** Waits up to the configured limit, in short steps, and checks in between whether the node has become suspect. */
     @Override
     public Connection borrowObject(Duration limit) throws Exception {
-        long begun = System.nanoTime();
-        while (limit.isNegative() || limit.minusNanos(System.nanoTime() - begun).compareTo(LOOK) > 0) {
-            long asked = System.nanoTime();
+        long startNanos = System.nanoTime();
+        while (limit.isNegative() || limit.minusNanos(System.nanoTime() - startNanos).compareTo(POLL_INTERVAL) > 0) {
+            long attemptNanos = System.nanoTime();
             try {
-                return super.borrowObject(LOOK);
+                return super.borrowObject(POLL_INTERVAL);
             } catch (NoSuchElementException e) {
                 boolean timedOut =
-                        getBlockWhenExhausted() && e.getCause() == null && System.nanoTime() - asked >= LOOK.toNanos();
+                        getBlockWhenExhausted() && e.getCause() == null && System.nanoTime() - attemptNanos >= POLL_INTERVAL.toNanos();
                 if (!timedOut) {
                     throw e;
                 }
-                connections.requireTrust();
+                connectionFactory.throwIfSuspect();
             }
         }
-        Duration left = limit.minusNanos(System.nanoTime() - begun);
+        Duration left = limit.minusNanos(System.nanoTime() - startNanos);
         return super.borrowObject(left.isNegative() ? Duration.ZERO : left);
     }
 

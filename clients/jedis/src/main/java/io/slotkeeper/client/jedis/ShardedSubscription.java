@@ -43,19 +43,19 @@ public final class ShardedSubscription {
      */
     public static void follow(
             SlotMapSubscription slots, RedisClusterClient redis, JedisShardedPubSub listener, String... channels) {
-        try (CommandsUnderWay underWay = new CommandsUnderWay(slots)) {
-            boolean wanted = true;
-            while (wanted) {
-                wanted = listen(redis, underWay, listener, channels);
+        try (InFlightCommands inFlight = new InFlightCommands(slots)) {
+            boolean resubscribe = true;
+            while (resubscribe) {
+                resubscribe = listen(redis, inFlight, listener, channels);
             }
         }
     }
 
     /** Subscribes once. Returns true if the subscription ended although the listener did not unsubscribe. */
     private static boolean listen(
-            RedisClusterClient redis, CommandsUnderWay underWay, JedisShardedPubSub listener, String... channels) {
+            RedisClusterClient redis, InFlightCommands inFlight, JedisShardedPubSub listener, String... channels) {
         try (Connection connection = redis.getConnectionFromSlot(KeySlot.of(channels[0]))) {
-            underWay.begin(connection);
+            inFlight.begin(connection);
             try {
                 listener.proceed(connection, channels);
                 return !Thread.currentThread().isInterrupted() && hasMoved(connection, channels[0]);
@@ -65,7 +65,7 @@ public final class ShardedSubscription {
                     // replies out of step.
                     connection.setBroken();
                 }
-                underWay.end(connection);
+                inFlight.end(connection);
             }
         } catch (JedisRedirectionException e) {
             // This call has no effect while a map is pushed.

@@ -68,38 +68,38 @@ public final class FollowingClusterClient extends RedisClusterClient {
      */
     private static final long GRACE_MILLIS = 100;
 
-    private static final long WARM_MILLIS = 2000;
-    private static final long LONGEST_QUESTION_MILLIS = 1000;
+    private static final long PRECONNECT_INTERVAL_MILLIS = 2000;
+    private static final long DISCOVERY_TIMEOUT_MILLIS = 1000;
 
     private final SlotMapSubscription slots;
     private final RetryPolicy policy;
-    private final PartitionFeed feed;
-    private final AbandonedChannels abandoned;
+    private final PartitionConverter feed;
+    private final UnsubscribedChannels unsubscribed;
     private final List<ShardSubscriptions<?, ?>> subscriptions = new CopyOnWriteArrayList<>();
     private final Optional<ClientResources> owned;
-    private final Consumer<SlotMap> following = this::follow;
-    private final Future<?> warming;
+    private final Consumer<SlotMap> mapListener = this::onMap;
+    private final Future<?> preconnectTask;
     private final Subscription reconnections;
     /** The latest topology query to the nodes. While a map is pushed, a single query is enough. */
-    private final AtomicReference<CompletableFuture<Partitions>> question = new AtomicReference<>();
+    private final AtomicReference<CompletableFuture<Partitions>> discovery = new AtomicReference<>();
 
     private FollowingClusterClient(
             SlotMapSubscription slots,
             ClientResources resources,
             Optional<ClientResources> owned,
-            AbandonedChannels abandoned,
+            UnsubscribedChannels unsubscribed,
             List<RedisURI> nodes,
             RetryPolicy policy) {
         super(resources, nodes);
-        this.abandoned = abandoned;
+        this.unsubscribed = unsubscribed;
         this.owned = owned;
         this.slots = slots;
         this.policy = policy;
-        this.feed = new PartitionFeed(nodes.get(0));
-        this.reconnections = getResources().eventBus().subscribe(ReconnectFailedEvent.class, this::notReconnected);
-        this.warming = getResources()
+        this.feed = new PartitionConverter(nodes.get(0));
+        this.reconnections = getResources().eventBus().subscribe(ReconnectFailedEvent.class, this::onReconnectFailed);
+        this.preconnectTask = getResources()
                 .eventExecutorGroup()
-                .scheduleWithFixedDelay(this::warm, WARM_MILLIS, WARM_MILLIS, TimeUnit.MILLISECONDS);
+                .scheduleWithFixedDelay(this::preconnectReplicas, PRECONNECT_INTERVAL_MILLIS, PRECONNECT_INTERVAL_MILLIS, TimeUnit.MILLISECONDS);
     }
 
     /**
@@ -135,20 +135,20 @@ public final class FollowingClusterClient extends RedisClusterClient {
             Optional<ClientResources> owned,
             List<RedisURI> nodes,
             RetryPolicy policy) {
-        AbandonedChannels abandoned = new AbandonedChannels();
+        UnsubscribedChannels unsubscribed = new UnsubscribedChannels();
         // Components that are passed explicitly still belong to the given resources, and keep running when the derived
         // resources are shut down.
-        ClientResources watched = resources
+        ClientResources derived = resources
                 .mutate()
                 .eventLoopGroupProvider(resources.eventLoopGroupProvider())
                 .eventExecutorGroup(resources.eventExecutorGroup())
                 .timer(resources.timer())
                 .commandLatencyRecorder(resources.commandLatencyRecorder())
-                .nettyCustomizer(new UnansweredCommands.Installer(resources.nettyCustomizer(), abandoned))
+                .nettyCustomizer(new UnansweredCommands.Installer(resources.nettyCustomizer(), unsubscribed))
                 .build();
-        FollowingClusterClient client = new FollowingClusterClient(slots, watched, owned, abandoned, nodes, policy);
-        slots.addListener(client.following);
-        client.follow(slots.map());
+        FollowingClusterClient client = new FollowingClusterClient(slots, derived, owned, unsubscribed, nodes, policy);
+        slots.addListener(client.mapListener);
+        client.onMap(slots.map());
         return client;
     }
 
@@ -156,25 +156,25 @@ public final class FollowingClusterClient extends RedisClusterClient {
         return slots;
     }
 
-    AbandonedChannels abandoned() {
-        return abandoned;
+    UnsubscribedChannels unsubscribed() {
+        return unsubscribed;
     }
 
-    boolean isLeftOut(Node node) {
-        return feed.isLeftOut(node);
+    boolean isExcluded(Node node) {
+        return feed.isExcluded(node);
     }
 
     RetryPolicy policy() {
         return policy;
     }
 
-    private void follow(SlotMap map) {
+    private void onMap(SlotMap map) {
         if (map.version() == 0) {
             return;
         }
-        boolean news = feed.isNews(map);
-        PartitionFeed.Losses losses = feed.take(map);
-        if (news) {
+        boolean routingChanged = feed.changesRouting(map);
+        PartitionConverter.ReplacedPrimaries losses = feed.update(map);
+        if (routingChanged) {
             reroute(map);
         }
         if (!losses.failed().isEmpty()) {
@@ -183,18 +183,18 @@ public final class FollowingClusterClient extends RedisClusterClient {
         if (!losses.doubtful().isEmpty()) {
             Future<?> unused = getResources()
                     .eventExecutorGroup()
-                    .schedule(() -> giveUp(losses.doubtful()), GRACE_MILLIS, TimeUnit.MILLISECONDS);
+                    .schedule(() -> excludeFormerPrimaries(losses.doubtful()), GRACE_MILLIS, TimeUnit.MILLISECONDS);
         }
     }
 
     private void reroute(SlotMap map) {
         refresh();
         subscriptions.removeIf(ShardSubscriptions::isClosed);
-        subscriptions.forEach(channels -> channels.follow(map));
+        subscriptions.forEach(channels -> channels.onMap(map));
     }
 
-    private void giveUp(List<Node> formerPrimaries) {
-        feed.leaveOut(formerPrimaries);
+    private void excludeFormerPrimaries(List<Node> formerPrimaries) {
+        feed.exclude(formerPrimaries);
         reroute(slots.map());
         refreshLater();
     }
@@ -203,10 +203,10 @@ public final class FollowingClusterClient extends RedisClusterClient {
      * Excludes a replica to which Lettuce cannot reconnect. No map reports the death of a replica, so reads in flight
      * would wait for it until their timeout.
      */
-    private void notReconnected(ReconnectFailedEvent event) {
+    private void onReconnectFailed(ReconnectFailedEvent event) {
         if (slots.live()
                 && event.remoteAddress() instanceof InetSocketAddress node
-                && feed.loseReplica(node.getHostString(), node.getPort())) {
+                && feed.excludeReplica(node.getHostString(), node.getPort())) {
             refresh();
             refreshLater();
         }
@@ -216,7 +216,7 @@ public final class FollowingClusterClient extends RedisClusterClient {
     private void refreshLater() {
         Future<?> unused = getResources()
                 .eventExecutorGroup()
-                .schedule(this::refresh, PartitionFeed.LEFT_OUT.toMillis(), TimeUnit.MILLISECONDS);
+                .schedule(this::refresh, PartitionConverter.EXCLUSION_TIME.toMillis(), TimeUnit.MILLISECONDS);
     }
 
     private void refresh() {
@@ -230,7 +230,7 @@ public final class FollowingClusterClient extends RedisClusterClient {
     }
 
     /** Keeps a connection open to each replica, so that a newly promoted primary can be used immediately. */
-    private void warm() {
+    private void preconnectReplicas() {
         if (slots.live()) {
             List<Node> replicas = slots.map().shards().stream()
                     .flatMap(shard -> shard.replicas().stream())
@@ -251,12 +251,12 @@ public final class FollowingClusterClient extends RedisClusterClient {
 
     @Override
     protected CompletableFuture<Partitions> loadPartitionsAsync() {
-        CompletableFuture<Partitions> asked =
-                question.updateAndGet(before -> before == null || !slots.live() ? ask() : before);
+        CompletableFuture<Partitions> pending =
+                discovery.updateAndGet(before -> before == null || !slots.live() ? discover() : before);
         if (slots.live()) {
-            asked = asked.copy().completeOnTimeout(null, LONGEST_QUESTION_MILLIS, TimeUnit.MILLISECONDS);
+            pending = pending.copy().completeOnTimeout(null, DISCOVERY_TIMEOUT_MILLIS, TimeUnit.MILLISECONDS);
         }
-        return asked.handle((found, failure) -> {
+        return pending.handle((found, failure) -> {
             if (slots.live()) {
                 return feed.partitions();
             } else if (found != null) {
@@ -270,7 +270,7 @@ public final class FollowingClusterClient extends RedisClusterClient {
      * Queries the seed nodes for the topology. If the pushed map belongs to another cluster, it is discarded before the
      * returned future completes.
      */
-    private CompletableFuture<Partitions> ask() {
+    private CompletableFuture<Partitions> discover() {
         return super.loadPartitionsAsync().whenComplete((found, failure) -> {
             if (found != null) {
                 slots.expect(found.stream()
@@ -288,7 +288,7 @@ public final class FollowingClusterClient extends RedisClusterClient {
             RedisCodec<K, V> codec,
             Duration timeout,
             Supplier<JsonParser> json) {
-        return new PatientConnection<>(this, writer, pushes, codec, timeout, json);
+        return new RetryingConnection<>(this, writer, pushes, codec, timeout, json);
     }
 
     /**
@@ -297,7 +297,7 @@ public final class FollowingClusterClient extends RedisClusterClient {
      */
     @Override
     public <K, V> StatefulRedisClusterPubSubConnection<K, V> connectPubSub(RedisCodec<K, V> codec) {
-        return followed(super.connectPubSub(codec), codec);
+        return withResubscription(super.connectPubSub(codec), codec);
     }
 
     /**
@@ -307,10 +307,10 @@ public final class FollowingClusterClient extends RedisClusterClient {
     @Override
     public <K, V> CompletableFuture<StatefulRedisClusterPubSubConnection<K, V>> connectPubSubAsync(
             RedisCodec<K, V> codec) {
-        return super.connectPubSubAsync(codec).thenApply(connection -> followed(connection, codec));
+        return super.connectPubSubAsync(codec).thenApply(connection -> withResubscription(connection, codec));
     }
 
-    private <K, V> StatefulRedisClusterPubSubConnection<K, V> followed(
+    private <K, V> StatefulRedisClusterPubSubConnection<K, V> withResubscription(
             StatefulRedisClusterPubSubConnection<K, V> connection, RedisCodec<K, V> codec) {
         ShardSubscriptions<K, V> channels = new ShardSubscriptions<>(this, connection, codec);
         connection.addListener(channels);
@@ -332,8 +332,8 @@ public final class FollowingClusterClient extends RedisClusterClient {
 
     @Override
     public CompletableFuture<Void> shutdownAsync(long quietPeriod, long timeout, TimeUnit unit) {
-        slots.removeListener(following);
-        warming.cancel(false);
+        slots.removeListener(mapListener);
+        preconnectTask.cancel(false);
         reconnections.close();
         return super.shutdownAsync(quietPeriod, timeout, unit).thenCompose(none -> {
             CompletableFuture<Void> done = new CompletableFuture<>();

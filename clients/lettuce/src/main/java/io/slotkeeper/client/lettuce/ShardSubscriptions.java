@@ -23,7 +23,7 @@ import org.slf4j.LoggerFactory;
  */
 final class ShardSubscriptions<K, V> extends RedisPubSubAdapter<K, V> {
     private static final Logger LOG = LoggerFactory.getLogger(ShardSubscriptions.class);
-    private static final long PAUSE_MILLIS = 50;
+    private static final long RETRY_DELAY_MILLIS = 50;
 
     private final FollowingClusterClient client;
     private final StatefulRedisClusterPubSubConnection<K, V> connection;
@@ -32,9 +32,9 @@ final class ShardSubscriptions<K, V> extends RedisPubSubAdapter<K, V> {
      * The subscriptions, keyed by encoded channel name. Each has the node that owned the slot when the subscription was
      * made.
      */
-    private final Map<ByteBuffer, Place<K>> channels = new ConcurrentHashMap<>();
+    private final Map<ByteBuffer, Subscription<K>> channels = new ConcurrentHashMap<>();
 
-    private record Place<K>(K channel, Optional<Node> node) {}
+    private record Subscription<K>(K channel, Optional<Node> node) {}
 
     ShardSubscriptions(
             FollowingClusterClient client,
@@ -53,16 +53,16 @@ final class ShardSubscriptions<K, V> extends RedisPubSubAdapter<K, V> {
     public void ssubscribed(K channel, long count) {
         ByteBuffer name = codec.encodeKey(channel);
         channels.put(
-                name, new Place<>(channel, owner(client.slots().map(), name).flatMap(Shard::primary)));
+                name, new Subscription<>(channel, owner(client.slots().map(), name).flatMap(Shard::primary)));
     }
 
     @Override
     public void sunsubscribed(K channel, long count) {
         ByteBuffer name = codec.encodeKey(channel);
-        if (client.abandoned().contains(name)) {
+        if (client.unsubscribed().contains(name)) {
             channels.remove(name);
         } else if (channels.containsKey(name)) {
-            later(name);
+            subscribeLater(name);
         }
     }
 
@@ -70,13 +70,13 @@ final class ShardSubscriptions<K, V> extends RedisPubSubAdapter<K, V> {
      * Renews the subscriptions whose node no longer serves the slot. A node that has become a replica still serves it,
      * because its primary forwards the messages.
      */
-    void follow(SlotMap map) {
-        channels.forEach((name, place) -> {
-            boolean served = place.node()
+    void onMap(SlotMap map) {
+        channels.forEach((name, subscription) -> {
+            boolean served = subscription.node()
                     .filter(node -> owner(map, name)
                             .filter(shard -> shard.nodes().anyMatch(node::equals))
                             .isPresent())
-                    .filter(node -> !client.isLeftOut(node))
+                    .filter(node -> !client.isExcluded(node))
                     .isPresent();
             if (!served) {
                 subscribe(name);
@@ -87,24 +87,24 @@ final class ShardSubscriptions<K, V> extends RedisPubSubAdapter<K, V> {
     // Lettuce takes a generic varargs array, and only reads it.
     @SuppressWarnings("unchecked")
     private void subscribe(ByteBuffer name) {
-        Place<K> place = channels.get(name);
-        if (place != null && !isClosed()) {
+        Subscription<K> subscription = channels.get(name);
+        if (subscription != null && !isClosed()) {
             CompletionStage<Void> unused = connection
                     .async()
-                    .ssubscribe(place.channel())
+                    .ssubscribe(subscription.channel())
                     .whenComplete((none, failure) -> {
                         if (failure != null) {
                             LOG.debug("Cannot resubscribe to a moved channel yet: {}", failure.toString());
-                            later(name);
+                            subscribeLater(name);
                         }
                     });
         }
     }
 
-    private void later(ByteBuffer name) {
+    private void subscribeLater(ByteBuffer name) {
         Future<?> unused = client.getResources()
                 .eventExecutorGroup()
-                .schedule(() -> subscribe(name), PAUSE_MILLIS, TimeUnit.MILLISECONDS);
+                .schedule(() -> subscribe(name), RETRY_DELAY_MILLIS, TimeUnit.MILLISECONDS);
     }
 
     private static Optional<Shard> owner(SlotMap map, ByteBuffer name) {

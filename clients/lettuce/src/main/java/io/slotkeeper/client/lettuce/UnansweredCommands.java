@@ -20,41 +20,41 @@ import java.util.Deque;
  */
 final class UnansweredCommands extends ChannelDuplexHandler {
     private final Deque<Sent> sent = new ArrayDeque<>();
-    private final AbandonedChannels abandoned;
+    private final UnsubscribedChannels unsubscribed;
 
     private final CommandHandler lettuce;
 
-    private record Sent(RedisCommand<?, ?, ?> wrapper, PatientCommand<?, ?, ?> command) {
-        void connectionLost() {
-            command.connectionLost();
-            EndedCommands.endWrapper(wrapper);
+    private record Sent(RedisCommand<?, ?, ?> wrapper, RetryingCommand<?, ?, ?> command) {
+        void onConnectionLost() {
+            command.onConnectionLost();
+            CompletedCommandFilter.completeWrapperIfDone(wrapper);
         }
     }
 
-    private UnansweredCommands(AbandonedChannels abandoned, CommandHandler lettuce) {
+    private UnansweredCommands(UnsubscribedChannels unsubscribed, CommandHandler lettuce) {
         this.lettuce = lettuce;
-        this.abandoned = abandoned;
+        this.unsubscribed = unsubscribed;
     }
 
     /** Installs the handlers on every connection, after the application's own customizer has run. */
-    record Installer(NettyCustomizer own, AbandonedChannels abandoned) implements NettyCustomizer {
+    record Installer(NettyCustomizer delegate, UnsubscribedChannels unsubscribed) implements NettyCustomizer {
         @Override
         public void afterBootstrapInitialized(Bootstrap bootstrap) {
-            own.afterBootstrapInitialized(bootstrap);
+            delegate.afterBootstrapInitialized(bootstrap);
         }
 
         @Override
         public void afterChannelInitialized(Channel channel) {
-            own.afterChannelInitialized(channel);
+            delegate.afterChannelInitialized(channel);
             ChannelHandlerContext commands = channel.pipeline().context(CommandHandler.class);
             if (commands != null) {
-                channel.pipeline().addAfter(commands.name(), "slotkeeper-ended", new EndedCommands());
+                channel.pipeline().addAfter(commands.name(), "slotkeeper-ended", new CompletedCommandFilter());
                 // Closer to the socket, so that this handler sees the disconnect before Lettuce requeues its commands.
                 channel.pipeline()
                         .addBefore(
                                 commands.name(),
                                 "slotkeeper-unanswered",
-                                new UnansweredCommands(abandoned, (CommandHandler) commands.handler()));
+                                new UnansweredCommands(unsubscribed, (CommandHandler) commands.handler()));
             }
         }
     }
@@ -62,48 +62,48 @@ final class UnansweredCommands extends ChannelDuplexHandler {
     @Override
     public void write(ChannelHandlerContext ctx, Object message, ChannelPromise promise) throws Exception {
         if (message instanceof RedisCommand<?, ?, ?> command) {
-            remember(ctx.channel(), command);
+            track(ctx.channel(), command);
         } else if (message instanceof Collection<?> batch) {
             batch.stream()
                     .filter(RedisCommand.class::isInstance)
-                    .forEach(command -> remember(ctx.channel(), (RedisCommand<?, ?, ?>) command));
+                    .forEach(command -> track(ctx.channel(), (RedisCommand<?, ?, ?>) command));
         }
         super.write(ctx, message, promise);
     }
 
-    private void remember(Channel channel, RedisCommand<?, ?, ?> command) {
-        while (!sent.isEmpty() && isOver(sent.peek(), channel)) {
+    private void track(Channel channel, RedisCommand<?, ?, ?> command) {
+        while (!sent.isEmpty() && isFinished(sent.peek(), channel)) {
             sent.remove();
         }
-        PatientCommand<?, ?, ?> patient = CommandWrapper.unwrap(command, PatientCommand.class);
-        if (patient != null) {
-            patient.sent(channel);
-            sent.add(new Sent(command, patient));
+        RetryingCommand<?, ?, ?> retrying = CommandWrapper.unwrap(command, RetryingCommand.class);
+        if (retrying != null) {
+            retrying.onSent(channel);
+            sent.add(new Sent(command, retrying));
         } else {
-            abandoned.sent(command);
+            unsubscribed.onSent(command);
         }
     }
 
     /** Returns whether a command no longer needs tracking. A command that has timed out is still in flight. */
-    private boolean isOver(Sent first, Channel channel) {
-        return !first.command().awaitsAnswerOn(channel)
+    private boolean isFinished(Sent first, Channel channel) {
+        return !first.command().awaitsReplyOn(channel)
                 || (first.command().isDone() && !lettuce.getStack().contains(first.wrapper()));
     }
 
     @Override
     public void channelRead(ChannelHandlerContext ctx, Object message) throws Exception {
         super.channelRead(ctx, message);
-        PatientCommand<?, ?, ?> next = CommandWrapper.unwrap(lettuce.getStack().peek(), PatientCommand.class);
+        RetryingCommand<?, ?, ?> next = CommandWrapper.unwrap(lettuce.getStack().peek(), RetryingCommand.class);
         if (next != null) {
-            next.noteProgress();
+            next.updatePartialReply();
         }
     }
 
     @Override
     public void channelInactive(ChannelHandlerContext ctx) throws Exception {
         sent.stream()
-                .filter(each -> each.command().awaitsAnswerOn(ctx.channel()))
-                .forEach(Sent::connectionLost);
+                .filter(each -> each.command().awaitsReplyOn(ctx.channel()))
+                .forEach(Sent::onConnectionLost);
         sent.clear();
         super.channelInactive(ctx);
     }

@@ -35,7 +35,7 @@ class PatientCommandTest {
     private SlotMapSubscription slots;
     private FollowingClusterClient client;
     private DefaultEndpoint lostNode;
-    private PatientConnection<String, String> connection;
+    private RetryingConnection<String, String> connection;
 
     @BeforeEach
     void connect() throws IOException {
@@ -54,7 +54,7 @@ class PatientCommandTest {
                 return command;
             }
         };
-        connection = new PatientConnection<>(client, cluster, null, StringCodec.UTF8, Duration.ofMinutes(1), null);
+        connection = new RetryingConnection<>(client, cluster, null, StringCodec.UTF8, Duration.ofMinutes(1), null);
     }
 
     @AfterEach
@@ -77,7 +77,7 @@ class PatientCommandTest {
 
     @Test
     void itsOutcomeIsUnknownWhenItWasSentBefore() {
-        ((PatientCommand<?, ?, ?>) connection.dispatch(increment)).sent(new EmbeddedChannel());
+        ((RetryingCommand<?, ?, ?>) connection.dispatch(increment)).onSent(new EmbeddedChannel());
 
         lostNode.close();
 

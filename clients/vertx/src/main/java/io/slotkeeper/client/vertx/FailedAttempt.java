@@ -42,11 +42,11 @@ record FailedAttempt(Map<Integer, String> errors, boolean broken) {
 
     /** Returns whether another attempt would fail in the same way. */
     boolean isFinal() {
-        return !broken && !errors.keySet().stream().allMatch(this::wasRefused);
+        return !broken && !errors.keySet().stream().allMatch(this::wasRejected);
     }
 
     /** Returns whether a request did not run and may succeed later or on another node. */
-    boolean wasRefused(int request) {
+    boolean wasRejected(int request) {
         String error = errors.getOrDefault(request, "");
         return isRedirection(error) || ErrorReply.isPassing(error);
     }

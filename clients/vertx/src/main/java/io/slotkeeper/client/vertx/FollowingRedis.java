@@ -49,7 +49,7 @@ import java.util.concurrent.atomic.AtomicReference;
  * that.
  */
 public final class FollowingRedis implements Redis {
-    private static final long LONGEST_QUESTION_MILLIS = 1000;
+    private static final long DISCOVERY_TIMEOUT_MILLIS = 1000;
 
     private final VertxInternal vertx;
     private final SlotMapSubscription slots;
@@ -57,7 +57,7 @@ public final class FollowingRedis implements Redis {
     private final Redis cluster;
     private final NodeClients nodes;
     private final ReplicaReads replicaReads;
-    private final AtomicReference<Future<Void>> asked = new AtomicReference<>();
+    private final AtomicReference<Future<Void>> identified = new AtomicReference<>();
     private final Set<ShardedSubscription> subscriptions = ConcurrentHashMap.newKeySet();
 
     private FollowingRedis(
@@ -109,7 +109,7 @@ public final class FollowingRedis implements Redis {
         OptionalInt slot = slotOf(List.of(request));
         return slot.isEmpty()
                 ? cluster.send(request)
-                : new Attempts<>(this, slot.getAsInt(), List.of(request), connection -> connection.send(request))
+                : new RetryingRequest<>(this, slot.getAsInt(), List.of(request), connection -> connection.send(request))
                         .start();
     }
 
@@ -117,19 +117,19 @@ public final class FollowingRedis implements Redis {
      * Asks the seed nodes, once, which cluster they belong to. The future completes when they have replied or the query
      * has failed.
      */
-    Future<Void> ask() {
-        Future<Void> before = asked.get();
+    Future<Void> identifyCluster() {
+        Future<Void> before = identified.get();
         if (before != null) {
             return before;
         }
         Promise<Void> done = Promise.promise();
-        if (!asked.compareAndSet(null, done.future())) {
-            return asked.get();
+        if (!identified.compareAndSet(null, done.future())) {
+            return identified.get();
         }
         cluster.connect()
                 .compose(node ->
                         node.send(Request.cmd(Command.CLUSTER).arg("SLOTS")).eventually(node::close))
-                .timeout(LONGEST_QUESTION_MILLIS, TimeUnit.MILLISECONDS)
+                .timeout(DISCOVERY_TIMEOUT_MILLIS, TimeUnit.MILLISECONDS)
                 .onSuccess(ranges -> slots.expect(idsOfNodes(ranges)))
                 .onComplete(answered -> done.complete());
         return done.future();
@@ -151,7 +151,7 @@ public final class FollowingRedis implements Redis {
         OptionalInt slot = slotOf(requests);
         return slot.isEmpty()
                 ? cluster.batch(requests)
-                : new Attempts<>(this, slot.getAsInt(), requests, connection -> connection.batch(requests)).start();
+                : new RetryingRequest<>(this, slot.getAsInt(), requests, connection -> connection.batch(requests)).start();
     }
 
     /**

@@ -35,30 +35,30 @@ final class NodeClients {
     private final Vertx vertx;
     private final SlotMapSubscription slots;
     private final RedisOptions options;
-    private final URI example;
+    private final URI seedUri;
     private final Map<String, Redis> clients = new ConcurrentHashMap<>();
-    private final Consumer<SlotMap> following = this::follow;
+    private final Consumer<SlotMap> mapListener = this::onMap;
     private SlotMap map;
     private boolean closed;
 
     /** The cluster client for use while no map is pushed; null until it is needed. */
-    private Redis finding;
+    private Redis discoveryClient;
 
     NodeClients(Vertx vertx, SlotMapSubscription slots, RedisOptions options) {
         this.vertx = vertx;
         this.slots = slots;
         this.options = new RedisOptions(options).setType(RedisClientType.STANDALONE);
-        this.example = URI.create(options.getEndpoint());
+        this.seedUri = URI.create(options.getEndpoint());
         synchronized (this) {
-            slots.addListener(following);
+            slots.addListener(mapListener);
             map = slots.map();
         }
     }
 
     /**
-     * Returns the client for a node. Like {@link #finding}, throws {@link IllegalStateException} after {@link #close}.
+     * Returns the client for a node. Like {@link #discoveryClient}, throws {@link IllegalStateException} after {@link #close}.
      */
-    Redis at(String address) {
+    Redis clientFor(String address) {
         Redis known = clients.get(address);
         return known != null ? known : add(address);
     }
@@ -78,49 +78,49 @@ final class NodeClients {
      * Returns a cluster client that discovers the nodes by itself. Any of its requests may be waiting for any node, so
      * it is closed whenever a primary fails.
      */
-    synchronized Redis finding() {
+    synchronized Redis discoveryClient() {
         requireOpen();
-        if (finding == null) {
-            finding = Redis.createClient(vertx, new RedisOptions(options).setType(RedisClientType.CLUSTER));
+        if (discoveryClient == null) {
+            discoveryClient = Redis.createClient(vertx, new RedisOptions(options).setType(RedisClientType.CLUSTER));
         }
-        return finding;
+        return discoveryClient;
     }
 
     /** Returns the address of the first seed node. */
-    String first() {
-        return example.getHost() + ":" + (example.getPort() < 0 ? DEFAULT_PORT : example.getPort());
+    String seedAddress() {
+        return seedUri.getHost() + ":" + (seedUri.getPort() < 0 ? DEFAULT_PORT : seedUri.getPort());
     }
 
     /** Creates a separate client for work that occupies a connection. The caller must close it. */
     Redis create(String address) {
-        return Redis.createClient(vertx, new RedisOptions(options).setEndpoints(List.of(endpoint(example, address))));
+        return Redis.createClient(vertx, new RedisOptions(options).setEndpoints(List.of(endpoint(seedUri, address))));
     }
 
     /**
      * Returns the URI for an address, with the scheme, credentials and query of the seed URI. Adds the brackets that
      * Redis omits around IPv6 addresses.
      */
-    static String endpoint(URI example, String address) {
+    static String endpoint(URI seedUri, String address) {
         int colon = address.lastIndexOf(':');
         boolean bare = address.indexOf(':') < colon && !address.startsWith("[");
-        String place = bare ? "[" + address.substring(0, colon) + "]" + address.substring(colon) : address;
-        String user = example.getRawUserInfo() == null ? "" : example.getRawUserInfo() + "@";
-        String query = example.getRawQuery() == null ? "" : "?" + example.getRawQuery();
-        return example.getScheme() + "://" + user + place + query;
+        String hostAndPort = bare ? "[" + address.substring(0, colon) + "]" + address.substring(colon) : address;
+        String user = seedUri.getRawUserInfo() == null ? "" : seedUri.getRawUserInfo() + "@";
+        String query = seedUri.getRawQuery() == null ? "" : "?" + seedUri.getRawQuery();
+        return seedUri.getScheme() + "://" + user + hostAndPort + query;
     }
 
-    private synchronized void follow(SlotMap next) {
+    private synchronized void onMap(SlotMap next) {
         Set<String> present = next.nodes().map(Node::address).collect(Collectors.toSet());
-        Set<String> useless = clients.keySet().stream()
+        Set<String> obsolete = clients.keySet().stream()
                 .filter(address -> !present.contains(address))
                 .collect(Collectors.toSet());
         List<Node> lost = next.primariesLostSince(map);
-        lost.forEach(former -> useless.add(former.address()));
+        lost.forEach(former -> obsolete.add(former.address()));
         map = next;
-        useless.forEach(address -> closeSoon(clients.remove(address)));
+        obsolete.forEach(address -> closeSoon(clients.remove(address)));
         if (!lost.isEmpty()) {
-            closeSoon(finding);
-            finding = null;
+            closeSoon(discoveryClient);
+            discoveryClient = null;
         }
     }
 
@@ -131,8 +131,8 @@ final class NodeClients {
     }
 
     synchronized Future<Void> close() {
-        slots.removeListener(following);
-        List<Future<Void>> closing = Stream.concat(clients.values().stream(), Stream.ofNullable(finding))
+        slots.removeListener(mapListener);
+        List<Future<Void>> closing = Stream.concat(clients.values().stream(), Stream.ofNullable(discoveryClient))
                 .map(Redis::close)
                 .toList();
         closed = true;

@@ -42,7 +42,7 @@ record ReplicaReads(RedisReplicas use, String zone) {
         return shard.primary().filter(node::equals).isPresent();
     }
 
-    boolean areWanted() {
+    boolean isEnabled() {
         return use != RedisReplicas.NEVER;
     }
 }

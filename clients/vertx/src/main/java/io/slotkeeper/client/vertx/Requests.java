@@ -13,7 +13,7 @@ final class Requests {
      * Write commands that Vert.x misclassifies as reads. It classifies a command by the flags of its last key, if it
      * knows any key.
      */
-    private static final Set<String> TAKEN_FOR_READS = Set.of(
+    private static final Set<String> MISCLASSIFIED_WRITES = Set.of(
             "acl",
             "bitop",
             "config",
@@ -48,7 +48,7 @@ final class Requests {
     }
 
     static boolean isReadOnly(Request request) {
-        return !TAKEN_FOR_READS.contains(request.command().toString())
+        return !MISCLASSIFIED_WRITES.contains(request.command().toString())
                 && ((CommandImpl) request.command()).isReadOnly(((RequestImpl) request).getArgs());
     }
 

@@ -36,7 +36,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class ShardedSubscription {
     private static final Logger LOG = LoggerFactory.getLogger(ShardedSubscription.class);
-    private static final long PAUSE_MILLIS = 50;
+    private static final long RETRY_DELAY_MILLIS = 50;
     private static final String MOVED = "MOVED ";
 
     private final FollowingRedis client;
@@ -44,22 +44,22 @@ public final class ShardedSubscription {
     private final int slot;
     private final Handler<Response> listener;
     private final ContextInternal context;
-    private final Promise<ShardedSubscription> begun;
-    private final Consumer<SlotMap> following;
+    private final Promise<ShardedSubscription> started;
+    private final Consumer<SlotMap> mapListener;
     private final long deadline;
 
     /**
      * The node at which the subscription is active or being attempted. This field and those below are accessed only on
      * the context.
      */
-    private Optional<Place> place = Optional.empty();
+    private Optional<Target> target = Optional.empty();
 
-    private SlotMap followed;
+    private SlotMap lastMap;
     private boolean redirected;
     private boolean closed;
 
     /** A node, and a client that only this subscription uses. */
-    private record Place(String address, Redis redis) {}
+    private record Target(String address, Redis redis) {}
 
     private ShardedSubscription(FollowingRedis client, String channel, Handler<Response> listener) {
         this.client = client;
@@ -67,9 +67,9 @@ public final class ShardedSubscription {
         this.slot = KeySlot.of(channel);
         this.listener = listener;
         this.context = client.vertx().getOrCreateContext();
-        this.begun = context.promise();
-        this.followed = client.slots().map();
-        this.following = map -> context.runOnContext(none -> follow(map));
+        this.started = context.promise();
+        this.lastMap = client.slots().map();
+        this.mapListener = map -> context.runOnContext(none -> follow(map));
         this.deadline = System.nanoTime() + client.policy().patience().toNanos();
     }
 
@@ -86,9 +86,9 @@ public final class ShardedSubscription {
             FollowingRedis client, String channel, Handler<Response> listener) {
         ShardedSubscription subscription = new ShardedSubscription(client, channel, listener);
         client.subscriptions().add(subscription);
-        client.slots().addListener(subscription.following);
+        client.slots().addListener(subscription.mapListener);
         subscription.context.runOnContext(none -> subscription.subscribe());
-        return subscription.begun.future();
+        return subscription.started.future();
     }
 
     /** Ends the subscription and closes its connection, asynchronously. May be called from any thread. */
@@ -98,15 +98,15 @@ public final class ShardedSubscription {
 
     private void end(Throwable reason) {
         closed = true;
-        client.slots().removeListener(following);
+        client.slots().removeListener(mapListener);
         client.subscriptions().remove(this);
-        leave();
-        begun.tryFail(reason);
+        disconnect();
+        started.tryFail(reason);
     }
 
-    private void leave() {
-        place.ifPresent(former -> former.redis().close());
-        place = Optional.empty();
+    private void disconnect() {
+        target.ifPresent(former -> former.redis().close());
+        target = Optional.empty();
     }
 
     /**
@@ -114,46 +114,46 @@ public final class ShardedSubscription {
      * use, because its primary forwards the messages.
      */
     private void follow(SlotMap map) {
-        boolean lost = map.primariesLostSince(followed).stream().anyMatch(this::isHere);
-        followed = map;
-        boolean served = place.isEmpty()
+        boolean lost = map.primariesLostSince(lastMap).stream().anyMatch(this::isCurrentNode);
+        lastMap = map;
+        boolean served = target.isEmpty()
                 || map.shardOf(slot)
                         .filter(shard -> !shard.failingOver()
-                                || shard.replicas().stream().anyMatch(this::isHere))
-                        .filter(shard -> shard.nodes().anyMatch(this::isHere))
+                                || shard.replicas().stream().anyMatch(this::isCurrentNode))
+                        .filter(shard -> shard.nodes().anyMatch(this::isCurrentNode))
                         .isPresent();
         if ((lost || !served) && !closed) {
-            later(map);
+            subscribeLater(map);
         }
     }
 
-    private boolean isHere(Node node) {
-        return place.filter(here -> here.address().equals(node.address())).isPresent();
+    private boolean isCurrentNode(Node node) {
+        return target.filter(current -> current.address().equals(node.address())).isPresent();
     }
 
     private void subscribe() {
         SlotMap map = client.slots().map();
         Optional<Shard> shard = map.shardOf(slot);
-        if (closed || place.isPresent()) {
+        if (closed || target.isPresent()) {
             return;
         }
         if (client.slots().live() && shard.filter(Shard::failingOver).isPresent()) {
-            later(map);
+            subscribeLater(map);
         } else {
             redirected = false;
-            subscribe(shard.flatMap(Shard::primary).map(Node::address).orElseGet(client.nodes()::first));
+            subscribe(shard.flatMap(Shard::primary).map(Node::address).orElseGet(client.nodes()::seedAddress));
         }
     }
 
     private void subscribe(String address) {
-        Place here = new Place(address, client.nodes().create(address));
-        place = Optional.of(here);
+        Target current = new Target(address, client.nodes().create(address));
+        target = Optional.of(current);
         // The connection calls back on an event loop, which may not be the caller's context.
-        Handler<Throwable> failed = failure -> context.execute(failure, reason -> lost(here, reason));
-        here.redis()
+        Handler<Throwable> failed = failure -> context.execute(failure, reason -> lost(current, reason));
+        current.redis()
                 .connect()
                 .compose(connection -> {
-                    connection.handler(reply -> context.execute(reply, heard -> hear(here, heard)));
+                    connection.handler(reply -> context.execute(reply, received -> onReply(current, received)));
                     connection.exceptionHandler(failed);
                     connection.endHandler(none -> failed.handle(new IllegalStateException("the connection was closed")));
                     return connection.send(Request.cmd(Command.SSUBSCRIBE).arg(channel));
@@ -161,55 +161,55 @@ public final class ShardedSubscription {
                 .onFailure(failed);
     }
 
-    private void hear(Place here, Response reply) {
-        if (!place.equals(Optional.of(here))) {
+    private void onReply(Target current, Response reply) {
+        if (!target.equals(Optional.of(current))) {
             return;
         }
         if (reply.type() == ResponseType.ERROR) {
-            refused(here, reply.toString());
+            onError(current, reply.toString());
             return;
         }
         switch (reply.get(0).toString()) {
             case "smessage" -> listener.handle(reply.get(2));
-            case "ssubscribe" -> begun.tryComplete(this);
-            case "sunsubscribe" -> lost(here, new IllegalStateException("the slot has left the node"));
+            case "ssubscribe" -> started.tryComplete(this);
+            case "sunsubscribe" -> lost(current, new IllegalStateException("the slot has left the node"));
             default -> LOG.debug("Ignored an unexpected reply on channel {}: {}", channel, reply);
         }
     }
 
-    private void refused(Place here, String text) {
+    private void onError(Target current, String text) {
         if (text.startsWith(MOVED) && !redirected) {
             redirected = true;
-            leave();
+            disconnect();
             subscribe(client.slots().map().targetOf(text.substring(text.lastIndexOf(' ') + 1)));
         } else if (text.startsWith(MOVED) || ErrorReply.isPassing(text)) {
-            lost(here, new IllegalStateException(text));
+            lost(current, new IllegalStateException(text));
         } else {
-            if (begun.future().succeeded()) {
-                LOG.warn("The subscription to {} has ended because {} rejected it ({}).", channel, here.address(), text);
+            if (started.future().succeeded()) {
+                LOG.warn("The subscription to {} has ended because {} rejected it ({}).", channel, current.address(), text);
             }
-            end(new IllegalStateException(here.address() + " rejected the subscription: " + text));
+            end(new IllegalStateException(current.address() + " rejected the subscription: " + text));
         }
     }
 
-    private void lost(Place here, Throwable reason) {
-        if (!place.equals(Optional.of(here))) {
+    private void lost(Target current, Throwable reason) {
+        if (!target.equals(Optional.of(current))) {
             return;
         }
-        if (!begun.future().isComplete() && System.nanoTime() > deadline) {
+        if (!started.future().isComplete() && System.nanoTime() > deadline) {
             end(reason);
         } else {
             LOG.debug("Resubscribing to {}: {}", channel, reason.toString());
-            later(client.slots().map());
+            subscribeLater(client.slots().map());
         }
     }
 
     /** Resubscribes when the next map arrives, or after a short delay. */
-    private void later(SlotMap known) {
-        leave();
+    private void subscribeLater(SlotMap known) {
+        disconnect();
         CompletableFuture<Void> unused = client.slots()
                 .after(known)
-                .completeOnTimeout(known, PAUSE_MILLIS, TimeUnit.MILLISECONDS)
+                .completeOnTimeout(known, RETRY_DELAY_MILLIS, TimeUnit.MILLISECONDS)
                 .thenRun(() -> context.runOnContext(none -> subscribe()));
     }
 }

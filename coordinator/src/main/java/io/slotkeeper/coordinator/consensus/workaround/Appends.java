@@ -17,7 +17,7 @@ import org.apache.ratis.util.ProtoUtils;
  * cases. Stateless.
  */
 final class Appends {
-    private static final long LOOK_MILLIS = 2;
+    private static final long POLL_MILLIS = 2;
 
     private Appends() {}
 
@@ -27,13 +27,13 @@ final class Appends {
      */
     static AppendEntriesRequestProto prepare(RaftServer.Division follower, AppendEntriesRequestProto sent)
             throws IOException, InterruptedException {
-        AppendEntriesRequestProto request = sent.hasPreviousLog() ? sent : committingOnlyItsOwn(sent);
+        AppendEntriesRequestProto request = sent.hasPreviousLog() ? sent : limitCommitIndex(sent);
         if (!overlaps(follower, request)) {
             return request;
         }
         truncate(follower.getRaftServer(), follower.getRaftLog(), request);
         awaitFlush(follower);
-        return reachingTheVoters(follower, request);
+        return extendToConfiguration(follower, request);
     }
 
     /**
@@ -53,7 +53,7 @@ final class Appends {
     private static boolean overlaps(RaftServer.Division follower, AppendEntriesRequestProto request) {
         RaftLog log = follower.getRaftLog();
         return request.getEntriesCount() > 0
-                && isWriting(follower)
+                && isWritable(follower)
                 && request.getEntries(0).getIndex() < log.getNextIndex()
                 && request.getEntries(0).getIndex() > log.getLastCommittedIndex()
                 && request.getLeaderTerm() >= follower.getInfo().getCurrentTerm()
@@ -65,7 +65,7 @@ final class Appends {
      * Returns whether the log accepts writes. After a disk failure, the log may be closed while its server is still
      * alive.
      */
-    private static boolean isWriting(RaftServer.Division follower) {
+    private static boolean isWritable(RaftServer.Division follower) {
         return follower.getInfo().isAlive() && follower.getRaftLog().isOpened();
     }
 
@@ -73,16 +73,16 @@ final class Appends {
      * Extends a delayed request up to the newest configuration entry, using the entries that the same leader has sent
      * since. Ratis would otherwise revert a configuration whose entry comes after the request's last entry.
      */
-    private static AppendEntriesRequestProto reachingTheVoters(
+    private static AppendEntriesRequestProto extendToConfiguration(
             RaftServer.Division follower, AppendEntriesRequestProto request) throws IOException {
         RaftLog log = follower.getRaftLog();
         long last = request.getEntries(request.getEntriesCount() - 1).getIndex();
-        long voters = follower.getRaftConf().getLogEntryIndex();
-        if (voters <= last || !log.contains(TermIndex.valueOf(request.getLeaderTerm(), voters))) {
+        long configurationIndex = follower.getRaftConf().getLogEntryIndex();
+        if (configurationIndex <= last || !log.contains(TermIndex.valueOf(request.getLeaderTerm(), configurationIndex))) {
             return request;
         }
         AppendEntriesRequestProto.Builder longer = request.toBuilder();
-        for (long index = last + 1; index <= voters; index++) {
+        for (long index = last + 1; index <= configurationIndex; index++) {
             longer.addEntries(log.get(index));
         }
         return longer.build();
@@ -118,8 +118,8 @@ final class Appends {
     private static void awaitFlush(RaftServer.Division follower) throws InterruptedException {
         RaftLog log = follower.getRaftLog();
         long last = log.getNextIndex() - 1;
-        while (log.getFlushIndex() < last && knowsItsFlush(log) && isWriting(follower)) {
-            Thread.sleep(LOOK_MILLIS);
+        while (log.getFlushIndex() < last && isFlushIndexReliable(log) && isWritable(follower)) {
+            Thread.sleep(POLL_MILLIS);
         }
     }
 
@@ -127,7 +127,7 @@ final class Appends {
      * Returns whether the flush index is reliable. Installing the leader's snapshot resets the flush index to the
      * snapshot's index, even if later entries are on disk.
      */
-    private static boolean knowsItsFlush(RaftLog log) {
+    private static boolean isFlushIndexReliable(RaftLog log) {
         return log.getSnapshotIndex() < 0 || log.getFlushIndex() > log.getSnapshotIndex();
     }
 
@@ -135,7 +135,7 @@ final class Appends {
      * Limits the commit index to the entries in the request. Ratis treats "no previous entry" as entry 0, and would
      * commit an entry that it has not compared with the leader's.
      */
-    private static AppendEntriesRequestProto committingOnlyItsOwn(AppendEntriesRequestProto request) {
+    private static AppendEntriesRequestProto limitCommitIndex(AppendEntriesRequestProto request) {
         return request.toBuilder()
                 .setLeaderCommit(Math.min(request.getLeaderCommit(), request.getEntriesCount() - 1))
                 .build();

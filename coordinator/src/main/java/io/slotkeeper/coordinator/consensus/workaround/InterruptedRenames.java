@@ -17,18 +17,18 @@ import org.slf4j.LoggerFactory;
 public final class InterruptedRenames {
     private static final Logger LOG = LoggerFactory.getLogger(InterruptedRenames.class);
 
-    private record Vote(long term, boolean given) {
+    private record Vote(long term, boolean cast) {
         boolean isAfter(Vote other) {
-            return term > other.term || (term == other.term && given && !other.given);
+            return term > other.term || (term == other.term && cast && !other.cast);
         }
     }
 
     private InterruptedRenames() {}
 
     /** Completes the renames in the directory of a Raft group. Call it before Ratis reads the directory. */
-    public static void mend(Path group) throws IOException {
+    public static void repair(Path group) throws IOException {
         keepNewestVote(VoteFile.in(group));
-        bringSnapshotsBack(group.resolve("sm"));
+        restoreSnapshots(group.resolve("sm"));
     }
 
     /**
@@ -62,15 +62,15 @@ public final class InterruptedRenames {
      * Restores the snapshot directory. Ratis renames it to a timestamped name before it installs the leader's snapshot,
      * and a crash can prevent that installation.
      */
-    private static void bringSnapshotsBack(Path snapshots) throws IOException {
+    private static void restoreSnapshots(Path snapshots) throws IOException {
         if (Files.exists(snapshots)) {
             return;
         }
-        try (Stream<Path> beside = Files.list(snapshots.getParent())) {
-            Optional<Path> aside = beside.filter(path -> path.toString().startsWith(snapshots + ".tmp"))
+        try (Stream<Path> siblings = Files.list(snapshots.getParent())) {
+            Optional<Path> renamed = siblings.filter(path -> path.toString().startsWith(snapshots + ".tmp"))
                     .max(Comparator.naturalOrder());
-            if (aside.isPresent()) {
-                rename(aside.get(), snapshots);
+            if (renamed.isPresent()) {
+                rename(renamed.get(), snapshots);
             }
         }
     }

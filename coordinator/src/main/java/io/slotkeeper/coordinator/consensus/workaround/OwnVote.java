@@ -12,7 +12,7 @@ import org.apache.ratis.server.storage.RaftStorageMetadata;
  */
 public final class OwnVote {
     /** Limits the wait, because the vote is never written on a full disk. */
-    private static final long LONGEST_WRITE_NANOS = TimeUnit.SECONDS.toNanos(2);
+    private static final long WRITE_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(2);
 
     private OwnVote() {}
 
@@ -22,10 +22,10 @@ public final class OwnVote {
      */
     static void awaitWritten(RaftServer.Division server) throws IOException, InterruptedException {
         DivisionInfo info = server.getInfo();
-        long begun = System.nanoTime();
+        long startNanos = System.nanoTime();
         while (info.isCandidate()
                 && stored(server).getTerm() < info.getCurrentTerm()
-                && System.nanoTime() - begun < LONGEST_WRITE_NANOS) {
+                && System.nanoTime() - startNanos < WRITE_TIMEOUT_NANOS) {
             Thread.sleep(1);
         }
     }

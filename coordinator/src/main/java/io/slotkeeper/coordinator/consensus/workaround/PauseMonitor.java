@@ -23,7 +23,7 @@ public final class PauseMonitor {
     /**
      * Sets the number of voters, and restarts the monitor if there are several. May be called before the server starts.
      */
-    public synchronized void voters(int count) {
+    public synchronized void setVoterCount(int count) {
         if (count > 1) {
             needed = true;
             stopped.ifPresent(JvmPauseMonitor::start);
@@ -32,7 +32,7 @@ public final class PauseMonitor {
     }
 
     /** Stops the monitor unless it is needed. Call it after the server has started. */
-    public synchronized void open(RaftServer server) {
+    public synchronized void onServerStarted(RaftServer server) {
         if (!needed) {
             stopped = of(server);
             stopped.ifPresent(JvmPauseMonitor::stop);

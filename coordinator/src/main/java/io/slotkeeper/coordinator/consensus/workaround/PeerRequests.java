@@ -24,9 +24,9 @@ import org.apache.ratis.thirdparty.io.grpc.Status;
  */
 public final class PeerRequests implements ServerInterceptor {
     /** The maximum wait for the lock. By then the sender has timed out, and every waiting request occupies a thread. */
-    private static final long LONGEST_WAIT_SECONDS = 5;
+    private static final long LOCK_TIMEOUT_SECONDS = 5;
 
-    private final Lock turn = new ReentrantLock(true);
+    private final Lock lock = new ReentrantLock(true);
 
     private volatile RaftServer.Division server;
 
@@ -45,7 +45,7 @@ public final class PeerRequests implements ServerInterceptor {
 
     /** Delivers an election request from this process, serialized with the requests from peers. */
     public void startElection(StartLeaderElectionRequestProto request) throws IOException {
-        inTurn(() -> server.getRaftServer().startLeaderElection(request));
+        runLocked(() -> server.getRaftServer().startLeaderElection(request));
     }
 
     @Override
@@ -54,16 +54,16 @@ public final class PeerRequests implements ServerInterceptor {
         return new Call<>(ratis.startCall(call, headers));
     }
 
-    private void inTurn(Delivery delivery) throws IOException {
+    private void runLocked(Delivery delivery) throws IOException {
         try {
-            if (!turn.tryLock(LONGEST_WAIT_SECONDS, TimeUnit.SECONDS)) {
-                throw new IOException("the log has been busy with other requests for " + LONGEST_WAIT_SECONDS + " s");
+            if (!lock.tryLock(LOCK_TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
+                throw new IOException("the log has been busy with other requests for " + LOCK_TIMEOUT_SECONDS + " s");
             }
             try {
                 OwnVote.awaitWritten(server);
                 delivery.run();
             } finally {
-                turn.unlock();
+                lock.unlock();
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -77,7 +77,7 @@ public final class PeerRequests implements ServerInterceptor {
          * Whether the request can change the term or the vote. gRPC executes such a unary call when the call is
          * half-closed.
          */
-        private boolean elects;
+        private boolean isElectionRequest;
 
         Call(ServerCall.Listener<Q> ratis) {
             super(ratis);
@@ -94,7 +94,7 @@ public final class PeerRequests implements ServerInterceptor {
             } else {
                 // A pre-vote bypasses the lock. It changes nothing, and a request that holds the lock on another server
                 // may be waiting for it.
-                elects = request instanceof StartLeaderElectionRequestProto
+                isElectionRequest = request instanceof StartLeaderElectionRequestProto
                         || (request instanceof RequestVoteRequestProto vote && !vote.getPreVote());
                 super.onMessage(request);
             }
@@ -102,7 +102,7 @@ public final class PeerRequests implements ServerInterceptor {
 
         @Override
         public void onHalfClose() {
-            if (elects) {
+            if (isElectionRequest) {
                 deliver(super::onHalfClose);
             } else {
                 super.onHalfClose();
@@ -112,7 +112,7 @@ public final class PeerRequests implements ServerInterceptor {
         /** Delivers under the lock. An exception ends the call, and the peer then starts a new one. */
         private void deliver(Delivery delivery) {
             try {
-                inTurn(delivery);
+                runLocked(delivery);
             } catch (IOException e) {
                 throw Status.UNAVAILABLE.withCause(e).asRuntimeException();
             }

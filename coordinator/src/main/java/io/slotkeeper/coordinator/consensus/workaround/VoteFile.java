@@ -48,7 +48,7 @@ public final class VoteFile {
      * Fails if the vote file is empty. Ratis keeps running without the file, and the disk may have free space again
      * before the disk check sees it full.
      */
-    public void requireWhole() throws IOException {
+    public void requireNotEmpty() throws IOException {
         if (isEmptied()) {
             throw new IOException("the Raft term and vote could not be written");
         }

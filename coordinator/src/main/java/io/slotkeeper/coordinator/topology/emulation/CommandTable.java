@@ -32,7 +32,7 @@ public final class CommandTable {
             return Reply.items(
                     Reply.text(name),
                     Reply.number(arity),
-                    new Reply.Items(flags.stream().<Reply>map(Reply.Status::new).toList()),
+                    new Reply.ArrayReply(flags.stream().<Reply>map(Reply.Status::new).toList()),
                     Reply.number(first),
                     Reply.number(last),
                     Reply.number(step));
@@ -108,12 +108,12 @@ public final class CommandTable {
         return keys;
     }
 
-    private static List<String> counted(List<String> words, int place) {
-        if (place >= words.size() || !words.get(place).matches("\\d{1,6}")) {
+    private static List<String> counted(List<String> words, int position) {
+        if (position >= words.size() || !words.get(position).matches("\\d{1,6}")) {
             return List.of();
         }
-        int first = place + 1;
-        return words.subList(first, Math.min(words.size(), first + Integer.parseInt(words.get(place))));
+        int first = position + 1;
+        return words.subList(first, Math.min(words.size(), first + Integer.parseInt(words.get(position))));
     }
 
     private static List<String> following(List<String> words, String marker) {

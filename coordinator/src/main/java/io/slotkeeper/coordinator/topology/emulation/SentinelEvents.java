@@ -32,7 +32,7 @@ public final class SentinelEvents {
     public record Published(String channel, String text) {}
 
     /** Returns the events between two views, in the order in which they must be sent. */
-    public static List<Published> between(ClusterPicture before, ClusterPicture after) {
+    public static List<Published> between(TopologyView before, TopologyView after) {
         List<Published> events = new ArrayList<>();
         for (Shard shard : after.map().shards()) {
             Optional<Shard> known = before.map().shard(shard.id());
@@ -63,14 +63,14 @@ public final class SentinelEvents {
         return events;
     }
 
-    private static String master(Shard shard, ClusterPicture picture) {
-        Address address = picture.addressOf(shard.primary());
+    private static String master(Shard shard, TopologyView topology) {
+        Address address = topology.addressOf(shard.primary());
         return String.join(" ", "master", shard.id(), address.host(), port(address));
     }
 
-    private static String slave(Node replica, Shard shard, ClusterPicture picture) {
-        Address address = picture.addressOf(replica);
-        Address primary = picture.addressOf(shard.primary());
+    private static String slave(Node replica, Shard shard, TopologyView topology) {
+        Address address = topology.addressOf(replica);
+        Address primary = topology.addressOf(shard.primary());
         return String.join(
                 " ",
                 "slave",

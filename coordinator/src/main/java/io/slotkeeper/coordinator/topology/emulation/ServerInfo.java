@@ -13,29 +13,29 @@ final class ServerInfo {
 
     private ServerInfo() {}
 
-    static String of(List<String> words, ClusterPicture picture) {
-        Set<String> wanted = words.stream()
+    static String of(List<String> words, TopologyView topology) {
+        Set<String> requested = words.stream()
                 .skip(1)
                 .map(word -> word.toLowerCase(Locale.ROOT))
                 .collect(Collectors.toSet());
-        boolean all = wanted.isEmpty() || wanted.stream().anyMatch(EVERYTHING::contains);
-        return sections(picture).entrySet().stream()
-                .filter(section -> all || wanted.contains(section.getKey().toLowerCase(Locale.ROOT)))
+        boolean all = requested.isEmpty() || requested.stream().anyMatch(EVERYTHING::contains);
+        return sections(topology).entrySet().stream()
+                .filter(section -> all || requested.contains(section.getKey().toLowerCase(Locale.ROOT)))
                 .map(section -> "# " + section.getKey() + "\r\n" + section.getValue())
                 .collect(Collectors.joining("\r\n"));
     }
 
-    private static Map<String, String> sections(ClusterPicture picture) {
+    private static Map<String, String> sections(TopologyView topology) {
         Map<String, String> sections = new TreeMap<>();
         sections.put(
                 "Server",
-                ClusterAnswers.lines(
-                        "redis_version:" + picture.serverVersion(),
+                ClusterReplies.lines(
+                        "redis_version:" + topology.serverVersion(),
                         "redis_mode:cluster",
-                        "tcp_port:" + picture.here().port()));
-        sections.put("Persistence", ClusterAnswers.lines("loading:0"));
-        sections.put("Replication", ClusterAnswers.lines("role:master", "connected_slaves:0", "master_repl_offset:0"));
-        sections.put("Cluster", ClusterAnswers.lines("cluster_enabled:1"));
+                        "tcp_port:" + topology.localAddress().port()));
+        sections.put("Persistence", ClusterReplies.lines("loading:0"));
+        sections.put("Replication", ClusterReplies.lines("role:master", "connected_slaves:0", "master_repl_offset:0"));
+        sections.put("Cluster", ClusterReplies.lines("cluster_enabled:1"));
         return sections;
     }
 }

@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
 /** Tracks the Pub/Sub subscriptions of one client. Not thread-safe. */
 final class Subscriptions {
     /** The subscription limit, which exceeds the number of channels that a Sentinel has. */
-    private static final int MOST = 256;
+    private static final int MAX_SUBSCRIPTIONS = 256;
 
     private final Set<String> channels = new LinkedHashSet<>();
     private final Map<String, Pattern> patterns = new LinkedHashMap<>();
@@ -29,7 +29,7 @@ final class Subscriptions {
     }
 
     /** Handles a subscribe or unsubscribe command, and returns its replies. Returns empty for any other command. */
-    Optional<List<Reply>> take(String command, List<String> words) {
+    Optional<List<Reply>> handle(String command, List<String> words) {
         List<String> names = words.subList(1, words.size());
         return switch (command) {
             case "subscribe", "psubscribe" -> Optional.of(add(command, names));
@@ -41,10 +41,10 @@ final class Subscriptions {
 
     private List<Reply> add(String command, List<String> names) {
         if (names.isEmpty()) {
-            return List.of(Reply.problem("ERR wrong number of arguments for '" + command + "' command"));
+            return List.of(Reply.error("ERR wrong number of arguments for '" + command + "' command"));
         }
-        if (count() + names.size() > MOST) {
-            return List.of(Reply.problem("ERR more than " + MOST + " subscriptions are not allowed on a coordinator"));
+        if (count() + names.size() > MAX_SUBSCRIPTIONS) {
+            return List.of(Reply.error("ERR more than " + MAX_SUBSCRIPTIONS + " subscriptions are not allowed on a coordinator"));
         }
         List<Reply> answers = new ArrayList<>();
         for (String name : names) {
@@ -59,12 +59,12 @@ final class Subscriptions {
     }
 
     private List<Reply> remove(String command, List<String> names, Collection<String> from) {
-        List<String> gone = names.isEmpty() ? List.copyOf(from) : names;
-        if (gone.isEmpty()) {
-            return List.of(confirmed(command, Reply.NOTHING));
+        List<String> removed = names.isEmpty() ? List.copyOf(from) : names;
+        if (removed.isEmpty()) {
+            return List.of(confirmed(command, Reply.NIL));
         }
         List<Reply> answers = new ArrayList<>();
-        for (String name : gone) {
+        for (String name : removed) {
             from.remove(name);
             answers.add(confirmed(command, Reply.text(name)));
         }
@@ -72,7 +72,7 @@ final class Subscriptions {
     }
 
     private Reply confirmed(String command, Reply name) {
-        return new Reply.Event(List.of(Reply.text(command), name, Reply.number(count())));
+        return new Reply.PushReply(List.of(Reply.text(command), name, Reply.number(count())));
     }
 
     private int count() {
@@ -80,15 +80,15 @@ final class Subscriptions {
     }
 
     /** Returns one message for the channel and one for each matching pattern, as Redis does. */
-    List<Reply> told(SentinelEvents.Published event) {
+    List<Reply> messagesFor(SentinelEvents.Published event) {
         List<Reply> messages = new ArrayList<>();
         if (channels.contains(event.channel())) {
-            messages.add(new Reply.Event(
+            messages.add(new Reply.PushReply(
                     List.of(Reply.text("message"), Reply.text(event.channel()), Reply.text(event.text()))));
         }
         patterns.forEach((name, pattern) -> {
             if (pattern.matcher(event.channel()).matches()) {
-                messages.add(new Reply.Event(List.of(
+                messages.add(new Reply.PushReply(List.of(
                         Reply.text("pmessage"),
                         Reply.text(name),
                         Reply.text(event.channel()),

@@ -23,13 +23,13 @@ final class Clusters {
         return Samples.s2();
     }
 
-    static ClusterPicture usual() {
+    static TopologyView usual() {
         return of(List.of(s1(), s2()), 3);
     }
 
-    static ClusterPicture of(List<Shard> shards, Integer... down) {
+    static TopologyView of(List<Shard> shards, Integer... down) {
         Set<NodeId> gone = Arrays.stream(down).map(Samples::id).collect(Collectors.toSet());
-        return new ClusterPicture(
+        return new TopologyView(
                 SlotMap.of(7, shards, List.of()),
                 gone,
                 "7.0.15",

@@ -28,18 +28,18 @@ class ConversationTest {
 
     private static final String ID1 = Samples.id(1).hex();
 
-    private Conversation conversation = new Conversation(9, COMMANDS, door(Optional.empty()));
-    private ClusterPicture picture = Clusters.usual();
+    private ClientSession conversation = new ClientSession(9, COMMANDS, door(Optional.empty()));
+    private TopologyView picture = Clusters.usual();
 
-    private static Conversation.Doorkeeper door(Optional<String> password) {
-        return new Conversation.Doorkeeper() {
+    private static ClientSession.Authenticator door(Optional<String> password) {
+        return new ClientSession.Authenticator() {
             @Override
-            public boolean asks() {
+            public boolean isPasswordRequired() {
                 return password.isPresent();
             }
 
             @Override
-            public boolean admits(String shown) {
+            public boolean accepts(String shown) {
                 return password.filter(shown::equals).isPresent();
             }
         };
@@ -189,11 +189,11 @@ class ConversationTest {
         SentinelEvents.Published event = new SentinelEvents.Published("+switch-master", "s1 a 1 b 2");
         assertThat(ask("SUBSCRIBE +switch-master x"))
                 .isEqualTo("*3|$9|subscribe|$14|+switch-master|:1|*3|$9|subscribe|$1|x|:2|");
-        assertThat(lines(conversation.told(event))).isEqualTo("*3|$7|message|$14|+switch-master|$10|s1 a 1 b 2|");
+        assertThat(lines(conversation.messagesFor(event))).isEqualTo("*3|$7|message|$14|+switch-master|$10|s1 a 1 b 2|");
         assertThat(ask("PING")).isEqualTo("*2|$4|pong|$0||");
         assertThat(ask("PSUBSCRIBE +sw*")).isEqualTo("*3|$10|psubscribe|$4|+sw*|:3|");
-        assertThat(conversation.told(event)).hasSize(2);
-        assertThat(conversation.told(new SentinelEvents.Published("+slave", "")))
+        assertThat(conversation.messagesFor(event)).hasSize(2);
+        assertThat(conversation.messagesFor(new SentinelEvents.Published("+slave", "")))
                 .isEmpty();
         assertThat(ask("UNSUBSCRIBE")).endsWith("|:1|");
         assertThat(ask("PUNSUBSCRIBE +sw*")).endsWith("|:0|");
@@ -210,7 +210,7 @@ class ConversationTest {
 
     @Test
     void saysNothingWithoutThePassword() {
-        conversation = new Conversation(9, COMMANDS, door(Optional.of("secret")));
+        conversation = new ClientSession(9, COMMANDS, door(Optional.of("secret")));
         for (String command : List.of("PING", "CLUSTER SLOTS", "GET foo", "SUBSCRIBE x", "INFO", "HELLO 3")) {
             assertThat(ask(command)).as(command).startsWith("-NOAUTH ");
         }

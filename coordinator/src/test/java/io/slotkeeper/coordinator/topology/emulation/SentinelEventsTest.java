@@ -8,9 +8,9 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class SentinelEventsTest {
-    private static final ClusterPicture BEFORE = Clusters.usual();
+    private static final TopologyView BEFORE = Clusters.usual();
 
-    private static List<String> events(ClusterPicture after) {
+    private static List<String> events(TopologyView after) {
         return SentinelEvents.between(BEFORE, after).stream()
                 .map(event -> event.channel() + " " + event.text())
                 .toList();

@@ -1,9 +1,9 @@
 package io.slotkeeper.core.adopt;
 
-import io.slotkeeper.core.analysis.NodeSight;
+import io.slotkeeper.core.analysis.ObservedNode;
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.protocol.NodeRole;
-import io.slotkeeper.core.protocol.NodeView;
+import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.slotkeeper.core.protocol.OpenSlotGroup;
 import io.slotkeeper.core.protocol.ViewDigest;
 import io.slotkeeper.core.slot.SlotSet;
@@ -29,145 +29,145 @@ import java.util.stream.Collectors;
 public final class AdoptionCheck {
     private static final String CHECK = "redis-cli --cluster check";
 
-    private final List<NodeSight> sights;
-    private final List<String> objections = new ArrayList<>();
+    private final List<ObservedNode> observedNodes;
+    private final List<String> problems = new ArrayList<>();
     private final Map<NodeId, SlotSet> claims = new HashMap<>();
 
-    private AdoptionCheck(List<NodeSight> sights) {
-        this.sights = sights;
+    private AdoptionCheck(List<ObservedNode> observedNodes) {
+        this.observedNodes = observedNodes;
     }
 
     /**
      * Checks the nodes.
      *
-     * @param sights all nodes that agents have registered
+     * @param observedNodes all nodes that agents have registered
      * @return the problems, one sentence each; empty if the cluster can be adopted
      */
-    public static List<String> objections(List<NodeSight> sights) {
-        return new AdoptionCheck(sights).check();
+    public static List<String> problems(List<ObservedNode> observedNodes) {
+        return new AdoptionCheck(observedNodes).check();
     }
 
     /** Returns only the problems of nodes that cannot be queried. */
-    static List<String> absences(List<NodeSight> sights) {
-        AdoptionCheck check = new AdoptionCheck(sights);
-        sights.forEach(check::checkPresent);
-        return List.copyOf(check.objections);
+    static List<String> unavailableNodes(List<ObservedNode> observedNodes) {
+        AdoptionCheck check = new AdoptionCheck(observedNodes);
+        observedNodes.forEach(check::checkReachable);
+        return List.copyOf(check.problems);
     }
 
     /**
      * Returns the nodes that belong to the cluster. An empty node that knows no other node is a spare, unless all nodes
      * are like that.
      */
-    public static List<NodeSight> members(List<NodeSight> sights) {
-        List<NodeSight> members =
-                sights.stream().filter(sight -> !isAlone(sight)).toList();
-        return members.isEmpty() ? sights : members;
+    public static List<ObservedNode> members(List<ObservedNode> observedNodes) {
+        List<ObservedNode> members =
+                observedNodes.stream().filter(observed -> !isSpare(observed)).toList();
+        return members.isEmpty() ? observedNodes : members;
     }
 
-    private static boolean isAlone(NodeSight sight) {
-        return sight.isUpAs(NodeRole.PRIMARY)
-                && sight.view()
+    private static boolean isSpare(ObservedNode observed) {
+        return observed.isUpAs(NodeRole.PRIMARY)
+                && observed.reportedState()
                         .filter(v -> v.keys() == 0 && v.slots().isEmpty() && v.knownNodes() <= 1)
                         .isPresent();
     }
 
     /** Returns a node that knows more nodes than have agents, if there is one. */
-    public static Optional<NodeSight> knowsMore(List<NodeSight> sights) {
-        return sights.stream()
+    public static Optional<ObservedNode> findNodeWithUnknownPeers(List<ObservedNode> observedNodes) {
+        return observedNodes.stream()
                 .filter(s ->
-                        s.view().filter(v -> v.knownNodes() > sights.size()).isPresent())
+                        s.reportedState().filter(v -> v.knownNodes() > observedNodes.size()).isPresent())
                 .findFirst();
     }
 
     private List<String> check() {
-        if (sights.isEmpty()) {
+        if (observedNodes.isEmpty()) {
             return List.of("No agent has registered a node; start an agent for every node of the cluster.");
         }
-        sights.forEach(this::checkPresent);
-        if (objections.isEmpty()) {
-            sights.forEach(s -> claims.put(s.id(), view(s).slots()));
+        observedNodes.forEach(this::checkReachable);
+        if (problems.isEmpty()) {
+            observedNodes.forEach(s -> claims.put(s.id(), view(s).slots()));
             checkVersions();
             long digest = ViewDigest.of(claims);
-            sights.forEach(sight -> checkNode(sight, digest));
+            observedNodes.forEach(observed -> checkNode(observed, digest));
             checkSlots();
         }
-        return List.copyOf(objections);
+        return List.copyOf(problems);
     }
 
-    private void checkPresent(NodeSight sight) {
-        if (!sight.agentAlive()) {
-            object(sight, "has an agent that has stopped sending heartbeats; restart the agent");
-        } else if (sight.isUnusable()) {
-            object(
-                    sight,
-                    "cannot be used: " + sight.report().orElseThrow().problem().text());
-        } else if (!sight.isUp() || sight.view().isEmpty()) {
-            object(sight, "does not respond; start it, or remove it with CLUSTER FORGET on all other nodes and stop its agent");
+    private void checkReachable(ObservedNode observed) {
+        if (!observed.agentAlive()) {
+            addProblem(observed, "has an agent that has stopped sending heartbeats; restart the agent");
+        } else if (observed.isUnusable()) {
+            addProblem(
+                    observed,
+                    "cannot be used: " + observed.report().orElseThrow().problem().text());
+        } else if (!observed.isUp() || observed.reportedState().isEmpty()) {
+            addProblem(observed, "does not respond; start it, or remove it with CLUSTER FORGET on all other nodes and stop its agent");
         }
     }
 
     private void checkVersions() {
-        Map<String, List<String>> byVersion = sights.stream()
+        Map<String, List<String>> byVersion = observedNodes.stream()
                 .collect(Collectors.groupingBy(
                         s -> view(s).serverVersion(),
                         TreeMap::new,
                         Collectors.mapping(s -> s.node().agent(), Collectors.toList())));
         if (byVersion.size() > 1) {
-            objections.add("The nodes run different versions, " + byVersion + "; finish the upgrade first.");
+            problems.add("The nodes run different versions, " + byVersion + "; finish the upgrade first.");
         }
     }
 
-    private void checkNode(NodeSight sight, long digest) {
-        NodeView view = view(sight);
-        if (view.knownNodes() != sights.size()) {
-            object(
-                    sight,
-                    "knows " + view.knownNodes() + " cluster nodes, but " + sights.size() + " nodes have an agent; run exactly one agent for each node of this cluster, and none for other nodes");
+    private void checkNode(ObservedNode observed, long digest) {
+        ReportedNodeState view = view(observed);
+        if (view.knownNodes() != observedNodes.size()) {
+            addProblem(
+                    observed,
+                    "knows " + view.knownNodes() + " cluster nodes, but " + observedNodes.size() + " nodes have an agent; run exactly one agent for each node of this cluster, and none for other nodes");
         }
-        if (!view.looseEnds().lostPeers().isEmpty()) {
-            object(
-                    sight,
-                    "has no cluster bus link to " + view.looseEnds().lostPeers() + "; wait until `" + CHECK + "` reports no errors");
+        if (!view.anomalies().disconnectedPeers().isEmpty()) {
+            addProblem(
+                    observed,
+                    "has no cluster bus link to " + view.anomalies().disconnectedPeers() + "; wait until `" + CHECK + "` reports no errors");
         }
-        for (OpenSlotGroup open : view.looseEnds().openSlots()) {
-            object(
-                    sight,
+        for (OpenSlotGroup open : view.anomalies().openSlots()) {
+            addProblem(
+                    observed,
                     "has slot" + (open.slots().size() == 1 ? " " : "s ") + open.slots() + " in the " + open.direction() + " state; complete the migration, or run `redis-cli --cluster fix`");
         }
         if (view.viewDigest() != digest || !view.clusterOk()) {
-            object(
-                    sight,
+            addProblem(
+                    observed,
                     "reports cluster_state:fail or disagrees with the primaries about slot owners; wait until `" + CHECK + "` reports no errors");
         }
         if (view.role() == NodeRole.REPLICA) {
-            checkReplica(sight, view);
+            checkReplica(observed, view);
         }
     }
 
-    private void checkReplica(NodeSight sight, NodeView view) {
-        Optional<NodeSight> primary = view.primary()
-                .flatMap(id -> sights.stream().filter(s -> s.id().equals(id)).findFirst());
+    private void checkReplica(ObservedNode observed, ReportedNodeState view) {
+        Optional<ObservedNode> primary = view.primary()
+                .flatMap(id -> observedNodes.stream().filter(s -> s.id().equals(id)).findFirst());
         if (primary.filter(p -> p.isUpAs(NodeRole.PRIMARY)).isEmpty()) {
-            object(
-                    sight,
+            addProblem(
+                    observed,
                     "replicates from a node that is not a primary or has no agent; attach it to a primary with CLUSTER REPLICATE");
         } else if (!view.linkUp() || !view.synced()) {
-            object(sight, "is not in sync with its primary; wait until the sync completes");
+            addProblem(observed, "is not in sync with its primary; wait until the sync completes");
         }
     }
 
     private void checkSlots() {
         SlotSet missing = SlotSet.all().minus(claims.values().stream().reduce(SlotSet.empty(), SlotSet::union));
         if (!missing.isEmpty()) {
-            objections.add("Slots " + missing + " have no owner; assign them first with `redis-cli --cluster fix`.");
+            problems.add("Slots " + missing + " have no owner; assign them first with `redis-cli --cluster fix`.");
         }
     }
 
-    private void object(NodeSight sight, String text) {
-        objections.add("Node " + sight.name() + " " + text + ".");
+    private void addProblem(ObservedNode observed, String text) {
+        problems.add("Node " + observed.name() + " " + text + ".");
     }
 
-    private static NodeView view(NodeSight sight) {
-        return sight.view().orElseThrow();
+    private static ReportedNodeState view(ObservedNode observed) {
+        return observed.reportedState().orElseThrow();
     }
 }

@@ -1,9 +1,9 @@
 package io.slotkeeper.core.adopt;
 
-import io.slotkeeper.core.analysis.Evidence;
-import io.slotkeeper.core.analysis.NodeSight;
+import io.slotkeeper.core.analysis.ShardConditions;
+import io.slotkeeper.core.analysis.ObservedNode;
 import io.slotkeeper.core.analysis.ShardView;
-import io.slotkeeper.core.protocol.NodeView;
+import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.slotkeeper.core.protocol.ProcessState;
 import java.util.List;
 import java.util.Optional;
@@ -24,11 +24,11 @@ final class ReleaseCheck {
     private ReleaseCheck() {}
 
     /** Returns the problems, each with its remedy; empty if the cluster can be released. */
-    static List<String> objections(List<ShardView> shards) {
+    static List<String> problems(List<ShardView> shards) {
         List<String> silent = shards.stream()
                 .flatMap(ShardView::nodes)
                 .filter(node -> !node.agentAlive())
-                .map(NodeSight::name)
+                .map(ObservedNode::name)
                 .toList();
         if (!silent.isEmpty()) {
             return List.of(
@@ -43,7 +43,7 @@ final class ReleaseCheck {
      */
     static Optional<String> restartedPrimary(ShardView shard) {
         return shard.replicas().stream()
-                .filter(replica -> Evidence.mayOverwrite(shard, replica))
+                .filter(replica -> ShardConditions.mayOverwrite(shard, replica))
                 .map(replica -> shard.primary().name() + " has restarted and may lack data that " + replica.name() + " holds")
                 .findFirst();
     }
@@ -52,18 +52,18 @@ final class ReleaseCheck {
         return shard.replicas().stream().flatMap(replica -> risk(shard, replica).stream());
     }
 
-    private static Optional<String> risk(ShardView shard, NodeSight replica) {
+    private static Optional<String> risk(ShardView shard, ObservedNode replica) {
         String primary = shard.primary().name();
-        if (Evidence.claims(shard, replica) || Evidence.clingsToKeys(shard, replica)) {
+        if (ShardConditions.claims(shard, replica) || ShardConditions.wouldLoseKeysAsReplica(shard, replica)) {
             return Optional.of(replica.name() + " and " + primary + " both act as the primary, and Redis would discard the data of one of them; wait until the first becomes a replica, or follow the advice in `slotkeeper" + " status`");
         }
         if (!shard.shard().slots().isEmpty() && hasUnknownData(shard.primary())) {
             return Optional.of("the data on " + primary + " is unknown, and a full sync might overwrite newer data on " + replica.name() + "; wait until the primary responds, or follow the advice in `slotkeeper status`");
         }
-        if (!shard.shard().slots().isEmpty() && shard.primary().isGone() && runsWithoutTakingOver(replica)) {
+        if (!shard.shard().slots().isEmpty() && shard.primary().isDown() && runsButCannotBePromoted(replica)) {
             return Optional.of(primary + " is down and might come back with less data than " + replica.name() + ", which Redis cannot promote; follow the advice in `slotkeeper status` first");
         }
-        if (!Evidence.mayOverwrite(shard, replica)) {
+        if (!ShardConditions.mayOverwrite(shard, replica)) {
             return Optional.empty();
         }
         return Optional.of(primary + " has restarted and would overwrite " + replica.name() + ", which may hold newer data; " + (replica.isUp() ? "wait until Slotkeeper has compared their data, or follow the advice in `slotkeeper status`" : "start that replica, or remove it with `slotkeeper remove-replica " + replica.node().agent() + "`"));
@@ -73,21 +73,21 @@ final class ReleaseCheck {
      * Returns whether an unresponsive primary's data is unknown. It would be released as soon as it responds, whatever
      * it holds. A primary that is only slow still has its data.
      */
-    private static boolean hasUnknownData(NodeSight primary) {
-        if (primary.isUp() || primary.isGone()) {
+    private static boolean hasUnknownData(ObservedNode primary) {
+        if (primary.isUp() || primary.isDown()) {
             return false;
         }
         return primary.isUnusable()
                 || primary.isIn(ProcessState.LOADING)
-                || primary.view().map(NodeView::isUnproven).orElse(true);
+                || primary.reportedState().map(ReportedNodeState::isUnverified).orElse(true);
     }
 
     /**
      * Returns whether the replica may be running but Redis would not promote it. Redis never promotes a replica that
      * has had no replication link since its start.
      */
-    private static boolean runsWithoutTakingOver(NodeSight replica) {
-        return !replica.isGone()
-                && !(replica.isUp() && replica.view().filter(NodeView::synced).isPresent());
+    private static boolean runsButCannotBePromoted(ObservedNode replica) {
+        return !replica.isDown()
+                && !(replica.isUp() && replica.reportedState().filter(ReportedNodeState::synced).isPresent());
     }
 }

@@ -42,49 +42,49 @@ import java.util.function.Predicate;
  * </pre>
  */
 public enum AnalysisCode {
-    SHARD_LOST(ALERT, Evidence::allGone, Sentence::shardLost),
-    PRIMARY_KILLED(PROMOTE, view -> view.primary().isKilled(), Sentence::primaryKilled),
-    PRIMARY_CRASHED(PROMOTE, view -> view.primary().isGone() && !view.primary().isKilled(), Sentence::primaryCrashed),
-    PRIMARY_RESTARTED_EMPTY(FENCE_AND_PROMOTE, Evidence::restartedEmpty, Sentence::restartedEmpty),
-    PRIMARY_LOADING(FENCE_AND_PROMOTE, Evidence::loading, Sentence::primaryLoading),
-    PRIMARY_HUNG(FENCE_AND_PROMOTE, view -> view.primary().isIn(ProcessState.HUNG), Sentence::primaryHung),
-    PRIMARY_BUSY(ALERT, view -> view.primary().isIn(ProcessState.BUSY, ProcessState.SILENT), Sentence::primaryBusy),
-    PRIMARY_UNREACHABLE(WAIT_AND_PROMOTE, Evidence::primaryUnreachable, Sentence::primaryUnreachable),
-    PRIMARY_PARTITIONED(WAIT_AND_PROMOTE, Evidence::primaryPartitioned, Sentence::primaryPartitioned),
-    PRIMARY_REFUSES_WRITES(SWITCH_OVER, Evidence::refusesWrites, Sentence::refusesWrites),
-    AGENT_LOST(ALERT, Evidence::agentLost, Sentence::agentLost),
-    SPLIT_CLAIM(RECONCILE, Evidence::splitClaim, Sentence::splitClaim),
-    WRONG_PRIMARY(RECONCILE, Evidence::wrongPrimary, Sentence::wrongPrimary),
-    OPEN_SLOT(RECONCILE, view -> !view.orphans().isEmpty(), Sentence::openSlot),
-    FOREIGN_CHANGE(RECONCILE, view -> !view.foreignSlots().isEmpty(), Sentence::foreignChange),
-    NODE_UNUSABLE(ALERT, view -> view.anyNode(NodeSight::isUnusable), Sentence::nodeUnusable),
-    COPY_WITHHELD(ALERT, Evidence::copyWithheld, Sentence::copyWithheld),
+    SHARD_LOST(ALERT, ShardConditions::allDown, FindingMessages::shardLost),
+    PRIMARY_KILLED(PROMOTE, view -> view.primary().isKilled(), FindingMessages::primaryKilled),
+    PRIMARY_CRASHED(PROMOTE, view -> view.primary().isDown() && !view.primary().isKilled(), FindingMessages::primaryCrashed),
+    PRIMARY_RESTARTED_EMPTY(FENCE_AND_PROMOTE, ShardConditions::restartedEmpty, FindingMessages::restartedEmpty),
+    PRIMARY_LOADING(FENCE_AND_PROMOTE, ShardConditions::loading, FindingMessages::primaryLoading),
+    PRIMARY_HUNG(FENCE_AND_PROMOTE, view -> view.primary().isIn(ProcessState.HUNG), FindingMessages::primaryHung),
+    PRIMARY_BUSY(ALERT, view -> view.primary().isIn(ProcessState.BUSY, ProcessState.SILENT), FindingMessages::primaryBusy),
+    PRIMARY_UNREACHABLE(WAIT_AND_PROMOTE, ShardConditions::primaryUnreachable, FindingMessages::primaryUnreachable),
+    PRIMARY_PARTITIONED(WAIT_AND_PROMOTE, ShardConditions::primaryPartitioned, FindingMessages::primaryPartitioned),
+    PRIMARY_REFUSES_WRITES(SWITCH_OVER, ShardConditions::refusesWrites, FindingMessages::refusesWrites),
+    AGENT_LOST(ALERT, ShardConditions::agentLost, FindingMessages::agentLost),
+    SPLIT_CLAIM(RECONCILE, ShardConditions::splitClaim, FindingMessages::splitClaim),
+    WRONG_PRIMARY(RECONCILE, ShardConditions::wrongPrimary, FindingMessages::wrongPrimary),
+    OPEN_SLOT(RECONCILE, view -> !view.orphanedSlots().isEmpty(), FindingMessages::openSlot),
+    FOREIGN_CHANGE(RECONCILE, view -> !view.foreignSlots().isEmpty(), FindingMessages::foreignChange),
+    NODE_UNUSABLE(ALERT, view -> view.anyNode(ObservedNode::isUnusable), FindingMessages::nodeUnusable),
+    COPY_WITHHELD(ALERT, ShardConditions::fullSyncWithheld, FindingMessages::fullSyncWithheld),
     REPLICA_REFUSES_WRITES(
-            ALERT, view -> view.anyReplica(r -> r.obstacle().isPresent()), Sentence::replicaRefusesWrites),
-    REPLICA_DOWN(ALERT, Evidence::replicaDown, Sentence::replicaDown),
-    REPLICA_CUT_OFF(ALERT, Evidence::replicaCutOff, Sentence::replicaCutOff),
-    SHARD_WITHOUT_REPLICA(ALERT, Evidence::withoutReplica, Sentence::withoutReplica),
-    COPY_POSTPONED(ALERT, Evidence::copyPostponed, Sentence::copyPostponed);
+            ALERT, view -> view.anyReplica(r -> r.obstacle().isPresent()), FindingMessages::replicaRefusesWrites),
+    REPLICA_DOWN(ALERT, ShardConditions::replicaDown, FindingMessages::replicaDown),
+    REPLICA_CUT_OFF(ALERT, ShardConditions::replicaCutOff, FindingMessages::replicaCutOff),
+    SHARD_WITHOUT_REPLICA(ALERT, ShardConditions::withoutReplica, FindingMessages::withoutReplica),
+    COPY_POSTPONED(ALERT, ShardConditions::fullSyncPostponed, FindingMessages::fullSyncPostponed);
 
     private final Action action;
-    private final Predicate<ShardView> evidence;
-    private final Function<ShardView, String> sentence;
+    private final Predicate<ShardView> condition;
+    private final Function<ShardView, String> message;
 
-    AnalysisCode(Action action, Predicate<ShardView> evidence, Function<ShardView, String> sentence) {
+    AnalysisCode(Action action, Predicate<ShardView> condition, Function<ShardView, String> message) {
         this.action = action;
-        this.evidence = evidence;
-        this.sentence = sentence;
+        this.condition = condition;
+        this.message = message;
     }
 
     public Action action() {
         return action;
     }
 
-    boolean holds(ShardView view) {
-        return evidence.test(view);
+    boolean matches(ShardView view) {
+        return condition.test(view);
     }
 
     String describe(ShardView view) {
-        return sentence.apply(view);
+        return message.apply(view);
     }
 }

@@ -17,9 +17,9 @@ public final class ShardAnalyzer {
         }
         List<Finding> findings = new ArrayList<>();
         for (AnalysisCode code : TABLE) {
-            boolean matters = code != AnalysisCode.SHARD_WITHOUT_REPLICA
+            boolean applies = code != AnalysisCode.SHARD_WITHOUT_REPLICA
                     || !view.replicas().isEmpty();
-            if (matters && code.holds(view)) {
+            if (applies && code.matches(view)) {
                 findings.add(new Finding(code, code.describe(view)));
             }
         }
@@ -33,9 +33,9 @@ public final class ShardAnalyzer {
      */
     public static List<Finding> forStatus(ShardView view) {
         List<Finding> findings = new ArrayList<>(analyze(view));
-        boolean told = findings.stream().anyMatch(finding -> finding.code() == AnalysisCode.SHARD_WITHOUT_REPLICA);
-        if (!told && view.shard().state() == ShardState.ACTIVE && Evidence.awaitsFirstCopy(view)) {
-            findings.add(new Finding(AnalysisCode.SHARD_WITHOUT_REPLICA, Sentence.awaitsFirstCopy(view)));
+        boolean reported = findings.stream().anyMatch(finding -> finding.code() == AnalysisCode.SHARD_WITHOUT_REPLICA);
+        if (!reported && view.shard().state() == ShardState.ACTIVE && ShardConditions.awaitsFirstSync(view)) {
+            findings.add(new Finding(AnalysisCode.SHARD_WITHOUT_REPLICA, FindingMessages.awaitsFirstSync(view)));
         }
         return findings;
     }

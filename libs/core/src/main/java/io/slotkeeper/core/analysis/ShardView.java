@@ -4,7 +4,7 @@ import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.map.ShardState;
 import io.slotkeeper.core.protocol.NodeRole;
-import io.slotkeeper.core.protocol.NodeView;
+import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.slotkeeper.core.protocol.SyncGuard;
 import io.slotkeeper.core.slot.SlotSet;
 import java.util.List;
@@ -20,23 +20,23 @@ import java.util.stream.Stream;
  * @param primary the primary
  * @param replicas the replicas, sorted by node id
  * @param moving the slots that operations are migrating, between any shards
- * @param untaken the slots that this shard received from a lost shard, and that its primary may not have claimed yet
- * @param alone this is the only shard of the cluster
+ * @param unclaimedSlots the slots that this shard received from a lost shard, and that its primary may not have claimed yet
+ * @param isOnlyShard this is the only shard of the cluster
  */
 public record ShardView(
-        Shard shard, NodeSight primary, List<NodeSight> replicas, SlotSet moving, SlotSet untaken, boolean alone) {
+        Shard shard, ObservedNode primary, List<ObservedNode> replicas, SlotSet moving, SlotSet unclaimedSlots, boolean isOnlyShard) {
     public ShardView {
         replicas = List.copyOf(replicas);
     }
 
-    public Stream<NodeSight> nodes() {
+    public Stream<ObservedNode> nodes() {
         return Stream.concat(Stream.of(primary), replicas.stream());
     }
 
     /** Returns whether any replica matches. This is a plain loop because the analysis runs for every heartbeat. */
-    public boolean anyReplica(Predicate<NodeSight> what) {
-        for (NodeSight replica : replicas) {
-            if (what.test(replica)) {
+    public boolean anyReplica(Predicate<ObservedNode> predicate) {
+        for (ObservedNode replica : replicas) {
+            if (predicate.test(replica)) {
                 return true;
             }
         }
@@ -44,11 +44,11 @@ public record ShardView(
     }
 
     /** Returns whether the primary or any replica matches. */
-    public boolean anyNode(Predicate<NodeSight> what) {
-        return what.test(primary) || anyReplica(what);
+    public boolean anyNode(Predicate<ObservedNode> predicate) {
+        return predicate.test(primary) || anyReplica(predicate);
     }
 
-    public Optional<NodeSight> replica(NodeId id) {
+    public Optional<ObservedNode> replica(NodeId id) {
         return replicas.stream().filter(r -> r.id().equals(id)).findFirst();
     }
 
@@ -57,7 +57,7 @@ public record ShardView(
      * compared with the replicas yet. The node may have become a replica since.
      */
     public boolean isPrimaryUnverified() {
-        return primary.view()
+        return primary.reportedState()
                 .filter(view -> view.syncGuard() == SyncGuard.UNVERIFIED)
                 .isPresent();
     }
@@ -66,19 +66,19 @@ public record ShardView(
      * Returns the slots that a node of the shard has in the IMPORTING or MIGRATING state, although no operation is
      * migrating them.
      */
-    public SlotSet orphans() {
+    public SlotSet orphanedSlots() {
         return anyNode(ShardView::hasOpenSlots) ? open().minus(moving) : SlotSet.empty();
     }
 
-    private static boolean hasOpenSlots(NodeSight node) {
-        return node.view().isPresent()
-                && !node.view().get().looseEnds().openSlots().isEmpty();
+    private static boolean hasOpenSlots(ObservedNode node) {
+        return node.reportedState().isPresent()
+                && !node.reportedState().get().anomalies().openSlots().isEmpty();
     }
 
     private SlotSet open() {
-        return nodes().filter(NodeSight::isUp)
-                .flatMap(node -> node.view().stream())
-                .map(view -> view.looseEnds().open())
+        return nodes().filter(ObservedNode::isUp)
+                .flatMap(node -> node.reportedState().stream())
+                .map(view -> view.anomalies().open())
                 .reduce(SlotSet.empty(), SlotSet::union);
     }
 
@@ -90,10 +90,10 @@ public record ShardView(
         if (shard.state() != ShardState.ACTIVE || !primary.isUpAs(NodeRole.PRIMARY)) {
             return SlotSet.empty();
         }
-        SlotSet reported = primary.view().orElseThrow().slots();
+        SlotSet reported = primary.reportedState().orElseThrow().slots();
         return reported.equals(shard.slots())
                 ? SlotSet.empty()
-                : difference(reported).minus(moving).minus(untaken);
+                : difference(reported).minus(moving).minus(unclaimedSlots);
     }
 
     private SlotSet difference(SlotSet reported) {
@@ -109,12 +109,12 @@ public record ShardView(
      * Returns a replica's lag behind the primary's last reported offset, in bytes. Returns -1 if the lag is unknown, or
      * if the replication ids differ so that the offsets are not comparable.
      */
-    public long lagBytes(NodeSight replica) {
-        Optional<NodeView> mine = primary.view();
-        Optional<NodeView> theirs = replica.view();
-        boolean comparable = mine.isPresent()
-                && theirs.isPresent()
-                && mine.get().replicationId().equals(theirs.get().replicationId());
-        return comparable ? Math.max(0, mine.get().offset() - theirs.get().offset()) : -1;
+    public long lagBytes(ObservedNode replica) {
+        Optional<ReportedNodeState> primaryState = primary.reportedState();
+        Optional<ReportedNodeState> replicaState = replica.reportedState();
+        boolean comparable = primaryState.isPresent()
+                && replicaState.isPresent()
+                && primaryState.get().replicationId().equals(replicaState.get().replicationId());
+        return comparable ? Math.max(0, primaryState.get().offset() - replicaState.get().offset()) : -1;
     }
 }

@@ -8,11 +8,11 @@ public final class VersionSkew {
     private VersionSkew() {}
 
     /** Returns the other nodes of the shard whose server is too old to sync from this node. */
-    public static List<NodeSight> olderThan(ShardView view, NodeSight node) {
+    public static List<ObservedNode> olderThan(ShardView view, ObservedNode node) {
         return view.nodes().filter(other -> isTooNew(node, other)).toList();
     }
 
-    private static boolean isTooNew(NodeSight source, NodeSight replica) {
+    private static boolean isTooNew(ObservedNode source, ObservedNode replica) {
         return source.release()
                 .flatMap(newer -> replica.release().filter(newer::isTooNewFor))
                 .isPresent();
@@ -22,8 +22,8 @@ public final class VersionSkew {
      * Returns a warning for the case that this node is, or becomes, the primary. The text starts with a space, and is
      * empty if there is no risk.
      */
-    public static String warning(ShardView view, NodeSight primary) {
-        List<NodeSight> older = olderThan(view, primary);
+    public static String warning(ShardView view, ObservedNode primary) {
+        List<ObservedNode> older = olderThan(view, primary);
         if (older.isEmpty()) {
             return "";
         }

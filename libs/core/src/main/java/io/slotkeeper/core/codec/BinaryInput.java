@@ -35,7 +35,7 @@ public final class BinaryInput {
         }
     }
 
-    private ByteBuffer holding(int bytes) {
+    private ByteBuffer requireRemaining(int bytes) {
         if (buffer.remaining() < bytes) {
             throw new MalformedEncodingException("malformed encoding at byte " + buffer.position());
         }
@@ -43,7 +43,7 @@ public final class BinaryInput {
     }
 
     public int getByte() {
-        return holding(Byte.BYTES).get() & 0xff;
+        return requireRemaining(Byte.BYTES).get() & 0xff;
     }
 
     public boolean getBoolean() {
@@ -51,11 +51,11 @@ public final class BinaryInput {
     }
 
     public int getInt() {
-        return holding(Integer.BYTES).getInt();
+        return requireRemaining(Integer.BYTES).getInt();
     }
 
     public long getLong() {
-        return holding(Long.BYTES).getLong();
+        return requireRemaining(Long.BYTES).getLong();
     }
 
     public byte[] getBytes() {

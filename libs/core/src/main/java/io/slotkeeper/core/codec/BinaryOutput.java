@@ -19,19 +19,19 @@ public final class BinaryOutput {
     private int length;
 
     /** Grows the output by that many bytes, and returns the offset of the first new byte. */
-    private int extend(int more) {
-        int at = length;
-        length = Math.addExact(length, more);
+    private int extend(int extraBytes) {
+        int offset = length;
+        length = Math.addExact(length, extraBytes);
         if (length > bytes.length) {
             bytes = Arrays.copyOf(bytes, Math.max(length, 2 * bytes.length));
         }
-        return at;
+        return offset;
     }
 
     private BinaryOutput putNumber(long value, int size) {
-        int at = extend(size);
+        int offset = extend(size);
         for (int i = 0; i < size; i++) {
-            bytes[at + i] = (byte) (value >>> (Byte.SIZE * (size - 1 - i)));
+            bytes[offset + i] = (byte) (value >>> (Byte.SIZE * (size - 1 - i)));
         }
         return this;
     }
@@ -58,8 +58,8 @@ public final class BinaryOutput {
 
     public BinaryOutput putBytes(byte[] value) {
         putInt(value.length);
-        int at = extend(value.length);
-        System.arraycopy(value, 0, bytes, at, value.length);
+        int offset = extend(value.length);
+        System.arraycopy(value, 0, bytes, offset, value.length);
         return this;
     }
 

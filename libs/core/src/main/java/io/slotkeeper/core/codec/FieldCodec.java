@@ -32,13 +32,13 @@ import java.util.stream.Collectors;
  * List, Set                             the size, then each element
  * Map                                   the size, then each key and value, sorted by key
  * Optional                              a list of zero or one elements, unless it is annotated
- *                                       with {@link Addition} or {@link EarlyOptional}
+ *                                       with {@link AddedField} or {@link LegacyOptional}
  * </pre>
  *
  * <p>Stateless.
  */
 public final class FieldCodec {
-    private static final Map<Class<?>, Form> PLAIN = Map.ofEntries(
+    private static final Map<Class<?>, Codec> PLAIN = Map.ofEntries(
             plain(int.class, BinaryOutput::putInt, BinaryInput::getInt),
             plain(Integer.class, BinaryOutput::putInt, BinaryInput::getInt),
             plain(long.class, BinaryOutput::putLong, BinaryInput::getLong),
@@ -48,10 +48,10 @@ public final class FieldCodec {
             plain(String.class, BinaryOutput::putText, BinaryInput::getText),
             plain(SlotSet.class, BinaryOutput::putSlots, BinaryInput::getSlots));
 
-    private static final ClassValue<RecordForm> RECORDS = new ClassValue<>() {
+    private static final ClassValue<ComponentsCodec> RECORDS = new ClassValue<>() {
         @Override
-        protected RecordForm computeValue(Class<?> type) {
-            return RecordForm.of(type);
+        protected ComponentsCodec computeValue(Class<?> type) {
+            return ComponentsCodec.of(type);
         }
     };
 
@@ -72,13 +72,13 @@ public final class FieldCodec {
     }
 
     /** Writes and reads the values of one type. */
-    private interface Form {
+    private interface Codec {
         void write(BinaryOutput out, Object value);
 
         Object read(BinaryInput in);
     }
 
-    private record PlainForm<T>(BiConsumer<BinaryOutput, T> writer, Function<BinaryInput, T> reader) implements Form {
+    private record SimpleCodec<T>(BiConsumer<BinaryOutput, T> writer, Function<BinaryInput, T> reader) implements Codec {
         @Override
         @SuppressWarnings("unchecked") // safe: the codec was looked up by the declared type of the component
         public void write(BinaryOutput out, Object value) {
@@ -91,8 +91,8 @@ public final class FieldCodec {
         }
     }
 
-    private record RecordForm(Constructor<?> constructor, List<Method> accessors, List<Form> forms) implements Form {
-        static RecordForm of(Class<?> type) {
+    private record ComponentsCodec(Constructor<?> constructor, List<Method> accessors, List<Codec> codecs) implements Codec {
+        static ComponentsCodec of(Class<?> type) {
             RecordComponent[] components = type.getRecordComponents();
             try {
                 Constructor<?> constructor = type.getDeclaredConstructor(
@@ -102,10 +102,10 @@ public final class FieldCodec {
                         .map(RecordComponent::getAccessor)
                         .toList();
                 accessors.forEach(accessor -> accessor.setAccessible(true));
-                return new RecordForm(
+                return new ComponentsCodec(
                         constructor,
                         accessors,
-                        Arrays.stream(components).map(FieldCodec::form).toList());
+                        Arrays.stream(components).map(FieldCodec::codecFor).toList());
             } catch (NoSuchMethodException e) {
                 throw new IllegalStateException(type + " has no canonical constructor", e);
             }
@@ -113,16 +113,16 @@ public final class FieldCodec {
 
         @Override
         public void write(BinaryOutput out, Object value) {
-            for (int i = 0; i < forms.size(); i++) {
-                forms.get(i).write(out, call(accessors.get(i), value));
+            for (int i = 0; i < codecs.size(); i++) {
+                codecs.get(i).write(out, call(accessors.get(i), value));
             }
         }
 
         @Override
         public Object read(BinaryInput in) {
-            Object[] values = new Object[forms.size()];
+            Object[] values = new Object[codecs.size()];
             for (int i = 0; i < values.length; i++) {
-                values[i] = forms.get(i).read(in);
+                values[i] = codecs.get(i).read(in);
             }
             try {
                 return constructor.newInstance(values);
@@ -142,37 +142,37 @@ public final class FieldCodec {
         }
     }
 
-    private static <T> Map.Entry<Class<?>, Form> plain(
+    private static <T> Map.Entry<Class<?>, Codec> plain(
             Class<T> type, BiConsumer<BinaryOutput, T> writer, Function<BinaryInput, T> reader) {
-        return Map.entry(type, new PlainForm<>(writer, reader));
+        return Map.entry(type, new SimpleCodec<>(writer, reader));
     }
 
-    private static Form form(RecordComponent component) {
-        if (component.isAnnotationPresent(EarlyOptional.class)) {
-            return earlyOptional(element(component));
+    private static Codec codecFor(RecordComponent component) {
+        if (component.isAnnotationPresent(LegacyOptional.class)) {
+            return legacyOptional(element(component));
         }
-        if (component.isAnnotationPresent(Addition.class)) {
-            Form element = form(element(component));
-            return new PlainForm<Optional<?>>(
+        if (component.isAnnotationPresent(AddedField.class)) {
+            Codec element = codecFor(element(component));
+            return new SimpleCodec<Optional<?>>(
                     (out, value) -> value.ifPresent(present -> element.write(out, present)),
                     in -> in.hasMore() ? Optional.of(element.read(in)) : Optional.empty());
         }
-        return form(component.getGenericType());
+        return codecFor(component.getGenericType());
     }
 
     private static Type element(RecordComponent component) {
         return ((ParameterizedType) component.getGenericType()).getActualTypeArguments()[0];
     }
 
-    private static Form earlyOptional(Type type) {
+    private static Codec legacyOptional(Type type) {
         if (type == NodeId.class) {
-            return new PlainForm<Optional<NodeId>>(
+            return new SimpleCodec<Optional<NodeId>>(
                     (out, id) -> out.putText(id.map(NodeId::hex).orElse("")), in -> Optional.of(in.getText())
                             .filter(hex -> !hex.isEmpty())
                             .map(NodeId::new));
         }
-        Form element = form(type);
-        return new PlainForm<Optional<?>>(
+        Codec element = codecFor(type);
+        return new SimpleCodec<Optional<?>>(
                 (out, value) -> {
                     out.putBoolean(value.isPresent());
                     value.ifPresent(present -> element.write(out, present));
@@ -180,18 +180,18 @@ public final class FieldCodec {
                 in -> in.getBoolean() ? Optional.of(element.read(in)) : Optional.empty());
     }
 
-    private static Form form(Type type) {
+    private static Codec codecFor(Type type) {
         if (type instanceof ParameterizedType generic) {
             Class<?> raw = (Class<?>) generic.getRawType();
-            Form first = form(generic.getActualTypeArguments()[0]);
+            Codec first = codecFor(generic.getActualTypeArguments()[0]);
             if (Map.class.isAssignableFrom(raw)) {
-                return map(first, form(generic.getActualTypeArguments()[1]));
+                return map(first, codecFor(generic.getActualTypeArguments()[1]));
             }
             return raw == Optional.class
-                    ? new PlainForm<Optional<?>>(
+                    ? new SimpleCodec<Optional<?>>(
                             (out, value) -> out.putList(value.stream().toList(), first::write),
                             in -> in.getList(first::read).stream().findFirst())
-                    : new PlainForm<Collection<?>>(
+                    : new SimpleCodec<Collection<?>>(
                             (out, values) -> out.putList(values, first::write),
                             in -> List.class.isAssignableFrom(raw)
                                     ? in.getList(first::read)
@@ -199,13 +199,13 @@ public final class FieldCodec {
         }
         Class<?> plain = (Class<?>) type;
         if (plain.isEnum()) {
-            return constants(plain);
+            return enumCodec(plain);
         }
         return plain.isRecord() ? RECORDS.get(plain) : PLAIN.get(plain);
     }
 
-    private static Form map(Form key, Form value) {
-        return new PlainForm<Map<?, ?>>(
+    private static Codec map(Codec key, Codec value) {
+        return new SimpleCodec<Map<?, ?>>(
                 (out, map) -> out.putList(map.entrySet(), (o, entry) -> {
                     key.write(o, entry.getKey());
                     value.write(o, entry.getValue());
@@ -217,11 +217,11 @@ public final class FieldCodec {
                 });
     }
 
-    private static Form constants(Class<?> type) {
+    private static Codec enumCodec(Class<?> type) {
         Map<String, Enum<?>> byName = Arrays.stream(type.getEnumConstants())
                 .<Enum<?>>map(Enum.class::cast)
                 .collect(Collectors.toMap(Enum::name, constant -> constant));
-        return new PlainForm<Enum<?>>((out, value) -> out.putText(value.name()), in -> {
+        return new SimpleCodec<Enum<?>>((out, value) -> out.putText(value.name()), in -> {
             String name = in.getText();
             if (!byName.containsKey(name)) {
                 throw new MalformedEncodingException("unknown " + type.getSimpleName() + " constant " + name);

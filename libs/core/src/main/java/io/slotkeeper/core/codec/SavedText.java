@@ -10,7 +10,7 @@ import java.nio.charset.StandardCharsets;
  * encoding. The byte-order mark is removed.
  */
 public final class SavedText {
-    private static final char MARK = '\uFEFF';
+    private static final char BYTE_ORDER_MARK = '\uFEFF';
 
     private SavedText() {}
 
@@ -27,7 +27,7 @@ public final class SavedText {
             if (text.indexOf('\0') >= 0) {
                 throw new MalformedEncodingException("it contains NUL bytes and may be UTF-16; save it as UTF-8 text");
             }
-            return !text.isEmpty() && text.charAt(0) == MARK ? text.substring(1) : text;
+            return !text.isEmpty() && text.charAt(0) == BYTE_ORDER_MARK ? text.substring(1) : text;
         } catch (CharacterCodingException e) {
             throw new MalformedEncodingException("it is not valid " + charset + " text; save it as UTF-8 text", e);
         }

@@ -1,11 +1,11 @@
 package io.slotkeeper.core.context;
 
-import io.slotkeeper.core.analysis.NodeSight;
+import io.slotkeeper.core.analysis.ObservedNode;
 import io.slotkeeper.core.analysis.ShardView;
 import io.slotkeeper.core.detect.Moment;
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.protocol.NodeRole;
-import io.slotkeeper.core.protocol.NodeView;
+import io.slotkeeper.core.protocol.ReportedNodeState;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -20,7 +20,7 @@ final class BrokenLinks {
     /** A crashed primary is usually restarted within this time, and then has all writes that the replica missed. */
     private static final long PRIMARY_MAY_RETURN_MILLIS = 5000;
 
-    private final Map<NodeId, Break> breaks = new HashMap<>();
+    private final Map<NodeId, Outage> outages = new HashMap<>();
 
     /**
      * A replication link that is down.
@@ -28,19 +28,19 @@ final class BrokenLinks {
      * @param sinceNanos when the link was first seen down
      * @param untilNanos when the primary was last seen up while the link was down
      */
-    private record Break(long sinceNanos, long untilNanos) {}
+    private record Outage(long sinceNanos, long untilNanos) {}
 
     /** Updates the entries of a shard's replicas. */
-    void note(ShardView view, Moment now) {
-        Optional<NodeView> primary =
-                view.primary().isUpAs(NodeRole.PRIMARY) ? view.primary().view() : Optional.empty();
+    void update(ShardView view, Moment now) {
+        Optional<ReportedNodeState> primary =
+                view.primary().isUpAs(NodeRole.PRIMARY) ? view.primary().reportedState() : Optional.empty();
         // A primary that blocks full syncs is about to be allowed to serve them, so its links do not count as broken.
-        boolean feeds = primary.filter(state -> !state.syncHeld()).isPresent();
-        for (NodeSight replica : view.replicas()) {
+        boolean servesFullSyncs = primary.filter(state -> !state.fullSyncBlocked()).isPresent();
+        for (ObservedNode replica : view.replicas()) {
             if (replica.follows(view.primary().id()) || !replica.isUpAs(NodeRole.REPLICA)) {
-                breaks.remove(replica.id());
-            } else if (feeds) {
-                breaks.compute(replica.id(), (id, known) -> noted(replica, known, now));
+                outages.remove(replica.id());
+            } else if (servesFullSyncs) {
+                outages.compute(replica.id(), (id, known) -> updatedOutage(replica, known, now));
             }
         }
     }
@@ -49,23 +49,23 @@ final class BrokenLinks {
      * Returns the replica's updated entry, or null for a new replica. The first full sync is not an outage, because the
      * replica has never been connected.
      */
-    private static Break noted(NodeSight replica, Break known, Moment now) {
-        boolean hadData = replica.view().filter(NodeView::synced).isPresent()
-                || replica.data().filter(data -> !data.linkTrouble().isEmpty()).isPresent();
+    private static Outage updatedOutage(ObservedNode replica, Outage known, Moment now) {
+        boolean hadData = replica.reportedState().filter(ReportedNodeState::synced).isPresent()
+                || replica.data().filter(data -> !data.linkDownReason().isEmpty()).isPresent();
         return known == null && !hadData
                 ? null
-                : new Break(known == null ? now.nanos() : known.sinceNanos, now.nanos());
+                : new Outage(known == null ? now.nanos() : known.sinceNanos, now.nanos());
     }
 
     /** Returns how long the replica has been disconnected while its primary was up, in milliseconds. */
-    long millis(NodeId replica) {
-        Break known = breaks.get(replica);
+    long outageMillis(NodeId replica) {
+        Outage known = outages.get(replica);
         return known == null ? 0 : (known.untilNanos - known.sinceNanos) / 1_000_000;
     }
 
     /** Returns whether a failed primary may still come back with the writes that the replica missed. */
     boolean isWorthWaiting(NodeId replica, Moment now) {
-        Break known = breaks.get(replica);
+        Outage known = outages.get(replica);
         return known != null && now.millisSince(known.untilNanos) < PRIMARY_MAY_RETURN_MILLIS;
     }
 }

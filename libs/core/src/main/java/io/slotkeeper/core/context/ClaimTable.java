@@ -1,13 +1,13 @@
 package io.slotkeeper.core.context;
 
-import io.slotkeeper.core.analysis.NodeSight;
+import io.slotkeeper.core.analysis.ObservedNode;
 import io.slotkeeper.core.analysis.ShardView;
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.map.ShardState;
-import io.slotkeeper.core.operation.MoveWindow;
+import io.slotkeeper.core.operation.SlotBatch;
 import io.slotkeeper.core.protocol.NodeRole;
-import io.slotkeeper.core.protocol.NodeView;
+import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.slotkeeper.core.slot.SlotSet;
 import java.util.HashMap;
 import java.util.List;
@@ -72,29 +72,29 @@ public final class ClaimTable {
     private final Map<String, Long> servingEpochs = new HashMap<>();
 
     /** The claims of non-serving nodes, by shard ID. A healthy shard has no entry. */
-    private final Map<String, List<SlotClaim>> idleClaims = new HashMap<>();
+    private final Map<String, List<SlotClaim>> nonServingClaims = new HashMap<>();
 
-    private final Set<String> contested = new TreeSet<>();
+    private final Set<String> contestedShards = new TreeSet<>();
 
     ClaimTable(ClusterModel model) {
         this.model = model;
     }
 
     /** Returns the config epoch in the node's last report, or 0 if there is no report. */
-    public static long epochOf(NodeSight node) {
-        return node.view().map(NodeView::configEpoch).orElse(0L);
+    public static long epochOf(ObservedNode node) {
+        return node.reportedState().map(ReportedNodeState::configEpoch).orElse(0L);
     }
 
     /** Replaces the indexed claims of a shard. */
     public void update(ShardView view) {
         String shard = view.shard().id();
-        forgotten.note(view, model.state().map().nodeCount(), model.now());
-        List<SlotClaim> idle = idleClaimsOf(view);
-        if (idle.isEmpty()) {
-            idleClaims.remove(shard);
+        forgotten.update(view, model.state().map().nodeCount(), model.now());
+        List<SlotClaim> nonServing = nonServingClaimsOf(view);
+        if (nonServing.isEmpty()) {
+            nonServingClaims.remove(shard);
         } else {
-            idleClaims.put(shard, idle);
-            idle.forEach(claim -> model.configEpochs().onClaim(claim.configEpoch(), model.now()));
+            nonServingClaims.put(shard, nonServing);
+            nonServing.forEach(claim -> model.configEpochs().onClaim(claim.configEpoch(), model.now()));
         }
         if (view.primary().isUpAs(NodeRole.PRIMARY)) {
             servingEpochs.put(shard, epochOf(view.primary()));
@@ -103,14 +103,14 @@ public final class ClaimTable {
             servingEpochs.remove(shard);
         }
         updateLingering(view);
-        if (epochToPass(view, idle).isPresent()) {
-            contested.add(shard);
+        if (epochToExceed(view, nonServing).isPresent()) {
+            contestedShards.add(shard);
         } else {
-            contested.remove(shard);
+            contestedShards.remove(shard);
         }
     }
 
-    private static List<SlotClaim> idleClaimsOf(ShardView view) {
+    private static List<SlotClaim> nonServingClaimsOf(ShardView view) {
         if (view.primary().isUp()
                 && !view.anyReplica(replica -> SlotClaim.of(view, replica).isPresent())) {
             return List.of();
@@ -125,8 +125,8 @@ public final class ClaimTable {
         if (!lingering.isEmpty()) {
             lingering.values().removeIf(claim -> model.now().millisSince(claim.lastSeenNanos) > LINGER_MILLIS);
         }
-        boolean hasWitnesses = !view.alone() || view.replicas().size() > 1;
-        for (NodeSight node : view.replicas()) {
+        boolean hasWitnesses = !view.isOnlyShard() || view.replicas().size() > 1;
+        for (ObservedNode node : view.replicas()) {
             if (hasWitnesses && node.isUpAs(NodeRole.PRIMARY)) {
                 if (SlotClaim.of(view, node).isPresent()) {
                     lingering.put(
@@ -149,35 +149,35 @@ public final class ClaimTable {
     }
 
     /** Returns the shards whose primary needed a higher config epoch at their last update. Almost always empty. */
-    public Set<String> contested() {
-        return contested;
+    public Set<String> contestedShards() {
+        return contestedShards;
     }
 
     /**
      * Returns the config epoch that the shard's primary must exceed. Empty if there is none, or if the primary is not
      * up.
      */
-    public OptionalLong epochToPass(ShardView view) {
-        return epochToPass(view, idleClaimsOf(view));
+    public OptionalLong epochToExceed(ShardView view) {
+        return epochToExceed(view, nonServingClaimsOf(view));
     }
 
-    private OptionalLong epochToPass(ShardView view, List<SlotClaim> idle) {
+    private OptionalLong epochToExceed(ShardView view, List<SlotClaim> nonServing) {
         if (!view.primary().isUpAs(NodeRole.PRIMARY)) {
             return OptionalLong.empty();
         }
         long own = epochOf(view.primary());
-        OptionalLong epoch = ofFormerPrimaries(view, idle);
-        if (epoch.isEmpty() && !idleClaims.isEmpty()) {
+        OptionalLong epoch = ofFormerPrimaries(view, nonServing);
+        if (epoch.isEmpty() && !nonServingClaims.isEmpty()) {
             epoch = ofOtherShards(view.shard().id(), own);
         }
-        return epoch.isPresent() ? epoch : forgotten.epochToPass(view.primary().id(), own);
+        return epoch.isPresent() ? epoch : forgotten.epochToExceed(view.primary().id(), own);
     }
 
-    private OptionalLong ofFormerPrimaries(ShardView view, List<SlotClaim> idle) {
-        if ((idle.isEmpty() && lingering.isEmpty()) || !isServed(view)) {
+    private OptionalLong ofFormerPrimaries(ShardView view, List<SlotClaim> nonServing) {
+        if ((nonServing.isEmpty() && lingering.isEmpty()) || !isServed(view)) {
             return OptionalLong.empty();
         }
-        OptionalLong claimed = idle.stream()
+        OptionalLong claimed = nonServing.stream()
                 .filter(SlotClaim::canWin)
                 .mapToLong(SlotClaim::configEpoch)
                 .max();
@@ -190,12 +190,12 @@ public final class ClaimTable {
     }
 
     private OptionalLong ofOtherShards(String shard, long own) {
-        return isIdleEpochElsewhere(shard, own)
+        return isNonServingEpochElsewhere(shard, own)
                 ? OptionalLong.of(own)
                 : migrations()
-                        .map(MoveWindow::move)
+                        .map(SlotBatch::move)
                         .filter(move -> move.to().equals(shard))
-                        .flatMap(move -> idleClaims.getOrDefault(move.from(), List.of()).stream())
+                        .flatMap(move -> nonServingClaims.getOrDefault(move.from(), List.of()).stream())
                         .mapToLong(SlotClaim::configEpoch)
                         .filter(epoch -> epoch >= own)
                         .max();
@@ -219,13 +219,13 @@ public final class ClaimTable {
      * Returns whether the shard's primary could lose its slots if it met the given node. This is assumed for a replica
      * whose agent is lost and has never reported the node's state.
      */
-    public boolean isDangerous(ShardView view, NodeId node) {
+    public boolean couldTakeSlots(ShardView view, NodeId node) {
         return view.anyReplica(replica -> replica.id().equals(node) && mayWin(view, replica))
                 || canWinByLingering(view, node);
     }
 
-    private static boolean mayWin(ShardView view, NodeSight replica) {
-        return replica.view().isEmpty()
+    private static boolean mayWin(ShardView view, ObservedNode replica) {
+        return replica.reportedState().isEmpty()
                 ? replica.agentLost()
                 : SlotClaim.of(view, replica)
                         .filter(claim -> claim.canWin() || claim.status() == SlotClaim.Status.STALE_RUNNING)
@@ -233,7 +233,7 @@ public final class ClaimTable {
     }
 
     /** Returns whether the node claims slots with the same config epoch as another node of any shard. */
-    public boolean sharesEpoch(ShardView view, NodeSight node) {
+    public boolean sharesEpoch(ShardView view, ObservedNode node) {
         if (SlotClaim.of(view, node).isEmpty()) {
             return false;
         }
@@ -242,13 +242,13 @@ public final class ClaimTable {
         return view.anyNode(other -> !other.id().equals(node.id())
                         && epochOf(other) == epoch
                         && SlotClaim.of(view, other).isPresent())
-                || isIdleEpochElsewhere(shard, epoch)
+                || isNonServingEpochElsewhere(shard, epoch)
                 || servingEpochs.entrySet().stream()
                         .anyMatch(other -> !other.getKey().equals(shard) && other.getValue() == epoch);
     }
 
-    private boolean isIdleEpochElsewhere(String shard, long epoch) {
-        return idleClaims.entrySet().stream()
+    private boolean isNonServingEpochElsewhere(String shard, long epoch) {
+        return nonServingClaims.entrySet().stream()
                 .filter(other -> !other.getKey().equals(shard))
                 .flatMap(other -> other.getValue().stream())
                 .anyMatch(claim -> claim.configEpoch() == epoch);
@@ -257,11 +257,11 @@ public final class ClaimTable {
     /** Returns the migration state of a node of the shard that claims the given slots. */
     public MigrationState migrationState(Shard shard, SlotSet claimed) {
         MigrationState state = MigrationState.NONE;
-        for (MoveWindow batch : migrations().toList()) {
+        for (SlotBatch batch : migrations().toList()) {
             if (batch.move().from().equals(shard.id())) {
                 boolean given =
                         !batch.isOpen() && claimed.intersects(batch.move().slots());
-                if (batch.state() == MoveWindow.State.SWITCHED ? given : model.isHandingOver(shard.id())) {
+                if (batch.state() == SlotBatch.State.SWITCHED ? given : model.isInCutover(shard.id())) {
                     return MigrationState.SWITCHING;
                 }
                 state = given ? MigrationState.HANDED_OVER : state;
@@ -270,8 +270,8 @@ public final class ClaimTable {
         return state;
     }
 
-    private Stream<MoveWindow> migrations() {
-        return model.state().operations().windows();
+    private Stream<SlotBatch> migrations() {
+        return model.state().operations().batches();
     }
 
     /**
@@ -281,15 +281,15 @@ public final class ClaimTable {
      *
      * @param owners selects the primaries whose slots count
      */
-    public SlotSet foreignSlots(Shard shard, SlotSet claimed, Predicate<NodeSight> owners) {
+    public SlotSet foreignSlots(Shard shard, SlotSet claimed, Predicate<ObservedNode> owners) {
         if (shard.slots().containsAll(claimed)) {
             return SlotSet.empty();
         }
         SlotSet owned = SlotSet.empty();
         for (Shard other : model.state().map().shards()) {
-            NodeSight owner = model.sight(other.primary());
-            if (owner.view().isPresent() && owners.test(owner)) {
-                owned = owned.union(owner.view().get().slots().intersect(other.slots()));
+            ObservedNode owner = model.observed(other.primary());
+            if (owner.reportedState().isPresent() && owners.test(owner)) {
+                owned = owned.union(owner.reportedState().get().slots().intersect(other.slots()));
             }
         }
         return owned.intersect(claimed).minus(shard.slots());

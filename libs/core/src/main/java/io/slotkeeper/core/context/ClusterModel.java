@@ -1,7 +1,7 @@
 package io.slotkeeper.core.context;
 
-import io.slotkeeper.core.analysis.Continuity;
-import io.slotkeeper.core.analysis.NodeSight;
+import io.slotkeeper.core.analysis.ProcessContinuity;
+import io.slotkeeper.core.analysis.ObservedNode;
 import io.slotkeeper.core.analysis.ShardView;
 import io.slotkeeper.core.decide.Exclusion;
 import io.slotkeeper.core.detect.AgentSession;
@@ -14,13 +14,13 @@ import io.slotkeeper.core.options.ControlOptions;
 import io.slotkeeper.core.protocol.AgentReport;
 import io.slotkeeper.core.protocol.DataReport;
 import io.slotkeeper.core.protocol.LeaseTiming;
-import io.slotkeeper.core.protocol.NodeView;
+import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.slotkeeper.core.protocol.Presence;
 import io.slotkeeper.core.protocol.ProcessState;
-import io.slotkeeper.core.protocol.Rank;
-import io.slotkeeper.core.record.Charge;
+import io.slotkeeper.core.protocol.FencingToken;
+import io.slotkeeper.core.record.ManagementMode;
 import io.slotkeeper.core.record.ClusterState;
-import io.slotkeeper.core.record.Custody;
+import io.slotkeeper.core.record.ManagementState;
 import io.slotkeeper.core.slot.SlotSet;
 import java.util.HashMap;
 import java.util.Map;
@@ -37,17 +37,17 @@ public abstract sealed class ClusterModel permits LoopContext {
      * The time within which an agent sends a data report for a new node process. An agent that has sent none by then
      * cannot read the node's data.
      */
-    public static final long DATA_IS_TOLD_WITHIN_MILLIS = 3000;
+    public static final long DATA_REPORT_TIMEOUT_MILLIS = 3000;
 
     private final ControlOptions options;
     private final FailureDetector detector;
-    private final AgentNews news;
-    private final Patience patience;
+    private final AgentHeartbeats heartbeats;
+    private final SilenceTolerance silenceTolerance;
     private final ClaimTable claims = new ClaimTable(this);
     private final ConfigEpochs configEpochs = new ConfigEpochs(claims);
-    private final ForgetBlacklist bans = new ForgetBlacklist();
-    private final BrokenLinks links = new BrokenLinks();
-    private final Sightings sightings = new Sightings();
+    private final ForgetBlacklist forgetBlacklist = new ForgetBlacklist();
+    private final BrokenLinks brokenLinks = new BrokenLinks();
+    private final ProbeResults probeResults = new ProbeResults();
     private final UnreportedRestarts restarts = new UnreportedRestarts();
     /**
      * Caches the view of each shard, so that all components see the same view. Cleared at the start of each step and
@@ -55,9 +55,9 @@ public abstract sealed class ClusterModel permits LoopContext {
      */
     private final Map<String, ShardView> views = new HashMap<>();
     /** The nodes that belong to other clusters, by agent name. */
-    private final Map<String, NodeId> foreigners = new HashMap<>();
-    /** The reasons that {@link #standstill} returns, by shard ID. */
-    private final Map<String, String> standstills = new HashMap<>();
+    private final Map<String, NodeId> foreignNodes = new HashMap<>();
+    /** The reasons that {@link #failoverBlocker} returns, by shard ID. */
+    private final Map<String, String> failoverBlockers = new HashMap<>();
 
     private final boolean leader;
     private final long leaderSinceNanos;
@@ -69,8 +69,8 @@ public abstract sealed class ClusterModel permits LoopContext {
     ClusterModel(ControlOptions options) {
         this.options = options;
         this.detector = new FailureDetector(options.detection());
-        this.news = new AgentNews(detector);
-        this.patience = new Patience(options.leases().leaseMillis());
+        this.heartbeats = new AgentHeartbeats(detector);
+        this.silenceTolerance = new SilenceTolerance(options.leases().leaseMillis());
         this.leader = false;
         this.leaderSinceNanos = 0;
         this.now = new Moment(0, 0);
@@ -79,16 +79,16 @@ public abstract sealed class ClusterModel permits LoopContext {
     /**
      * Creates the model for a new role. The replicated state, the agents' heartbeats and the current time carry over.
      */
-    ClusterModel(ClusterModel former, boolean leader, long term) {
-        this.options = former.options;
-        this.detector = former.detector;
-        this.news = former.news;
-        this.patience = former.patience;
+    ClusterModel(ClusterModel previous, boolean leader, long term) {
+        this.options = previous.options;
+        this.detector = previous.detector;
+        this.heartbeats = previous.heartbeats;
+        this.silenceTolerance = previous.silenceTolerance;
         this.leader = leader;
-        this.leaderSinceNanos = former.now.nanos();
+        this.leaderSinceNanos = previous.now.nanos();
         this.term = term;
-        this.now = former.now;
-        replaceState(former.state);
+        this.now = previous.now;
+        replaceState(previous.state);
     }
 
     public ControlOptions options() {
@@ -100,8 +100,8 @@ public abstract sealed class ClusterModel permits LoopContext {
     }
 
     /** Returns the latest heartbeats, which hold the sections that agents send in addition to the node report. */
-    public AgentNews news() {
-        return news;
+    public AgentHeartbeats heartbeats() {
+        return heartbeats;
     }
 
     public ClaimTable claims() {
@@ -111,14 +111,14 @@ public abstract sealed class ClusterModel permits LoopContext {
     /**
      * Returns whether writes to the shard are paused for the cutover of a slot migration, or are about to be paused.
      */
-    public abstract boolean isHandingOver(String shard);
+    public abstract boolean isInCutover(String shard);
 
     public ConfigEpochs configEpochs() {
         return configEpochs;
     }
 
-    ForgetBlacklist bans() {
-        return bans;
+    ForgetBlacklist forgetBlacklist() {
+        return forgetBlacklist;
     }
 
     /** Finds the primaries that other primaries have forgotten; see {@link ForgottenOwners}. */
@@ -130,8 +130,8 @@ public abstract sealed class ClusterModel permits LoopContext {
      * Returns whether the other nodes keep forgetting the node after a {@code CLUSTER FORGET}; see
      * {@link ForgetBlacklist}.
      */
-    public boolean isBanned(Node node) {
-        return bans.isBanned(node.id(), now) || claims.isForgotten(node.id());
+    public boolean isBlacklisted(Node node) {
+        return forgetBlacklist.isBlacklisted(node.id(), now) || claims.isForgotten(node.id());
     }
 
     /** Returns the latest replicated state that this coordinator has applied. */
@@ -149,7 +149,7 @@ public abstract sealed class ClusterModel permits LoopContext {
     }
 
     /** Returns how long this coordinator has been in its current role, leader or follower, in milliseconds. */
-    public long ledMillis() {
+    public long millisInRole() {
         return now.millisSince(leaderSinceNanos);
     }
 
@@ -158,37 +158,37 @@ public abstract sealed class ClusterModel permits LoopContext {
     }
 
     /** Returns the fencing token of the current term, which agents use to reject commands from stale leaders. */
-    public long rank() {
-        return Rank.of(state.era(), term);
+    public long fencingToken() {
+        return FencingToken.of(state.generation(), term);
     }
 
     /**
      * Returns whether agents reject this coordinator's commands because they have accepted a later leader or another
      * coordinator group. A follower may not know the newest term yet, so it compares only the coordinator generation.
      */
-    public boolean isOutranked() {
-        long known = leader ? rank() : Rank.of(state.era() + 1, 0) - 1;
-        return news.obeyed() > known;
+    public boolean isSuperseded() {
+        long known = leader ? fencingToken() : FencingToken.of(state.generation() + 1, 0) - 1;
+        return heartbeats.highestFencingToken() > known;
     }
 
     /** Returns a coordinator generation whose fencing tokens are higher than any that agents have seen. */
-    long nextEra() {
-        return Math.max(now.epochMillis() / 1000, Rank.era(news.obeyed()) + 1);
+    long nextGeneration() {
+        return Math.max(now.epochMillis() / 1000, FencingToken.generation(heartbeats.highestFencingToken()) + 1);
     }
 
     /** Records the term that the leader has announced in the Raft log. */
-    public void heardOfTerm(long leaders) {
-        term = leaders;
+    public void onLeaderTerm(long leaderTerm) {
+        term = leaderTerm;
     }
 
     /** Starts a new step of the control loop. */
-    public void begin(Moment moment) {
+    public void beginStep(Moment moment) {
         now = moment;
         views.clear();
     }
 
     public void replaceState(ClusterState next) {
-        detector.waitLonger(agent -> patience.times(agent, next));
+        detector.setSilenceFactors(agent -> silenceTolerance.factor(agent, next));
         state = next;
         moving = OpenSlots.underMigration(next);
         views.clear();
@@ -196,60 +196,60 @@ public abstract sealed class ClusterModel permits LoopContext {
 
     public void forgetAgent(String agent) {
         views.clear();
-        news.forget(agent);
+        heartbeats.forget(agent);
         detector.forget(agent);
     }
 
     /** Records the result of this coordinator's own probe of a node's address. */
-    public void probed(NodeId node, Presence found, String runId) {
-        sightings.probed(node, found, now);
+    public void onProbe(NodeId node, Presence found, String runId) {
+        probeResults.onProbe(node, found, now);
         restarts.onProbe(node, found, runId, now);
         views.clear();
     }
 
     /** Returns whether the node has restarted since its agent's last heartbeat, as far as probes show. */
-    public Continuity continuity(Node node) {
-        return sessionOf(node).map(last -> restarts.since(last, node.id())).orElse(Continuity.UNKNOWN);
+    public ProcessContinuity continuity(Node node) {
+        return sessionOf(node).map(last -> restarts.since(last, node.id())).orElse(ProcessContinuity.UNKNOWN);
     }
 
     /** Records the result of a probe that the agent of one node has sent to the address of another node. */
-    public void looked(NodeId from, NodeId to, Presence found) {
-        Optional<NodeView> view = Optional.ofNullable(state.nodes().get(from))
-                .flatMap(node -> sight(node).view());
-        sightings.looked(from, to, found, view, now);
+    public void onPeerProbe(NodeId from, NodeId to, Presence found) {
+        Optional<ReportedNodeState> view = Optional.ofNullable(state.nodes().get(from))
+                .flatMap(node -> observed(node).reportedState());
+        probeResults.onPeerProbe(from, to, found, view, now);
         views.clear();
     }
 
     /** Updates how long the shard's replicas have been disconnected from their primary. */
     public void watchLinks(Shard shard) {
-        links.note(view(shard), now);
+        brokenLinks.update(view(shard), now);
     }
 
     /** Records that an agent's node belongs to another cluster. Returns whether this was not known before. */
-    public boolean foreign(String agent, NodeId node) {
-        return !node.equals(foreigners.put(agent, node));
+    public boolean markForeign(String agent, NodeId node) {
+        return !node.equals(foreignNodes.put(agent, node));
     }
 
     /** Returns whether the reported node belongs to another cluster. */
     public boolean isForeign(AgentReport report) {
-        return report.view()
+        return report.nodeState()
                 .filter(view -> view.knownNodes() > 1
-                        && view.id().equals(foreigners.get(report.identity().name())))
+                        && view.id().equals(foreignNodes.get(report.identity().name())))
                 .isPresent();
     }
 
     /** Records why a shard that needs a failover is not failed over. An empty reason clears the entry. */
-    void standsStill(String shard, String why) {
-        if (why.isEmpty()) {
-            standstills.remove(shard);
+    void setFailoverBlocker(String shard, String reason) {
+        if (reason.isEmpty()) {
+            failoverBlockers.remove(shard);
         } else {
-            standstills.put(shard, why);
+            failoverBlockers.put(shard, reason);
         }
     }
 
     /** Returns why the shard is not failed over although a finding calls for it. Always empty on a follower. */
-    public Optional<String> standstill(String shard) {
-        return Optional.ofNullable(standstills.get(shard));
+    public Optional<String> failoverBlocker(String shard) {
+        return Optional.ofNullable(failoverBlockers.get(shard));
     }
 
     /** Returns the session of the node's agent, unless the agent's latest report is about a different node. */
@@ -263,42 +263,42 @@ public abstract sealed class ClusterModel permits LoopContext {
      * this node. An unidentified process at that address may be this node after an address change.
      */
     private static boolean isAboutAnother(AgentReport report, Node node) {
-        return report.view().isPresent()
-                ? !report.view().get().id().equals(node.id())
+        return report.nodeState().isPresent()
+                ? !report.nodeState().get().id().equals(node.id())
                 : report.process() == ProcessState.GONE && !report.identity().isAtAddressOf(node);
     }
 
     /** Returns the session of the node's agent if that agent reports a different node at this node's address. */
-    private Optional<AgentSession> supplanting(Node node) {
+    private Optional<AgentSession> sessionOfReplacement(Node node) {
         return detector.session(node.agent())
                 .filter(session -> session.report().process() == ProcessState.UP)
                 .filter(session -> session.report().identity().isAtAddressOf(node));
     }
 
     /** Returns everything that is currently known about a node. */
-    public NodeSight sight(Node node) {
-        return sight(node, Optional.empty());
+    public ObservedNode observed(Node node) {
+        return observed(node, Optional.empty());
     }
 
-    private NodeSight sight(Node node, Optional<NodeId> primary) {
-        Optional<AgentSession> session = sessionOf(node).or(() -> supplanting(node));
+    private ObservedNode observed(Node node, Optional<NodeId> primary) {
+        Optional<AgentSession> session = sessionOf(node).or(() -> sessionOfReplacement(node));
         boolean alive = session.isPresent() && detector.isAlive(node.agent(), now);
         boolean abandoned = session.isEmpty() && detector.session(node.agent()).isPresent();
         boolean lost = abandoned || (!alive && detector.isLost(node.agent(), leaderSinceNanos, now));
-        Optional<DataReport> data = news.dataOf(node, session).map(told -> asInTheLog(node, told));
-        return new NodeSight(
+        Optional<DataReport> data = heartbeats.dataOf(node, session).map(report -> withOutlivedElection(node, report));
+        return new ObservedNode(
                 node,
                 session.map(AgentSession::report),
                 alive,
                 lost,
-                sightings.isReachable(node.id(), state.map(), now),
-                primary.flatMap(p -> sightings.sees(node.id(), p, now)),
-                links.millis(node.id()),
+                probeResults.isReachable(node.id(), state.map(), now),
+                primary.flatMap(p -> probeResults.isReachableFrom(node.id(), p, now)),
+                brokenLinks.outageMillis(node.id()),
                 data,
                 data.isEmpty() && alive && isDataAwaited(session.get()),
-                session.flatMap(news::conditionOf),
-                news.killed(node, session),
-                sightings.isUsurped(node.id(), now),
+                session.flatMap(heartbeats::conditionOf),
+                heartbeats.killReason(node, session),
+                probeResults.isAddressTakenOver(node.id(), now),
                 abandoned);
     }
 
@@ -307,42 +307,42 @@ public abstract sealed class ClusterModel permits LoopContext {
      * agent that has sent one before sends the next within a second.
      */
     private boolean isDataAwaited(AgentSession session) {
-        return now.millisSince(session.processSinceNanos()) < DATA_IS_TOLD_WITHIN_MILLIS || news.isDataAwaited(session);
+        return now.millisSince(session.processSinceNanos()) < DATA_REPORT_TIMEOUT_MILLIS || heartbeats.isDataAwaited(session);
     }
 
     /**
      * Completes a primary's data report from the Raft log. The primary's replication history may not show yet that the
      * primary kept serving after an aborted election.
      */
-    private DataReport asInTheLog(Node node, DataReport data) {
+    private DataReport withOutlivedElection(Node node, DataReport data) {
         long outlived = state.map()
                 .shardOf(node.id())
                 .filter(shard -> shard.primary().id().equals(node.id()))
-                .map(state::outlivedElection)
+                .map(state::survivedElection)
                 .orElse(0L);
-        return outlived == 0 ? data : data.outliving(outlived);
+        return outlived == 0 ? data : data.withSurvivedElection(outlived);
     }
 
     /** Returns everything that is currently known about a shard. */
     public ShardView view(Shard shard) {
         ShardView known = views.get(shard.id());
         if (known == null || !known.shard().equals(shard)) {
-            known = look(shard);
+            known = buildView(shard);
             views.put(shard.id(), known);
         }
         return known;
     }
 
-    private ShardView look(Shard shard) {
+    private ShardView buildView(Shard shard) {
         return new ShardView(
                 shard,
-                sight(shard.primary()),
+                observed(shard.primary()),
                 shard.replicas().stream()
                         .map(replica ->
-                                sight(replica, Optional.of(shard.primary().id())))
+                                observed(replica, Optional.of(shard.primary().id())))
                         .toList(),
                 moving,
-                state.maintenance().untaken(shard.id()),
+                state.maintenance().unclaimedSlots(shard.id()),
                 state.map().shards().size() == 1);
     }
 
@@ -351,30 +351,30 @@ public abstract sealed class ClusterModel permits LoopContext {
      * slots were migrated outside Slotkeeper, and the slot map follows once their ownership is stable. The exception
      * does not apply to slots that an operation is migrating: only the Raft log decides their owner.
      */
-    public boolean ownsSlotsOf(Shard shard, NodeView node) {
+    public boolean ownsSlotsOf(Shard shard, ReportedNodeState node) {
         if (node.slots().containsAll(shard.slots())) {
             return true;
         }
         SlotSet elsewhere = SlotSet.empty();
         for (Shard other : state.map().shards()) {
-            NodeSight primary = sight(other.primary());
-            if (!other.id().equals(shard.id()) && primary.view().isPresent()) {
-                elsewhere = elsewhere.union(primary.view().get().slots());
+            ObservedNode primary = observed(other.primary());
+            if (!other.id().equals(shard.id()) && primary.reportedState().isPresent()) {
+                elsewhere = elsewhere.union(primary.reportedState().get().slots());
             }
         }
-        SlotSet due = shard.slots().minus(elsewhere.minus(moving));
-        return !due.isEmpty() && node.slots().containsAll(due);
+        SlotSet expected = shard.slots().minus(elsewhere.minus(moving));
+        return !expected.isEmpty() && node.slots().containsAll(expected);
     }
 
     /**
      * Returns the replicas that have missed their primary's writes for several seconds, as long as that primary may
      * still come back.
      */
-    public Map<NodeId, Exclusion> cutOff(Shard shard) {
+    public Map<NodeId, Exclusion> cutOffReplicas(Shard shard) {
         return view(shard).replicas().stream()
-                .filter(NodeSight::isCutOff)
-                .map(NodeSight::id)
-                .filter(id -> links.isWorthWaiting(id, now))
+                .filter(ObservedNode::isCutOff)
+                .map(ObservedNode::id)
+                .filter(id -> brokenLinks.isWorthWaiting(id, now))
                 .collect(Collectors.toMap(id -> id, id -> Exclusion.CUT_OFF));
     }
 
@@ -396,17 +396,17 @@ public abstract sealed class ClusterModel permits LoopContext {
         return options.leases().atLeast(state.maintenance().leaseMillis(shard));
     }
 
-    public Custody custody() {
-        return state.maintenance().custody();
+    public ManagementState management() {
+        return state.maintenance().management();
     }
 
     /** Returns whether the cluster has nodes that receive their commands from this coordinator group. */
-    public boolean givesOrders() {
-        return !state.map().shards().isEmpty() && custody().charge() != Charge.OBSERVING;
+    public boolean sendsCommands() {
+        return !state.map().shards().isEmpty() && management().mode() != ManagementMode.OBSERVING;
     }
 
     /** Returns whether Slotkeeper manages the nodes and may act on them. */
-    public boolean inCharge() {
-        return custody().charge() == Charge.IN_CHARGE && !isOutranked();
+    public boolean isManaging() {
+        return management().mode() == ManagementMode.IN_CHARGE && !isSuperseded();
     }
 }

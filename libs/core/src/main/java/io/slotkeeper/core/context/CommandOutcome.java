@@ -11,11 +11,11 @@ import java.util.Optional;
  * @param kind determines how the sender continues
  * @param text on success, the text that the command requested (usually empty); otherwise the error
  * @param offset the replication offset if the command requested one, otherwise -1
- * @param figures any other values that the command requested
+ * @param stats any other values that the command requested
  * @param report the agent's node report after the command, if the agent replied
  */
 public record CommandOutcome(
-        Kind kind, String text, long offset, Map<String, Long> figures, Optional<AgentReport> report) {
+        Kind kind, String text, long offset, Map<String, Long> stats, Optional<AgentReport> report) {
     /** The classes of outcome that a sender must handle. */
     public enum Kind {
         DONE,
@@ -38,7 +38,7 @@ public record CommandOutcome(
                     case REFUSED_PROMISED -> Kind.LATER;
                     case UNKNOWN -> Kind.UNKNOWN;
                 };
-        return new CommandOutcome(kind, reply.text(), reply.offset(), reply.figures(), Optional.of(reply.report()));
+        return new CommandOutcome(kind, reply.text(), reply.offset(), reply.stats(), Optional.of(reply.report()));
     }
 
     public static CommandOutcome lost(boolean delivered) {

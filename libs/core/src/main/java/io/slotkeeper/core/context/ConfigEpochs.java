@@ -1,6 +1,6 @@
 package io.slotkeeper.core.context;
 
-import io.slotkeeper.core.analysis.NodeSight;
+import io.slotkeeper.core.analysis.ObservedNode;
 import io.slotkeeper.core.analysis.ShardView;
 import io.slotkeeper.core.detect.Moment;
 import io.slotkeeper.core.map.NodeId;
@@ -33,7 +33,7 @@ public final class ConfigEpochs {
      * How long a claim must have been the highest before a node is asked to exceed it. The highest claim changes often
      * during a slot migration.
      */
-    private static final long STANDING_MILLIS = 1_000;
+    private static final long STABLE_MILLIS = 1_000;
 
     private record Turn(NodeId helper, long sinceNanos) {}
 
@@ -43,16 +43,16 @@ public final class ConfigEpochs {
     private final Map<String, Long> stuckPrimaries = new HashMap<>();
 
     /** The replicas that have the same epoch as the highest claim, and therefore cannot raise it. */
-    private final Set<NodeId> level = new HashSet<>();
+    private final Set<NodeId> tiedReplicas = new HashSet<>();
 
     /** The nodes whose agents have not answered a command to raise the config epoch. */
-    private final Set<NodeId> pending = new HashSet<>();
+    private final Set<NodeId> pendingBumps = new HashSet<>();
 
     private long highestClaim;
     private long highestClaimNanos;
 
     /** The highest epoch that a node without slots is known to exceed. */
-    private long outranked;
+    private long exceededEpoch;
 
     private Optional<Turn> turn = Optional.empty();
 
@@ -64,13 +64,13 @@ public final class ConfigEpochs {
         if (epoch > highestClaim) {
             highestClaim = epoch;
             highestClaimNanos = now.nanos();
-            level.clear();
+            tiedReplicas.clear();
         }
     }
 
     /** Returns the epoch of the highest claim if that claim is stable and no node is known to have a higher epoch. */
-    public OptionalLong toOutrank(Moment now) {
-        return highestClaim > outranked && now.millisSince(highestClaimNanos) >= STANDING_MILLIS
+    public OptionalLong claimToExceed(Moment now) {
+        return highestClaim > exceededEpoch && now.millisSince(highestClaimNanos) >= STABLE_MILLIS
                 ? OptionalLong.of(highestClaim)
                 : OptionalLong.empty();
     }
@@ -79,54 +79,54 @@ public final class ConfigEpochs {
     public OptionalLong highestClaim(Moment now) {
         boolean spread = turn.filter(last -> now.millisSince(last.sinceNanos) < TURN_MILLIS)
                 .isEmpty();
-        return highestClaim > outranked || !spread ? OptionalLong.of(highestClaim) : OptionalLong.empty();
+        return highestClaim > exceededEpoch || !spread ? OptionalLong.of(highestClaim) : OptionalLong.empty();
     }
 
     /** Records that a node without slots has a config epoch above the given one. */
-    public void markOutranked(long epoch) {
-        outranked = Math.max(outranked, epoch);
+    public void markExceeded(long epoch) {
+        exceededEpoch = Math.max(exceededEpoch, epoch);
     }
 
     /** Records the outcome of a repair that tried to raise a node's config epoch above {@code above}. */
-    public void onBumpCompleted(Shard shard, NodeSight node, long above, boolean raised) {
+    public void onBumpCompleted(Shard shard, ObservedNode node, long above, boolean raised) {
         if (node.node().equals(shard.primary())) {
             if (!raised) {
                 stuckPrimaries.put(shard.id(), ClaimTable.epochOf(node));
             }
         } else if (raised) {
-            markOutranked(above);
+            markExceeded(above);
         } else if (above == highestClaim) {
-            level.add(node.id());
+            tiedReplicas.add(node.id());
         }
     }
 
     /** Returns whether the node has failed to exceed the epoch of the highest claim. */
-    public boolean isLevel(NodeId node) {
-        return level.contains(node);
+    public boolean isTied(NodeId node) {
+        return tiedReplicas.contains(node);
     }
 
-    public boolean isAnyLevel() {
-        return !level.isEmpty();
+    public boolean isAnyTied() {
+        return !tiedReplicas.isEmpty();
     }
 
     void onBumpSent(NodeId node) {
-        pending.add(node);
+        pendingBumps.add(node);
     }
 
     void onBumpAnswered(NodeId node) {
-        pending.remove(node);
+        pendingBumps.remove(node);
     }
 
     /** Returns whether the node may have a higher config epoch than it last reported. */
     public boolean mayHaveRisen(NodeId node) {
-        return pending.contains(node);
+        return pendingBumps.contains(node);
     }
 
     /**
      * Returns whether the shard's primary needs a higher config epoch, but can take one only after another node has.
      */
     public boolean needsHelp(ShardView view) {
-        return claims.epochToPass(view).isPresent()
+        return claims.epochToExceed(view).isPresent()
                 && stuckPrimaries.getOrDefault(view.shard().id(), -1L) == ClaimTable.epochOf(view.primary());
     }
 
@@ -135,7 +135,7 @@ public final class ConfigEpochs {
      * raised their epochs together would get the same value. If they were later promoted one after the other, the first
      * could win against the second.
      */
-    public boolean takesTurn(NodeId helper, Moment now) {
+    public boolean tryTakeTurn(NodeId helper, Moment now) {
         boolean isLast = turn.filter(last -> last.helper.equals(helper)).isPresent();
         long sinceMillis = turn.map(last -> now.millisSince(last.sinceNanos)).orElse(Long.MAX_VALUE);
         if (sinceMillis < TURN_MILLIS) {

@@ -31,7 +31,7 @@ public sealed interface ControlEvent {
     record StateReplaced(ClusterState state) implements ControlEvent {}
 
     /** A proposal has failed, or its outcome is unknown. */
-    record ProposalFailed(SlotMapRecord record, String why) implements ControlEvent {}
+    record ProposalFailed(SlotMapRecord record, String reason) implements ControlEvent {}
 
     /** An agent has sent a heartbeat. */
     record HeartbeatReceived(Heartbeat heartbeat) implements ControlEvent {}
@@ -81,5 +81,5 @@ public sealed interface ControlEvent {
     record LeadershipConfirmed(long round, int featureLevel) implements ControlEvent {}
 
     /** A confirmation round has ended without a quorum. */
-    record LeadershipDoubted(long round) implements ControlEvent {}
+    record LeadershipUnconfirmed(long round) implements ControlEvent {}
 }

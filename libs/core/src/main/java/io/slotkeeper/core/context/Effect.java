@@ -1,7 +1,7 @@
 package io.slotkeeper.core.context;
 
 import io.slotkeeper.core.map.Node;
-import io.slotkeeper.core.protocol.GuardedOrder;
+import io.slotkeeper.core.protocol.GuardedCommand;
 import io.slotkeeper.core.protocol.LeaseGrant;
 import io.slotkeeper.core.record.SlotMapRecord;
 import io.slotkeeper.core.request.Result;
@@ -28,7 +28,7 @@ public sealed interface Effect {
 
         void answer(Answer effect);
 
-        void note(Note effect);
+        void reportEvent(ReportEvent effect);
 
         void promoted(Promoted effect);
 
@@ -54,7 +54,7 @@ public sealed interface Effect {
      * @param address the address of the agent process
      * @param timeoutMillis the time after which an unanswered command counts as lost
      */
-    record Send(String agent, String address, GuardedOrder command, long timeoutMillis) implements Effect {
+    record Send(String agent, String address, GuardedCommand command, long timeoutMillis) implements Effect {
         @Override
         public void accept(Handler handler) {
             handler.send(this);
@@ -90,7 +90,7 @@ public sealed interface Effect {
      * @param code a stable reason code
      * @param text the message for the operator
      */
-    record Note(Level level, String shard, String code, String text) implements Effect {
+    record ReportEvent(Level level, String shard, String code, String text) implements Effect {
         /** The severity of an event. */
         public enum Level {
             INFO,
@@ -100,7 +100,7 @@ public sealed interface Effect {
 
         @Override
         public void accept(Handler handler) {
-            handler.note(this);
+            handler.reportEvent(this);
         }
     }
 
@@ -134,7 +134,7 @@ public sealed interface Effect {
     /**
      * Asks the other coordinators to confirm that no leader of a higher term exists. Only replies to requests that are
      * sent after this effect count. The result is a {@link ControlEvent.LeadershipConfirmed} or
-     * {@link ControlEvent.LeadershipDoubted} with the same round.
+     * {@link ControlEvent.LeadershipUnconfirmed} with the same round.
      */
     record ConfirmLeadership(long round, long term) implements Effect {
         @Override

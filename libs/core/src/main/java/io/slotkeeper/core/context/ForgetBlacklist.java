@@ -2,7 +2,7 @@ package io.slotkeeper.core.context;
 
 import io.slotkeeper.core.detect.Moment;
 import io.slotkeeper.core.map.NodeId;
-import io.slotkeeper.core.protocol.NodeView;
+import io.slotkeeper.core.protocol.ReportedNodeState;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -27,14 +27,14 @@ public final class ForgetBlacklist {
     private final Map<NodeId, Long> sinceNanos = new HashMap<>();
 
     /** Records that a node has forgotten other nodes. */
-    void forgot(NodeView node, Stream<NodeId> others, Moment now) {
+    void onForgotten(ReportedNodeState node, Stream<NodeId> others, Moment now) {
         sinceNanos.values().removeIf(since -> now.millisSince(since) >= MILLIS);
-        if (node.spreadsBans()) {
+        if (node.propagatesForget()) {
             others.forEach(other -> sinceNanos.put(other, now.nanos()));
         }
     }
 
-    boolean isBanned(NodeId node, Moment now) {
+    boolean isBlacklisted(NodeId node, Moment now) {
         Long since = sinceNanos.get(node);
         return since != null && now.millisSince(since) < MILLIS;
     }

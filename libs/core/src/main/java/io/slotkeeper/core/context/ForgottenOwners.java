@@ -1,6 +1,6 @@
 package io.slotkeeper.core.context;
 
-import io.slotkeeper.core.analysis.NodeSight;
+import io.slotkeeper.core.analysis.ObservedNode;
 import io.slotkeeper.core.analysis.ShardView;
 import io.slotkeeper.core.detect.Moment;
 import io.slotkeeper.core.map.NodeId;
@@ -8,7 +8,7 @@ import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.map.ShardState;
 import io.slotkeeper.core.map.SlotMap;
 import io.slotkeeper.core.protocol.NodeRole;
-import io.slotkeeper.core.protocol.NodeView;
+import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.slotkeeper.core.protocol.ViewDigest;
 import io.slotkeeper.core.slot.SlotSet;
 import java.util.HashMap;
@@ -34,15 +34,15 @@ final class ForgottenOwners {
      * How long an incomplete view is remembered. A view looks complete after a {@code CLUSTER MEET}, until a third node
      * gossips the blacklist entry again.
      */
-    private static final long RELAPSE_MILLIS = 3000;
+    private static final long REMEMBER_MILLIS = 3000;
 
     /** The recent views of primaries that did not know all nodes, with the time at which each was last reported. */
-    private final Map<Belief, Long> beliefs = new HashMap<>();
+    private final Map<PartialView, Long> partialViews = new HashMap<>();
 
-    private final Set<NodeId> missed = new HashSet<>();
-    private final Map<NodeId, Long> epochsToPass = new HashMap<>();
+    private final Set<NodeId> forgotten = new HashSet<>();
+    private final Map<NodeId, Long> epochsToExceed = new HashMap<>();
 
-    private record Belief(NodeId viewer, long digestOfOthers) {}
+    private record PartialView(NodeId viewer, long digestOfOthers) {}
 
     /** Records that {@code viewer} does not know {@code owner}, the serving primary of another shard. */
     private record Gap(NodeId viewer, NodeId owner) {
@@ -55,31 +55,31 @@ final class ForgottenOwners {
      * Records the incomplete views in a shard's node reports. Servers that do not gossip their blacklist are ignored,
      * because one {@code CLUSTER MEET} repairs their view at once and permanently.
      */
-    void note(ShardView shard, int nodes, Moment now) {
+    void update(ShardView shard, int nodes, Moment now) {
         if (shard.shard().state() != ShardState.FORMING) {
-            shard.nodes().forEach(node -> node.view()
-                    .filter(view -> view.knownNodes() < nodes && view.role() == NodeRole.PRIMARY && view.spreadsBans())
+            shard.nodes().forEach(node -> node.reportedState()
+                    .filter(view -> view.knownNodes() < nodes && view.role() == NodeRole.PRIMARY && view.propagatesForget())
                     .ifPresent(
-                            view -> beliefs.put(new Belief(node.id(), view.viewDigest() - termOf(view)), now.nanos())));
+                            view -> partialViews.put(new PartialView(node.id(), view.viewDigest() - digestTermOf(view)), now.nanos())));
         }
     }
 
     /** Compares the recorded views with the slot claims of all primaries. */
     void find(ClusterModel model) {
-        beliefs.values().removeIf(last -> model.now().millisSince(last) > RELAPSE_MILLIS);
-        missed.clear();
-        epochsToPass.clear();
-        Set<Gap> gaps = beliefs.isEmpty() ? Set.of() : gapsIn(model);
+        partialViews.values().removeIf(last -> model.now().millisSince(last) > REMEMBER_MILLIS);
+        forgotten.clear();
+        epochsToExceed.clear();
+        Set<Gap> gaps = partialViews.isEmpty() ? Set.of() : gapsIn(model);
         for (Gap gap : gaps) {
-            NodeSight viewer =
-                    model.sight(shardOf(model, gap.viewer).node(gap.viewer).orElseThrow());
+            ObservedNode viewer =
+                    model.observed(shardOf(model, gap.viewer).node(gap.viewer).orElseThrow());
             if (viewer.isUp()) {
-                missed.add(gap.owner);
+                forgotten.add(gap.owner);
             }
             // If two primaries have forgotten each other, only one of them can have the higher epoch.
             if (!gaps.contains(gap.reversed())
                     || (hasGivenSlots(model, gap) && !hasGivenSlots(model, gap.reversed()))) {
-                viewer.view().ifPresent(view -> epochsToPass.merge(gap.owner, view.configEpoch(), Math::max));
+                viewer.reportedState().ifPresent(view -> epochsToExceed.merge(gap.owner, view.configEpoch(), Math::max));
             }
         }
     }
@@ -105,8 +105,8 @@ final class ForgottenOwners {
         Map<String, Long> terms = new HashMap<>();
         Map<Long, NodeId> owners = new HashMap<>();
         for (Shard shard : map.shards()) {
-            NodeSight primary = model.view(shard).primary();
-            long term = primary.view().map(ForgottenOwners::termOf).orElse(0L);
+            ObservedNode primary = model.view(shard).primary();
+            long term = primary.reportedState().map(ForgottenOwners::digestTermOf).orElse(0L);
             terms.put(shard.id(), term);
             if (term != 0 && primary.isUpAs(NodeRole.PRIMARY)) {
                 owners.put(term, primary.id());
@@ -115,21 +115,21 @@ final class ForgottenOwners {
         long all = terms.values().stream().mapToLong(Long::longValue).sum();
         Map<Long, Set<NodeId>> missing = new HashMap<>();
         Set<Gap> found = new HashSet<>();
-        for (Belief belief : beliefs.keySet()) {
-            map.shardOf(belief.viewer).ifPresent(shard -> {
-                long lack = all - terms.get(shard.id()) - belief.digestOfOthers;
-                missing.computeIfAbsent(lack, sum -> summands(sum, owners))
-                        .forEach(owner -> found.add(new Gap(belief.viewer, owner)));
+        for (PartialView partialView : partialViews.keySet()) {
+            map.shardOf(partialView.viewer).ifPresent(shard -> {
+                long difference = all - terms.get(shard.id()) - partialView.digestOfOthers;
+                missing.computeIfAbsent(difference, sum -> ownersSummingTo(sum, owners))
+                        .forEach(owner -> found.add(new Gap(partialView.viewer, owner)));
             });
         }
         return found;
     }
 
-    private static long termOf(NodeView view) {
+    private static long digestTermOf(ReportedNodeState view) {
         return ViewDigest.of(Map.of(view.id(), view.slots()));
     }
 
-    private static Set<NodeId> summands(long sum, Map<Long, NodeId> owners) {
+    private static Set<NodeId> ownersSummingTo(long sum, Map<Long, NodeId> owners) {
         if (owners.containsKey(sum)) {
             return Set.of(owners.get(sum));
         }
@@ -142,15 +142,15 @@ final class ForgottenOwners {
 
     /** Returns whether a primary that is up has forgotten the given primary. */
     boolean contains(NodeId owner) {
-        return missed.contains(owner);
+        return forgotten.contains(owner);
     }
 
     /**
      * Returns the highest config epoch among the primaries that have forgotten the owner. Empty if the owner's own
      * epoch is higher.
      */
-    OptionalLong epochToPass(NodeId owner, long own) {
-        Long epoch = epochsToPass.get(owner);
+    OptionalLong epochToExceed(NodeId owner, long own) {
+        Long epoch = epochsToExceed.get(owner);
         return epoch != null && epoch >= own ? OptionalLong.of(epoch) : OptionalLong.empty();
     }
 }

@@ -8,13 +8,13 @@ import io.slotkeeper.core.options.ControlOptions;
 import io.slotkeeper.core.protocol.AgentReport;
 import io.slotkeeper.core.protocol.FormerPrimary;
 import io.slotkeeper.core.protocol.Guard;
-import io.slotkeeper.core.protocol.GuardedOrder;
-import io.slotkeeper.core.protocol.NodeView;
-import io.slotkeeper.core.protocol.Order;
-import io.slotkeeper.core.protocol.Rank;
+import io.slotkeeper.core.protocol.GuardedCommand;
+import io.slotkeeper.core.protocol.ReportedNodeState;
+import io.slotkeeper.core.protocol.AgentCommand;
+import io.slotkeeper.core.protocol.FencingToken;
 import io.slotkeeper.core.record.ApplyOutcome;
-import io.slotkeeper.core.record.DecisionNoted;
-import io.slotkeeper.core.record.EraBegun;
+import io.slotkeeper.core.record.DecisionRecorded;
+import io.slotkeeper.core.record.GenerationStarted;
 import io.slotkeeper.core.record.RecordType;
 import io.slotkeeper.core.record.SlotMapRecord;
 import io.slotkeeper.core.request.RefusalCode;
@@ -36,15 +36,15 @@ import java.util.stream.Stream;
  * or for the time between two leaderships.
  */
 public final class LoopContext extends ClusterModel {
-    private final Map<Long, Consumer<CommandOutcome>> openCommands = new HashMap<>();
-    private final Set<String> openProposals = new HashSet<>();
-    private final OpenRequests requests = new OpenRequests();
+    private final Map<Long, Consumer<CommandOutcome>> pendingCommands = new HashMap<>();
+    private final Set<String> pendingProposals = new HashSet<>();
+    private final PendingRequests requests = new PendingRequests();
     private List<Effect> effects = new ArrayList<>();
     private long nextNumber = 1;
 
-    private Optional<MovesUnderWay> moves = Optional.empty();
-    private List<SlotMove> outdatedCopies = List.of();
-    private Map<String, SlotSet> openedByHand = Map.of();
+    private Optional<ActiveMigrations> moves = Optional.empty();
+    private List<SlotMove> leftoverKeys = List.of();
+    private Map<String, SlotSet> manualMigrations = Map.of();
     /** The highest feature level that all coordinators support. Records of a higher level are not proposed. */
     private int readableLevel;
 
@@ -55,12 +55,12 @@ public final class LoopContext extends ClusterModel {
         super(options);
     }
 
-    private LoopContext(LoopContext former, boolean leader, long term) {
-        super(former, leader, term);
-        this.effects = former.effects;
-        this.nextNumber = former.nextNumber;
-        this.lagMillis = former.lagMillis;
-        this.laggedNanos = former.laggedNanos;
+    private LoopContext(LoopContext previous, boolean leader, long term) {
+        super(previous, leader, term);
+        this.effects = previous.effects;
+        this.nextNumber = previous.nextNumber;
+        this.lagMillis = previous.lagMillis;
+        this.laggedNanos = previous.laggedNanos;
     }
 
     /**
@@ -69,59 +69,59 @@ public final class LoopContext extends ClusterModel {
      * and proposals. Pending requests are answered with {@code OUTCOME_UNKNOWN}.
      */
     public LoopContext next(boolean leads, long newTerm) {
-        requests.abandoned().forEach(this::emit);
+        requests.abandonAll().forEach(this::emit);
         return new LoopContext(this, leads, newTerm);
     }
 
     @Override
-    public boolean isHandingOver(String shard) {
-        return moves.isPresent() && moves.get().isHandingOver(shard);
+    public boolean isInCutover(String shard) {
+        return moves.isPresent() && moves.get().isInCutover(shard);
     }
 
-    /** See {@link MovesUnderWay#unmarkedSlots}. */
-    public SlotSet unmarkedSlots() {
-        return moves.isPresent() ? moves.get().unmarkedSlots() : SlotSet.empty();
+    /** See {@link ActiveMigrations#slotsWithNoKeysMoved}. */
+    public SlotSet slotsWithNoKeysMoved() {
+        return moves.isPresent() ? moves.get().slotsWithNoKeysMoved() : SlotSet.empty();
     }
 
     /**
      * Returns the slots for which the shard holds leftover keys that are about to be deleted. These keys must not be
      * mistaken for migrated keys, and no other keys of these slots may be migrated to the shard.
      */
-    public SlotSet outdatedCopiesAt(String shard) {
+    public SlotSet leftoverKeysAt(String shard) {
         SlotSet slots = SlotSet.empty();
-        for (SlotMove move : outdatedCopies) {
+        for (SlotMove move : leftoverKeys) {
             slots = move.from().equals(shard) ? slots.union(move.slots()) : slots;
         }
         return slots;
     }
 
     /** Sets the leftover keys. Each move leads from the shard that holds such keys to the owner of their slots. */
-    public void outdatedCopies(List<SlotMove> moves) {
-        outdatedCopies = List.copyOf(moves);
+    public void leftoverKeys(List<SlotMove> moves) {
+        leftoverKeys = List.copyOf(moves);
     }
 
     /**
      * Returns the slots that the operator has started to migrate to the shard manually, even if the nodes have since
      * lost their IMPORTING or MIGRATING state.
      */
-    public SlotSet openedByHandTo(String shard) {
-        return openedByHand.getOrDefault(shard, SlotSet.empty());
+    public SlotSet manualMigrationsTo(String shard) {
+        return manualMigrations.getOrDefault(shard, SlotSet.empty());
     }
 
     /** Sets the slots that are being migrated manually, by target shard ID. */
-    public void openedByHand(Map<String, SlotSet> slots) {
-        openedByHand = Map.copyOf(slots);
+    public void manualMigrations(Map<String, SlotSet> slots) {
+        manualMigrations = Map.copyOf(slots);
     }
 
-    public void follow(MovesUnderWay ofThisLeader) {
-        moves = Optional.of(ofThisLeader);
+    public void setActiveMigrations(ActiveMigrations migrations) {
+        moves = Optional.of(migrations);
     }
 
     /**
      * Records a delay of the event loop. After a delay, missing heartbeats prove nothing until the loop has had time to
      * receive them.
      */
-    public void lagged(long millis) {
+    public void onLoopLag(long millis) {
         if (millis >= lagMillis() || millis > options().failover().maxLeaderLagMillis()) {
             lagMillis = millis;
             laggedNanos = now().nanos();
@@ -147,7 +147,7 @@ public final class LoopContext extends ClusterModel {
 
     public void emit(Effect effect) {
         if (effect instanceof Effect.Answer answer) {
-            requests.answered(answer.requestId());
+            requests.onAnswered(answer.requestId());
         }
         effects.add(effect);
     }
@@ -163,7 +163,7 @@ public final class LoopContext extends ClusterModel {
      * record with the same subject is still pending, or if some coordinator cannot read the record.
      */
     public boolean propose(SlotMapRecord record) {
-        if (!leader() || !isReadable(record.type()) || !openProposals.add(record.subject())) {
+        if (!leader() || !isReadable(record.type()) || !pendingProposals.add(record.subject())) {
             return false;
         }
         emit(new Effect.Propose(record));
@@ -171,51 +171,51 @@ public final class LoopContext extends ClusterModel {
     }
 
     public boolean isProposing(String subject) {
-        return openProposals.contains(subject);
+        return pendingProposals.contains(subject);
     }
 
-    public void proposalEnded(SlotMapRecord record) {
-        openProposals.remove(record.subject());
+    public void onProposalEnded(SlotMapRecord record) {
+        pendingProposals.remove(record.subject());
     }
 
-    public void proposalFailed(SlotMapRecord record, String why) {
-        proposalEnded(record);
-        requests.failed(record, why).forEach(this::emit);
+    public void onProposalFailed(SlotMapRecord record, String reason) {
+        onProposalEnded(record);
+        requests.onProposalFailed(record, reason).forEach(this::emit);
     }
 
     /**
      * Proposes a new coordinator generation. After the commit, this group's commands carry a higher fencing token than
      * any that agents have seen.
      */
-    public void beginEra() {
-        propose(new EraBegun(nextEra()));
+    public void beginGeneration() {
+        propose(new GenerationStarted(nextGeneration()));
     }
 
     /** Logs an event and proposes it for the history. */
-    public void note(Effect.Note.Level level, String shard, String code, String text) {
-        emit(new Effect.Note(level, shard, code, text));
-        propose(new DecisionNoted(shard, code, text, now().epochMillis()));
+    public void recordEvent(Effect.ReportEvent.Level level, String shard, String code, String text) {
+        emit(new Effect.ReportEvent(level, shard, code, text));
+        propose(new DecisionRecorded(shard, code, text, now().epochMillis()));
     }
 
     /** Registers a request that is waiting for its answer. */
-    public void opened(long requestId) {
-        requests.opened(requestId);
+    public void onRequest(long requestId) {
+        requests.onRequest(requestId);
     }
 
     /** Refuses a request. The text should state the problem, the rule and the remedy. */
     public void refuse(long requestId, RefusalCode code, String text) {
-        emit(OpenRequests.refusal(requestId, code, text));
+        emit(PendingRequests.refusal(requestId, code, text));
     }
 
     /**
      * Proposes a record on behalf of a request. If the outcome of the proposal is unknown, the request is answered
      * automatically.
      *
-     * @param then receives the outcome when the record is applied, and must answer the request
+     * @param callback receives the outcome when the record is applied, and must answer the request
      */
-    public void proposeFor(long requestId, SlotMapRecord record, Consumer<ApplyOutcome> then) {
+    public void proposeFor(long requestId, SlotMapRecord record, Consumer<ApplyOutcome> callback) {
         if (propose(record)) {
-            requests.await(requestId, record.subject(), then);
+            requests.await(requestId, record.subject(), callback);
         } else {
             refuse(
                     requestId,
@@ -228,8 +228,8 @@ public final class LoopContext extends ClusterModel {
      * Continues the request that is waiting for an applied record, if there is one. The state already includes the
      * record, which any coordinator may have proposed.
      */
-    public void applied(SlotMapRecord record, ApplyOutcome outcome) {
-        requests.applied(record, outcome);
+    public void onApplied(SlotMapRecord record, ApplyOutcome outcome) {
+        requests.onApplied(record, outcome);
     }
 
     /**
@@ -241,33 +241,33 @@ public final class LoopContext extends ClusterModel {
             Node node,
             String shard,
             long epoch,
-            Order order,
+            AgentCommand order,
             long notAfterNanos,
             long timeoutMillis,
-            Consumer<CommandOutcome> then) {
+            Consumer<CommandOutcome> callback) {
         Optional<AgentSession> session = sessionOf(node);
         if (session.isEmpty()) {
-            then.accept(CommandOutcome.lost(false));
+            callback.accept(CommandOutcome.lost(false));
             return;
         }
         long id = nextNumber();
-        openCommands.put(id, watched(node, order, then));
-        Guard guard = new Guard(rank(), shard, Rank.of(shard.isEmpty() ? 0 : state().era(), epoch), notAfterNanos);
-        GuardedOrder command = new GuardedOrder(id, guard, order);
+        pendingCommands.put(id, trackSideEffects(node, order, callback));
+        Guard guard = new Guard(fencingToken(), shard, FencingToken.of(shard.isEmpty() ? 0 : state().generation(), epoch), notAfterNanos);
+        GuardedCommand command = new GuardedCommand(id, guard, order);
         String address = session.get().report().identity().commandAddress();
         emit(new Effect.Send(node.agent(), address, command, timeoutMillis));
     }
 
     /** Wraps the callback to track side effects of the command that node reports do not show. */
-    private Consumer<CommandOutcome> watched(Node node, Order order, Consumer<CommandOutcome> then) {
-        if (order instanceof Order.Promote promote) {
-            return notingBans(node, () -> promote.formers().stream().map(FormerPrimary::node), then);
+    private Consumer<CommandOutcome> trackSideEffects(Node node, AgentCommand command, Consumer<CommandOutcome> callback) {
+        if (command instanceof AgentCommand.Promote promote) {
+            return trackForgottenNodes(node, () -> promote.formerPrimaries().stream().map(FormerPrimary::node), callback);
         }
-        if (order instanceof Order.Forget forget) {
-            return notingBans(
-                    node, () -> acquaintances().filter(id -> !forget.members().contains(id)), then);
+        if (command instanceof AgentCommand.Forget forget) {
+            return trackForgottenNodes(
+                    node, () -> knownNodes().filter(id -> !forget.members().contains(id)), callback);
         }
-        return order instanceof Order.BumpEpoch ? untilAnswered(node, then) : then;
+        return command instanceof AgentCommand.BumpEpoch ? trackEpochBump(node, callback) : callback;
     }
 
     /**
@@ -275,18 +275,18 @@ public final class LoopContext extends ClusterModel {
      *
      * @param forgettable the nodes that count as forgotten if the node knows fewer nodes after the command
      */
-    private Consumer<CommandOutcome> notingBans(
-            Node node, Supplier<Stream<NodeId>> forgettable, Consumer<CommandOutcome> then) {
+    private Consumer<CommandOutcome> trackForgottenNodes(
+            Node node, Supplier<Stream<NodeId>> forgettable, Consumer<CommandOutcome> callback) {
         int known = sessionOf(node)
-                .flatMap(session -> session.report().view())
-                .map(NodeView::knownNodes)
+                .flatMap(session -> session.report().nodeState())
+                .map(ReportedNodeState::knownNodes)
                 .orElse(0);
         return outcome -> {
             outcome.report()
-                    .flatMap(AgentReport::view)
+                    .flatMap(AgentReport::nodeState)
                     .filter(view -> view.knownNodes() < known)
-                    .ifPresent(view -> bans().forgot(view, forgettable.get(), now()));
-            then.accept(outcome);
+                    .ifPresent(view -> forgetBlacklist().onForgotten(view, forgettable.get(), now()));
+            callback.accept(outcome);
         };
     }
 
@@ -294,29 +294,29 @@ public final class LoopContext extends ClusterModel {
      * Returns the nodes that cluster members may know: current members, former members, and spares that have met
      * another node.
      */
-    private Stream<NodeId> acquaintances() {
+    private Stream<NodeId> knownNodes() {
         return Stream.concat(
                 state().nodes().values().stream()
                         .filter(node -> state().map().shardOf(node.id()).isPresent()
-                                || sight(node)
-                                        .view()
+                                || observed(node)
+                                        .reportedState()
                                         .filter(view -> view.knownNodes() > 1)
                                         .isPresent())
                         .map(Node::id),
-                state().maintenance().membership().outside());
+                state().maintenance().membership().departed());
     }
 
     /**
      * Wraps the callback to track that the node may have a higher config epoch than it last reported, until its agent
      * replies.
      */
-    private Consumer<CommandOutcome> untilAnswered(Node node, Consumer<CommandOutcome> then) {
+    private Consumer<CommandOutcome> trackEpochBump(Node node, Consumer<CommandOutcome> callback) {
         configEpochs().onBumpSent(node.id());
         return outcome -> {
             if (outcome.kind() != CommandOutcome.Kind.UNKNOWN) {
                 configEpochs().onBumpAnswered(node.id());
             }
-            then.accept(outcome);
+            callback.accept(outcome);
         };
     }
 
@@ -326,21 +326,21 @@ public final class LoopContext extends ClusterModel {
      */
     public long onAgentClock(Node node, long nanos) {
         return sessionOf(node)
-                .map(s -> s.report().sentNanos() + (nanos - s.heardNanos()))
+                .map(s -> s.report().sentNanos() + (nanos - s.receivedNanos()))
                 .orElse(Long.MIN_VALUE);
     }
 
-    /** Returns the deadline for an {@link Order.AllowSync} that is based on the node's latest report. */
-    public long deadlineToFeed(Node node) {
+    /** Returns the deadline for an {@link AgentCommand.AllowSync} that is based on the node's latest report. */
+    public long allowSyncDeadline(Node node) {
         return sessionOf(node)
-                .map(s -> s.report().sentNanos() + Order.AllowSync.LASTS_NANOS)
+                .map(s -> s.report().sentNanos() + AgentCommand.AllowSync.VALIDITY_NANOS)
                 .orElse(Long.MIN_VALUE);
     }
 
-    public void commandEnded(long id, CommandOutcome outcome) {
-        Consumer<CommandOutcome> then = openCommands.remove(id);
-        if (then != null) {
-            then.accept(outcome);
+    public void completeCommand(long id, CommandOutcome outcome) {
+        Consumer<CommandOutcome> callback = pendingCommands.remove(id);
+        if (callback != null) {
+            callback.accept(outcome);
         }
     }
 

@@ -21,44 +21,44 @@ public final class NodeNames {
     }
 
     /** Resolves a name for a request that uses the node. Prefers the node that the agent currently reports. */
-    public Optional<Node> present(String name) {
+    public Optional<Node> resolve(String name) {
         return context.state()
                 .nodesNamed(name)
-                .max(Comparator.comparing(this::isThere).thenComparing(this::isInAShard));
+                .max(Comparator.comparing(this::isReported).thenComparing(this::isInAShard));
     }
 
     /** Resolves a name for a request that removes the node. Prefers a node that the agent no longer reports. */
-    public Optional<Node> gone(String name) {
+    public Optional<Node> resolveForRemoval(String name) {
         return context.state()
                 .nodesNamed(name)
-                .min(Comparator.comparing(this::isThere).thenComparing(node -> !isInAShard(node)));
+                .min(Comparator.comparing(this::isReported).thenComparing(node -> !isInAShard(node)));
     }
 
-    /** Resolves a name like {@link #gone}, but prefers nodes that belong to a shard. */
-    public Optional<Node> leavingItsShard(String name) {
+    /** Resolves a name like {@link #resolveForRemoval}, but prefers nodes that belong to a shard. */
+    public Optional<Node> resolveForRemovalFromShard(String name) {
         return context.state()
                 .nodesNamed(name)
                 .filter(this::isInAShard)
-                .min(Comparator.comparing(this::isThere))
-                .or(() -> gone(name));
+                .min(Comparator.comparing(this::isReported))
+                .or(() -> resolveForRemoval(name));
     }
 
     private boolean isInAShard(Node node) {
         return context.state().map().shardOf(node.id()).isPresent();
     }
 
-    private boolean isThere(Node node) {
-        return context.sight(node).view().isPresent();
+    private boolean isReported(Node node) {
+        return context.observed(node).reportedState().isPresent();
     }
 
     /**
      * Returns the refusal for a name that matches no node. The message explains how to name a node, or why this node is
      * not registered.
      */
-    public RefusedException unknown(String name) {
+    public RefusedException unknownNode(String name) {
         Optional<AgentReport> report = context.detector().sessions().stream()
                 .map(AgentSession::report)
-                .filter(said -> said.identity().name().equals(name))
+                .filter(sessionReport -> sessionReport.identity().name().equals(name))
                 .findFirst();
         if (report.isEmpty()) {
             return new RefusedException(

@@ -5,8 +5,8 @@ import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.map.SlotMap;
 import io.slotkeeper.core.map.SlotMove;
-import io.slotkeeper.core.operation.MoveWindow;
-import io.slotkeeper.core.protocol.SlotMark;
+import io.slotkeeper.core.operation.SlotBatch;
+import io.slotkeeper.core.protocol.SlotStateChange;
 import io.slotkeeper.core.record.ClusterState;
 import io.slotkeeper.core.slot.SlotSet;
 import java.util.ArrayList;
@@ -27,8 +27,8 @@ public final class OpenSlots {
      */
     public static SlotSet underMigration(ClusterState state) {
         return state.operations()
-                .windows()
-                .map(window -> window.move().slots())
+                .batches()
+                .map(batch -> batch.move().slots())
                 .reduce(SlotSet.empty(), SlotSet::union);
     }
 
@@ -38,11 +38,11 @@ public final class OpenSlots {
      */
     public static SlotSet underMigrationOf(ClusterState state, String shard) {
         return state.operations()
-                .windows()
-                .filter(window -> window.state() == MoveWindow.State.ATOMIC
-                        || window.move().from().equals(shard)
-                        || window.move().to().equals(shard))
-                .map(window -> window.move().slots())
+                .batches()
+                .filter(batch -> batch.state() == SlotBatch.State.ATOMIC
+                        || batch.move().from().equals(shard)
+                        || batch.move().to().equals(shard))
+                .map(batch -> batch.move().slots())
                 .reduce(SlotSet.empty(), SlotSet::union);
     }
 
@@ -55,49 +55,49 @@ public final class OpenSlots {
      *
      * @param candidate the new primary
      */
-    public static List<SlotMark> marksOf(ClusterState state, String shard, NodeId candidate) {
-        List<SlotMark> marks = new ArrayList<>();
-        state.operations().windows().forEach(window -> mark(state.map(), shard, candidate, window)
-                .ifPresent(marks::add));
-        return marks;
+    public static List<SlotStateChange> slotStatesOf(ClusterState state, String shard, NodeId candidate) {
+        List<SlotStateChange> states = new ArrayList<>();
+        state.operations().batches().forEach(batch -> slotState(state.map(), shard, candidate, batch)
+                .ifPresent(states::add));
+        return states;
     }
 
     /** Returns the target's IMPORTING state for each batch that contains any of the given slots. */
-    public static Stream<SlotMark> importsOf(ClusterState state, SlotSet slots) {
+    public static Stream<SlotStateChange> importingStatesOf(ClusterState state, SlotSet slots) {
         return state.operations()
-                .windows()
-                .map(MoveWindow::move)
+                .batches()
+                .map(SlotBatch::move)
                 .filter(move -> move.slots().intersects(slots))
                 .flatMap(move -> primaryOf(state.map(), move.from()).stream()
-                        .map(source -> new SlotMark(SlotMark.Kind.IMPORTING, move.slots(), source.id())));
+                        .map(source -> new SlotStateChange(SlotStateChange.Kind.IMPORTING, move.slots(), source.id())));
     }
 
-    private static Optional<SlotMark> mark(SlotMap map, String shard, NodeId candidate, MoveWindow window) {
-        SlotMove move = window.move();
+    private static Optional<SlotStateChange> slotState(SlotMap map, String shard, NodeId candidate, SlotBatch batch) {
+        SlotMove move = batch.move();
         boolean source = move.from().equals(shard);
         if (!source && !move.to().equals(shard)) {
             return Optional.empty();
         }
         String other = source ? move.to() : move.from();
-        if (window.state() == MoveWindow.State.ATOMIC) {
+        if (batch.state() == SlotBatch.State.ATOMIC) {
             // During an atomic migration, no replica is promoted until the nodes have reported which of them owns the
             // slots.
             return Optional.empty();
         }
-        if (source && window.isOpen() && window.state().isCopy()) {
+        if (source && batch.isOpen() && batch.state().isCopy()) {
             // During a bulk copy the source still has all keys, and redirects no clients.
             return Optional.empty();
         }
-        SlotMark.Kind kind =
-                switch (window.state()) {
-                    case OPEN, TAKING_BACK -> source ? SlotMark.Kind.MIGRATING : SlotMark.Kind.IMPORTING;
-                    case COPYING, DISCARDING, ATOMIC -> SlotMark.Kind.IMPORTING;
-                    case HANDED_OVER, SWITCHED -> SlotMark.Kind.NODE;
+        SlotStateChange.Kind kind =
+                switch (batch.state()) {
+                    case OPEN, TAKING_BACK -> source ? SlotStateChange.Kind.MIGRATING : SlotStateChange.Kind.IMPORTING;
+                    case COPYING, DISCARDING, ATOMIC -> SlotStateChange.Kind.IMPORTING;
+                    case HANDED_OVER, SWITCHED -> SlotStateChange.Kind.NODE;
                 };
-        Optional<NodeId> peer = !window.isOpen() && !source
+        Optional<NodeId> peer = !batch.isOpen() && !source
                 ? Optional.of(candidate)
                 : primaryOf(map, other).map(Node::id);
-        return peer.map(node -> new SlotMark(kind, move.slots(), node));
+        return peer.map(node -> new SlotStateChange(kind, move.slots(), node));
     }
 
     static Optional<Node> primaryOf(SlotMap map, String shard) {

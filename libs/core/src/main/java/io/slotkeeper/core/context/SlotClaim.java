@@ -1,10 +1,10 @@
 package io.slotkeeper.core.context;
 
-import io.slotkeeper.core.analysis.NodeSight;
+import io.slotkeeper.core.analysis.ObservedNode;
 import io.slotkeeper.core.analysis.ShardView;
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.protocol.NodeRole;
-import io.slotkeeper.core.protocol.NodeView;
+import io.slotkeeper.core.protocol.ReportedNodeState;
 import java.util.Optional;
 
 /**
@@ -28,8 +28,8 @@ public record SlotClaim(NodeId claimant, long configEpoch, Status status, boolea
     }
 
     /** Returns the claim of a node of the shard; empty if the node claims none of the shard's slots. */
-    public static Optional<SlotClaim> of(ShardView shard, NodeSight node) {
-        NodeView view = node.view().orElse(null);
+    public static Optional<SlotClaim> of(ShardView shard, ObservedNode node) {
+        ReportedNodeState view = node.reportedState().orElse(null);
         if (view == null
                 || view.role() != NodeRole.PRIMARY
                 || !view.slots().intersects(shard.shard().slots())) {
@@ -40,12 +40,12 @@ public record SlotClaim(NodeId claimant, long configEpoch, Status status, boolea
             Status status = node.isUp() ? Status.SERVING : Status.UNAVAILABLE;
             return Optional.of(new SlotClaim(node.id(), epoch, status, false));
         }
-        Status status = node.isGone() ? Status.STALE_STOPPED : Status.STALE_RUNNING;
+        Status status = node.isDown() ? Status.STALE_STOPPED : Status.STALE_RUNNING;
         return Optional.of(new SlotClaim(node.id(), epoch, status, epoch >= ClaimTable.epochOf(shard.primary())));
     }
 
     /** Returns whether the node claimed slots of its shard in its last report, and is not known to be down. */
-    public static boolean mayBeLive(ShardView shard, NodeSight node) {
-        return !node.isGone() && of(shard, node).isPresent();
+    public static boolean mayBeLive(ShardView shard, ObservedNode node) {
+        return !node.isDown() && of(shard, node).isPresent();
     }
 }

@@ -26,7 +26,7 @@ import java.util.Optional;
  * event                action
  * Tick                 analyse, decide and repair every shard; form the cluster; keep the failover path warm;
  *                      start a lease renewal round. An idle leader does only the last two on most ticks
- *                      (see {@link Quiet}). A follower only keeps its connections to the agents warm
+ *                      (see {@link IdleDetector}). A follower only keeps its connections to the agents warm
  * HeartbeatReceived    update the failure detector; register the node; analyse, decide and repair its shard
  * RecordApplied        update the state; PRIMARY_ELECTED starts a promotion, and the end of an election
  *                      answers its request
@@ -43,62 +43,62 @@ import java.util.Optional;
  */
 public final class ControlLoop {
     private LoopContext context;
-    private Following following;
+    private FollowerRole follower;
     private Optional<Leadership> leadership = Optional.empty();
 
     public ControlLoop(ControlOptions options) {
         context = new LoopContext(options);
-        following = new Following(context);
+        follower = new FollowerRole(context);
     }
 
     /** Processes one event and returns the effects to perform, in order. */
     public List<Effect> step(ControlEvent event, Moment now) {
-        context.begin(now);
+        context.beginStep(now);
         dispatch(event);
         return context.takeEffects();
     }
 
     /** Returns the status of the cluster, as this coordinator sees it. */
     public ClusterOverview overview(Moment now) {
-        context.begin(now);
-        return leadership.map(Leadership::overview).orElseGet(following::overview);
+        context.beginStep(now);
+        return leadership.map(Leadership::overview).orElseGet(follower::overview);
     }
 
     /** Returns the progress of the current operation; empty if no operation is running. */
     public Optional<LiveProgress> progress(Moment now) {
-        context.begin(now);
-        return leadership.map(Leadership::progress).orElseGet(following::progress);
+        context.beginStep(now);
+        return leadership.map(Leadership::progress).orElseGet(follower::progress);
     }
 
     private void dispatch(ControlEvent event) {
         if (event instanceof ControlEvent.HeartbeatReceived received) {
             onHeartbeat(received.heartbeat());
         } else if (event instanceof ControlEvent.ReplyReceived received) {
-            noticeNews(received.reply().report());
-            context.detector().heard(received.reply().report(), context.now());
-            context.commandEnded(received.reply().commandId(), CommandOutcome.of(received.reply()));
+            checkForChange(received.reply().report());
+            context.detector().onReport(received.reply().report(), context.now());
+            context.completeCommand(received.reply().commandId(), CommandOutcome.of(received.reply()));
         } else if (event instanceof ControlEvent.CommandLost lost) {
-            context.commandEnded(lost.commandId(), CommandOutcome.lost(lost.delivered()));
+            context.completeCommand(lost.commandId(), CommandOutcome.lost(lost.delivered()));
         } else if (event instanceof ControlEvent.RecordApplied applied) {
             onApplied(applied);
         } else if (event instanceof ControlEvent.Tick tick) {
-            context.lagged(tick.loopLagMillis());
-            leadership.ifPresentOrElse(Leadership::tick, following::tick);
+            context.onLoopLag(tick.loopLagMillis());
+            leadership.ifPresentOrElse(Leadership::tick, follower::tick);
         } else if (event instanceof ControlEvent.StateReplaced replaced) {
             context.replaceState(replaced.state());
         } else if (event instanceof ControlEvent.ProposalFailed failed) {
-            leadership.ifPresent(leader -> leader.proposalFailed(failed.record(), failed.why()));
+            leadership.ifPresent(leader -> leader.onProposalFailed(failed.record(), failed.reason()));
         } else if (event instanceof ControlEvent.AgentDeparted departed) {
-            context.detector().departed(departed.agent());
+            context.detector().onDeparted(departed.agent());
         } else if (event instanceof ControlEvent.NodeProbed probed) {
-            context.probed(probed.node(), probed.found(), probed.runId());
+            context.onProbe(probed.node(), probed.found(), probed.runId());
         } else if (event instanceof ControlEvent.Published published) {
             context.propose(new PublishTimed(published.shard(), published.epoch(), published.publishMicros()));
-        } else if (event instanceof ControlEvent.Requested asked) {
-            context.opened(asked.requestId());
+        } else if (event instanceof ControlEvent.Requested requested) {
+            context.onRequest(requested.requestId());
             leadership.ifPresentOrElse(
-                    leader -> leader.requested(asked.requestId(), asked.request()),
-                    () -> following.requested(asked.requestId()));
+                    leader -> leader.onRequest(requested.requestId(), requested.request()),
+                    () -> follower.onRequest(requested.requestId()));
         } else {
             dispatchLeadership(event);
         }
@@ -108,19 +108,19 @@ public final class ControlLoop {
     private void dispatchLeadership(ControlEvent event) {
         if (event instanceof ControlEvent.LeadershipConfirmed confirmed) {
             context.readableLevel(confirmed.featureLevel());
-            leadership.ifPresent(leader -> leader.confirmed(confirmed.round()));
-        } else if (event instanceof ControlEvent.LeadershipDoubted doubted) {
-            leadership.ifPresent(leader -> leader.doubted(doubted.round()));
+            leadership.ifPresent(leader -> leader.onLeadershipConfirmed(confirmed.round()));
+        } else if (event instanceof ControlEvent.LeadershipUnconfirmed unconfirmed) {
+            leadership.ifPresent(leader -> leader.onLeadershipUnconfirmed(unconfirmed.round()));
         } else if (event instanceof ControlEvent.LeadershipGained gained) {
             context = context.next(true, gained.term());
             context.replaceState(gained.state());
-            Leadership gainedNow = new Leadership(context, gained.freshClusterId());
-            leadership = Optional.of(gainedNow);
-            gainedNow.begin();
+            Leadership newLeadership = new Leadership(context, gained.freshClusterId());
+            leadership = Optional.of(newLeadership);
+            newLeadership.begin();
         } else if (event instanceof ControlEvent.LeadershipLost) {
             leadership = Optional.empty();
             context = context.next(false, context.term());
-            following = new Following(context);
+            follower = new FollowerRole(context);
         } else {
             throw new IllegalArgumentException("the control loop has no handler for " + event);
         }
@@ -132,38 +132,38 @@ public final class ControlLoop {
             leadership.ifPresent(leader -> leader.refuseOutdated(report.identity()));
             return;
         }
-        boolean news = noticeNews(report);
-        FailureDetector.Hearing hearing = context.detector().heard(report, context.now());
-        Optional<Heartbeat> previous = context.news().latest(report.identity());
-        if (context.news().accept(heartbeat, context.now())) {
+        boolean changed = checkForChange(report);
+        FailureDetector.Verdict verdict = context.detector().onReport(report, context.now());
+        Optional<Heartbeat> previous = context.heartbeats().latest(report.identity());
+        if (context.heartbeats().accept(heartbeat, context.now())) {
             leadership.ifPresent(leader -> leader.onSections(heartbeat, previous));
         }
-        leadership.ifPresent(leader -> leader.heard(report, hearing, news));
+        leadership.ifPresent(leader -> leader.onReport(report, verdict, changed));
     }
 
     /**
      * Returns whether a report differs from the agent's previous one, and if so marks the leader as active. Always
      * returns false on a follower.
      */
-    private boolean noticeNews(AgentReport report) {
-        boolean news = leadership.isPresent()
+    private boolean checkForChange(AgentReport report) {
+        boolean changed = leadership.isPresent()
                 && context.detector()
                         .session(report.identity().name())
-                        .filter(before -> report.repeats(before.report()))
+                        .filter(before -> report.isUnchangedSince(before.report()))
                         .isEmpty();
-        if (news) {
-            leadership.get().stirred();
+        if (changed) {
+            leadership.get().markDirty();
         }
-        return news;
+        return changed;
     }
 
     private void onApplied(ControlEvent.RecordApplied applied) {
-        context.proposalEnded(applied.record());
+        context.onProposalEnded(applied.record());
         ClusterState before = context.state();
         context.replaceState(applied.outcome().state());
         leadership.ifPresentOrElse(
-                leader -> leader.applied(applied.record(), applied.outcome(), before),
-                () -> following.applied(applied.record()));
+                leader -> leader.onApplied(applied.record(), applied.outcome(), before),
+                () -> follower.onApplied(applied.record()));
     }
 
     /** Returns the latest replicated state that the loop has received. */

@@ -8,7 +8,7 @@ import io.slotkeeper.core.detect.FailureDetector;
 import io.slotkeeper.core.drill.Drills;
 import io.slotkeeper.core.failover.Failovers;
 import io.slotkeeper.core.failover.Promotions;
-import io.slotkeeper.core.failover.WriteRelief;
+import io.slotkeeper.core.failover.WriteFailureSwitchover;
 import io.slotkeeper.core.lease.Leases;
 import io.slotkeeper.core.lease.StrictWrites;
 import io.slotkeeper.core.maintenance.Drains;
@@ -19,25 +19,25 @@ import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.map.ShardState;
 import io.slotkeeper.core.membership.Formation;
-import io.slotkeeper.core.membership.Joins;
+import io.slotkeeper.core.membership.ReplicaAdmission;
 import io.slotkeeper.core.membership.Registration;
 import io.slotkeeper.core.membership.RetiredNodes;
 import io.slotkeeper.core.migrate.Migrations;
-import io.slotkeeper.core.migrate.PlanWeighing;
+import io.slotkeeper.core.migrate.PlanEstimator;
 import io.slotkeeper.core.operation.Operations;
 import io.slotkeeper.core.overview.ClusterOverview;
-import io.slotkeeper.core.overview.Differences;
+import io.slotkeeper.core.overview.ClusterWarnings;
 import io.slotkeeper.core.overview.LiveProgress;
-import io.slotkeeper.core.overview.OperationWatch;
-import io.slotkeeper.core.overview.Overviews;
+import io.slotkeeper.core.overview.OperationProgressTracker;
+import io.slotkeeper.core.overview.OverviewBuilder;
 import io.slotkeeper.core.protocol.AgentIdentity;
 import io.slotkeeper.core.protocol.AgentReport;
 import io.slotkeeper.core.protocol.Heartbeat;
-import io.slotkeeper.core.protocol.NodeView;
+import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.slotkeeper.core.record.ApplyOutcome;
 import io.slotkeeper.core.record.ClusterInitialized;
 import io.slotkeeper.core.record.ClusterState;
-import io.slotkeeper.core.record.LeaderPresent;
+import io.slotkeeper.core.record.LeaderNoOp;
 import io.slotkeeper.core.record.Maintenance;
 import io.slotkeeper.core.record.ReplicasRequired;
 import io.slotkeeper.core.record.SlotMapRecord;
@@ -45,15 +45,15 @@ import io.slotkeeper.core.repair.LostShards;
 import io.slotkeeper.core.repair.Reconciler;
 import io.slotkeeper.core.repair.RepairDispatcher;
 import io.slotkeeper.core.repair.SlotRepairs;
-import io.slotkeeper.core.repair.WatchedRepairs;
-import io.slotkeeper.core.request.CustodyRequest;
+import io.slotkeeper.core.repair.ObservedRepairs;
+import io.slotkeeper.core.request.ManagementRequest;
 import io.slotkeeper.core.request.DrillRequest;
 import io.slotkeeper.core.request.MaintenanceRequest;
 import io.slotkeeper.core.request.OperationRequest;
 import io.slotkeeper.core.request.PromotionRequest;
 import io.slotkeeper.core.request.Request;
 import io.slotkeeper.core.reshard.OperationRequests;
-import io.slotkeeper.core.reshard.Spares;
+import io.slotkeeper.core.reshard.SparePolicyRunner;
 import java.util.Optional;
 import java.util.Set;
 
@@ -67,31 +67,31 @@ final class Leadership {
     private final String freshClusterId;
     private final Registration registration;
     private final Formation formation;
-    private final Joins joins;
+    private final ReplicaAdmission replicaAdmission;
     private final RetiredNodes retiredNodes;
     private final Leases leases;
     private final StrictWrites strictWrites;
-    private final WriteRelief writeRelief;
+    private final WriteFailureSwitchover writeFailures;
     private final Promotions promotions;
     private final Failovers failovers;
     private final Reconciler reconciler;
-    private final WatchedRepairs watchedRepairs;
+    private final ObservedRepairs watchedRepairs;
     private final LostShards lostShards;
     private final SlotRepairs slotRepairs;
     private final Migrations migrations;
     private final OperationRequests operations;
-    private final Spares spares;
+    private final SparePolicyRunner spares;
     private final Pauses pauses;
     private final Drains drains;
     private final MaintenanceRequests maintenanceRequests;
     private final Adoption adoption;
-    private final OperationWatch operationWatch;
-    private final Differences differences;
+    private final OperationProgressTracker operationWatch;
+    private final ClusterWarnings differences;
     private final Declarations declarations;
-    private final Overviews overviews;
+    private final OverviewBuilder overviews;
     private final Drills drills;
-    private final Quiet quiet;
-    private final Warmth warmth;
+    private final IdleDetector idleDetector;
+    private final LeaderWarmUp warmUp;
 
     /**
      * Creates the components of a new leadership.
@@ -103,32 +103,32 @@ final class Leadership {
         this.freshClusterId = freshClusterId;
         registration = new Registration(context);
         formation = new Formation(context);
-        joins = new Joins(context);
+        replicaAdmission = new ReplicaAdmission(context);
         leases = new Leases(context);
         retiredNodes = new RetiredNodes(context, leases);
         strictWrites = new StrictWrites(context);
         promotions = new Promotions(context, leases);
         failovers = new Failovers(context, promotions, leases);
-        writeRelief = new WriteRelief(context, promotions);
+        writeFailures = new WriteFailureSwitchover(context, promotions);
         RepairDispatcher dispatcher = new RepairDispatcher(context);
         reconciler = new Reconciler(context, leases, dispatcher);
-        watchedRepairs = new WatchedRepairs(context);
+        watchedRepairs = new ObservedRepairs(context);
         lostShards = new LostShards(context, leases, dispatcher);
         slotRepairs = new SlotRepairs(context, leases, dispatcher);
         migrations = new Migrations(context, leases);
-        operations = new OperationRequests(context, new PlanWeighing(migrations));
-        spares = new Spares(context);
+        operations = new OperationRequests(context, new PlanEstimator(migrations));
+        spares = new SparePolicyRunner(context);
         pauses = new Pauses(context);
         drains = new Drains(context);
         maintenanceRequests = new MaintenanceRequests(context, promotions, lostShards);
         declarations = new Declarations(context);
         adoption = new Adoption(context, declarations);
-        operationWatch = new OperationWatch(context, Optional.of(migrations));
-        differences = new Differences(context);
-        overviews = new Overviews(context, pauses, operationWatch, differences);
+        operationWatch = new OperationProgressTracker(context, Optional.of(migrations));
+        differences = new ClusterWarnings(context);
+        overviews = new OverviewBuilder(context, pauses, operationWatch, differences);
         drills = new Drills(context, promotions, overviews);
-        quiet = new Quiet(context);
-        warmth = new Warmth(context, quiet);
+        idleDetector = new IdleDetector(context);
+        warmUp = new LeaderWarmUp(context, idleDetector);
     }
 
     /** Initialises an empty Raft log, or resumes the work of the previous leader. */
@@ -139,56 +139,56 @@ final class Leadership {
             initialize();
             return;
         }
-        context.propose(new LeaderPresent(context.term()));
+        context.propose(new LeaderNoOp(context.term()));
         registration.compareSettings();
         promotions.resumeAll();
         // Check all shards now: a primary may have failed together with the previous leader.
-        context.state().map().shards().forEach(this::attendTo);
+        context.state().map().shards().forEach(this::reconcile);
     }
 
     /** Proposes the first record of the Raft log. Called again on each tick until the record is committed. */
     private void initialize() {
         context.propose(new ClusterInitialized(
-                freshClusterId, context.options().wanted(), context.now().epochMillis()));
+                freshClusterId, context.options().desiredSize(), context.now().epochMillis()));
     }
 
     void tick() {
         operationWatch.tick();
         if (!context.state().initialized()) {
             initialize();
-        } else if (quiet.isLookDue()) {
-            look();
-            warmth.keep();
+        } else if (idleDetector.pollCheckDue()) {
+            reconcileCluster();
+            warmUp.tick();
             leases.tick();
         } else {
-            warmth.keep();
-            leases.tickWhenQuiet();
+            warmUp.tick();
+            leases.tickWhenIdle();
         }
     }
 
-    private void look() {
-        formation.planWhenGathered();
+    private void reconcileCluster() {
+        formation.planIfEnoughNodes();
         context.findForgottenOwners();
-        context.state().map().shards().forEach(this::attendTo);
-        migrations.attend();
+        context.state().map().shards().forEach(this::reconcile);
+        migrations.reconcile();
         operations.tick();
         differences.tick();
         declarations.tick();
         adoption.tick();
         pauses.tick();
-        if (context.inCharge()) {
+        if (context.isManaging()) {
             // This also runs during a maintenance pause, because the operator has requested the removal of these nodes.
             retiredNodes.tick();
             slotRepairs.tick();
         }
-        if (context.inCharge() && !context.state().maintenance().isPaused(Maintenance.CLUSTER)) {
+        if (context.isManaging() && !context.state().maintenance().isPaused(Maintenance.CLUSTER)) {
             spares.tick();
         }
     }
 
     /** Records activity, so that the next ticks check the whole cluster. */
-    void stirred() {
-        quiet.stir();
+    void markDirty() {
+        idleDetector.markDirty();
     }
 
     void refuseOutdated(AgentIdentity agent) {
@@ -200,47 +200,47 @@ final class Leadership {
     /** Processes the optional sections of a heartbeat. */
     void onSections(Heartbeat heartbeat, Optional<Heartbeat> previous) {
         heartbeat
-                .note()
-                .ifPresent(note -> leases.heard(note, !heartbeat.note().equals(previous.flatMap(Heartbeat::note))));
-        heartbeat.outside().ifPresent(registration::heard);
+                .leaseStatus()
+                .ifPresent(note -> leases.onLeaseStatus(note, !heartbeat.leaseStatus().equals(previous.flatMap(Heartbeat::leaseStatus))));
+        heartbeat.externalAddress().ifPresent(registration::onReport);
         if (!heartbeat.condition().equals(previous.flatMap(Heartbeat::condition))) {
-            quiet.stir();
+            idleDetector.markDirty();
         }
     }
 
     /**
      * Processes the node report of a heartbeat.
      *
-     * @param news whether the report differs from the previous one. An unchanged report triggers a check of its shard
+     * @param changed whether the report differs from the previous one. An unchanged report triggers a check of its shard
      *     only if a promotion may be waiting there; otherwise the next tick checks the shard
      */
-    void heard(AgentReport report, FailureDetector.Hearing hearing, boolean news) {
+    void onReport(AgentReport report, FailureDetector.Verdict verdict, boolean changed) {
         if (!context.state().initialized()) {
             return;
         }
-        if (hearing != FailureDetector.Hearing.ACCEPTED) {
-            registration.refused(report, hearing);
+        if (verdict != FailureDetector.Verdict.ACCEPTED) {
+            registration.onReportRejected(report, verdict);
             return;
         }
-        registration.heard(report);
-        formation.heard(news);
+        registration.onReport(report);
+        formation.onReport(changed);
         nodeOf(report)
                 .flatMap(node -> context.state().map().shardOf(node))
-                .filter(shard -> news || !isAtRest(shard))
-                .ifPresent(this::attendTo);
+                .filter(shard -> changed || !isStable(shard))
+                .ifPresent(this::reconcile);
     }
 
-    private boolean isAtRest(Shard shard) {
-        return shard.state() == ShardState.ACTIVE && !isUndecided(shard);
+    private boolean isStable(Shard shard) {
+        return shard.state() == ShardState.ACTIVE && !hasUndecidedSlots(shard);
     }
 
     /**
      * Returns whether an atomic slot migration from or to the shard is running, and the servers have not yet reported
      * which of them owns the slots.
      */
-    private boolean isUndecided(Shard shard) {
+    private boolean hasUndecidedSlots(Shard shard) {
         Operations known = context.state().operations();
-        return known.hasLive() && known.undecided().contains(shard.id());
+        return known.hasLive() && known.shardsInAtomicMigration().contains(shard.id());
     }
 
     /**
@@ -248,28 +248,28 @@ final class Leadership {
      * this agent process yet.
      */
     private Optional<NodeId> nodeOf(AgentReport report) {
-        return report.view()
-                .map(NodeView::id)
+        return report.nodeState()
+                .map(ReportedNodeState::id)
                 .or(() -> context.state().nodeOfAgent(report.identity().name()).map(Node::id));
     }
 
-    private void attendTo(Shard shard) {
+    private void reconcile(Shard shard) {
         context.watchLinks(shard);
-        promotions.attendTo(shard);
-        failovers.attendTo(shard);
-        if (context.inCharge()) {
-            strictWrites.attendTo(shard);
-            writeRelief.attendTo(shard);
-            drains.attendTo(shard);
-            joins.attendTo(shard);
-            lostShards.attendTo(shard);
+        promotions.reconcile(shard);
+        failovers.reconcile(shard);
+        if (context.isManaging()) {
+            strictWrites.reconcile(shard);
+            writeFailures.reconcile(shard);
+            drains.reconcile(shard);
+            replicaAdmission.reconcile(shard);
+            lostShards.reconcile(shard);
         }
-        reconciler.attendTo(shard);
-        watchedRepairs.attendTo(shard);
-        formation.attendTo(shard);
-        if (isUndecided(shard)) {
+        reconciler.reconcile(shard);
+        watchedRepairs.reconcile(shard);
+        formation.reconcile(shard);
+        if (hasUndecidedSlots(shard)) {
             // An election may be waiting for the end of an atomic slot migration.
-            migrations.attend();
+            migrations.reconcile();
         }
     }
 
@@ -278,67 +278,67 @@ final class Leadership {
      *
      * @param before the state before the record
      */
-    void applied(SlotMapRecord record, ApplyOutcome outcome, ClusterState before) {
-        if (!(record instanceof LeaderPresent)) {
-            quiet.stir();
+    void onApplied(SlotMapRecord record, ApplyOutcome outcome, ClusterState before) {
+        if (!(record instanceof LeaderNoOp)) {
+            idleDetector.markDirty();
         }
-        promotions.applied(record, outcome);
-        failovers.applied(record, before);
-        context.applied(record, outcome);
-        migrations.attend();
-        attendToDecided(before);
-        warmth.applied(record);
-        drills.applied(record);
-        leases.applied(record);
-        adoption.applied(record);
-        pauses.applied(record);
-        formation.applied();
+        promotions.onApplied(record, outcome);
+        failovers.onApplied(record, before);
+        context.onApplied(record, outcome);
+        migrations.reconcile();
+        reconcileDecided(before);
+        warmUp.onApplied(record);
+        drills.onApplied(record);
+        leases.onApplied(record);
+        adoption.onApplied(record);
+        pauses.onApplied(record);
+        formation.onApplied();
         if (record instanceof ReplicasRequired required) {
             // Reconcile at once: the primary may reject writes until it receives the new setting.
-            context.state().map().shard(required.shard()).ifPresent(this::attendTo);
+            context.state().map().shard(required.shard()).ifPresent(this::reconcile);
         }
     }
 
     /**
      * Reconciles the shards whose atomic slot migration has just been decided. Their elections had to wait for that.
      */
-    private void attendToDecided(ClusterState before) {
-        Set<String> undecided = before.operations().undecided();
-        undecided.removeAll(context.state().operations().undecided());
-        undecided.forEach(shard -> context.state().map().shard(shard).ifPresent(this::attendTo));
+    private void reconcileDecided(ClusterState before) {
+        Set<String> undecided = before.operations().shardsInAtomicMigration();
+        undecided.removeAll(context.state().operations().shardsInAtomicMigration());
+        undecided.forEach(shard -> context.state().map().shard(shard).ifPresent(this::reconcile));
     }
 
-    void proposalFailed(SlotMapRecord record, String why) {
-        context.proposalFailed(record, why);
-        promotions.proposalFailed(record, why);
-        drills.proposalFailed(record, why);
+    void onProposalFailed(SlotMapRecord record, String reason) {
+        context.onProposalFailed(record, reason);
+        promotions.onProposalFailed(record, reason);
+        drills.onProposalFailed(record, reason);
     }
 
-    void requested(long id, Request<?> request) {
-        quiet.stir();
+    void onRequest(long id, Request<?> request) {
+        idleDetector.markDirty();
         if (request instanceof PromotionRequest promotion) {
-            promotions.requested(promotion, result -> context.emit(new Effect.Answer(id, result)));
+            promotions.onRequest(promotion, result -> context.emit(new Effect.Answer(id, result)));
         } else if (request instanceof OperationRequest operation) {
-            operations.requested(id, operation);
+            operations.onRequest(id, operation);
         } else if (request instanceof MaintenanceRequest.Declare declare) {
-            declarations.requested(id, declare);
+            declarations.onRequest(id, declare);
         } else if (request instanceof MaintenanceRequest maintenance) {
-            maintenanceRequests.requested(id, maintenance);
+            maintenanceRequests.onRequest(id, maintenance);
         } else if (request instanceof DrillRequest drill) {
-            drills.requested(id, drill);
-        } else if (request instanceof CustodyRequest wish) {
-            adoption.requested(id, wish);
+            drills.onRequest(id, drill);
+        } else if (request instanceof ManagementRequest management) {
+            adoption.onRequest(id, management);
         }
     }
 
     /** Handles a round in which a quorum has confirmed the leadership. */
-    void confirmed(long round) {
-        leases.confirmed(round);
-        promotions.leadershipConfirmed();
+    void onLeadershipConfirmed(long round) {
+        leases.onConfirmed(round);
+        promotions.onLeadershipConfirmed();
     }
 
-    void doubted(long round) {
-        leases.doubted(round);
+    void onLeadershipUnconfirmed(long round) {
+        leases.onUnconfirmed(round);
     }
 
     Optional<LiveProgress> progress() {

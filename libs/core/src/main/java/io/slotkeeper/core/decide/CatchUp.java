@@ -10,7 +10,7 @@ package io.slotkeeper.core.decide;
  * the link is down                       caught up: the server has read the stream to its end
  * the first two replies are prompt       caught up
  * and have the same offset
- * the replica is behind or was busy      caught up after {@link #STILL_ANSWERS} equal replies, because more
+ * the replica is behind or was busy      caught up after {@link #STABLE_REPLIES} equal replies, because more
  *                                        data may be in transit
  * the replica replies BUSY               it runs a script and reads nothing; treated as busy, and given
  *                                        up after the timeout
@@ -22,13 +22,13 @@ package io.slotkeeper.core.decide;
  */
 public final class CatchUp {
     /** The number of replies with an unchanged offset that ends the wait. The agent polls about once a millisecond. */
-    static final int STILL_ANSWERS = 20;
+    static final int STABLE_REPLIES = 20;
 
     static final long PROMPT_NANOS = 5_000_000;
-    static final long LONGEST_NANOS = 1_000_000_000;
+    static final long MAX_WAIT_NANOS = 1_000_000_000;
 
-    private final long askedNanos;
-    private final long patienceNanos;
+    private final long firstPollNanos;
+    private final long timeoutNanos;
     private boolean answered;
     /** Whether the node has rejected a poll since its last reply. */
     private boolean refused;
@@ -43,8 +43,8 @@ public final class CatchUp {
      * @param remainingNanos the time until the command's deadline; at least half of it is reserved for the takeover
      */
     public CatchUp(long remainingNanos, long now) {
-        this.askedNanos = now;
-        this.patienceNanos = Math.min(LONGEST_NANOS, remainingNanos / 2);
+        this.firstPollNanos = now;
+        this.timeoutNanos = Math.min(MAX_WAIT_NANOS, remainingNanos / 2);
     }
 
     /**
@@ -53,20 +53,20 @@ public final class CatchUp {
      * @param readOffset the replication offset up to which the node has read, in bytes
      * @return whether the node may take over now
      */
-    public boolean isOverAfter(boolean linkUp, long readOffset, long now) {
+    public boolean checkCaughtUp(boolean linkUp, long readOffset, long now) {
         if (answered) {
-            equalAnswersLeft = readOffset == offset ? equalAnswersLeft - 1 : STILL_ANSWERS;
+            equalAnswersLeft = readOffset == offset ? equalAnswersLeft - 1 : STABLE_REPLIES;
         } else {
             answered = true;
             firstAnswerNanos = now;
-            equalAnswersLeft = now - askedNanos <= PROMPT_NANOS ? 1 : STILL_ANSWERS;
+            equalAnswersLeft = now - firstPollNanos <= PROMPT_NANOS ? 1 : STABLE_REPLIES;
         }
         if (refused) {
-            equalAnswersLeft = STILL_ANSWERS;
+            equalAnswersLeft = STABLE_REPLIES;
             refused = false;
         }
         offset = readOffset;
-        return !linkUp || equalAnswersLeft <= 0 || now - firstAnswerNanos >= patienceNanos;
+        return !linkUp || equalAnswersLeft <= 0 || now - firstAnswerNanos >= timeoutNanos;
     }
 
     /**
@@ -75,8 +75,8 @@ public final class CatchUp {
      *
      * @return whether the node has been rejecting polls for too long
      */
-    public boolean isInVainAfterRefusal(long now) {
+    public boolean checkTimedOutAfterRefusal(long now) {
         refused = true;
-        return now - askedNanos >= patienceNanos;
+        return now - firstPollNanos >= timeoutNanos;
     }
 }

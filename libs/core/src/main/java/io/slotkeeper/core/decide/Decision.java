@@ -1,12 +1,12 @@
 package io.slotkeeper.core.decide;
 
 import io.slotkeeper.core.analysis.Finding;
-import io.slotkeeper.core.analysis.NodeSight;
+import io.slotkeeper.core.analysis.ObservedNode;
 
 /** The failover decision for a shard, with its reason. */
 public sealed interface Decision {
     /** No finding calls for a promotion. */
-    record Stay() implements Decision {}
+    record NoAction() implements Decision {}
 
     /**
      * A replica must be promoted.
@@ -16,7 +16,7 @@ public sealed interface Decision {
      * @param fenceFirst whether the old primary still answers and must be fenced first
      * @param estimatedLossBytes the candidate's last reported replication lag, 0 or more; -1 if unknown
      */
-    record Promote(Finding finding, NodeSight candidate, boolean fenceFirst, long estimatedLossBytes)
+    record Promote(Finding finding, ObservedNode candidate, boolean fenceFirst, long estimatedLossBytes)
             implements Decision {}
 
     /**

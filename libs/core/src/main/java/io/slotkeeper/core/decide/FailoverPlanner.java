@@ -3,8 +3,8 @@ package io.slotkeeper.core.decide;
 import io.slotkeeper.core.analysis.Action;
 import io.slotkeeper.core.analysis.AnalysisCode;
 import io.slotkeeper.core.analysis.Finding;
-import io.slotkeeper.core.analysis.LastResort;
-import io.slotkeeper.core.analysis.NodeSight;
+import io.slotkeeper.core.analysis.DataLossAdvice;
+import io.slotkeeper.core.analysis.ObservedNode;
 import io.slotkeeper.core.analysis.ShardView;
 import io.slotkeeper.core.map.ShardState;
 import java.util.List;
@@ -23,7 +23,7 @@ import java.util.stream.Collectors;
  * 4 CANNOT_FENCE         the primary hangs, and its agent cannot kill it
  * 5 MIN_INTERVAL         the shard's last failover is too recent
  * 6 NO_ELIGIBLE_REPLICA  no replica can be promoted; REPLICAS_LAG if a replica is excluded only by its lag
- * 7 REPLICA_AWAITED      see {@link Latecomers}
+ * 7 REPLICA_AWAITED      see {@link PendingReplicas}
  * </pre>
  *
  * <p>Guard 3 exists because missing heartbeats can be the leader's own fault. A refused connection that the agent
@@ -36,14 +36,14 @@ public record FailoverPlanner(FailoverSettings settings) {
                 .filter(FailoverPlanner::callsForPromotion)
                 .findFirst()
                 .map(finding -> decide(view, finding, context))
-                .orElseGet(Decision.Stay::new);
+                .orElseGet(Decision.NoAction::new);
     }
 
     /**
      * Returns whether any finding calls for a promotion. If none does, the caller can skip building the
      * {@link GuardContext}.
      */
-    public static boolean callForPromotion(List<Finding> findings) {
+    public static boolean anyCallsForPromotion(List<Finding> findings) {
         return !findings.isEmpty() && findings.stream().anyMatch(FailoverPlanner::callsForPromotion);
     }
 
@@ -56,17 +56,17 @@ public record FailoverPlanner(FailoverSettings settings) {
                 view,
                 settings.maxLagBytes(),
                 context.primariesByZone(),
-                context.barred(),
+                context.excluded(),
                 finding.code() == AnalysisCode.PRIMARY_RESTARTED_EMPTY);
-        List<NodeSight> eligible = ranking.eligible();
+        List<ObservedNode> eligible = ranking.eligible();
         Optional<SkipReason> guard = guard(view, finding, context)
                 .or(() -> eligible.isEmpty()
-                        ? Optional.of(whyNone(ranking))
-                        : Latecomers.objection(view, eligible.get(0)));
+                        ? Optional.of(noCandidateReason(ranking))
+                        : PendingReplicas.reasonToWait(view, eligible.get(0)));
         if (guard.isPresent()) {
-            return new Decision.Skip(finding, guard.get(), sentence(finding, guard.get(), ranking));
+            return new Decision.Skip(finding, guard.get(), skipText(finding, guard.get(), ranking));
         }
-        NodeSight best = eligible.get(0);
+        ObservedNode best = eligible.get(0);
         boolean fenceFirst = finding.code().action() == Action.FENCE_AND_PROMOTE;
         return new Decision.Promote(finding, best, fenceFirst, LossEstimate.bytes(view, best));
     }
@@ -114,7 +114,7 @@ public record FailoverPlanner(FailoverSettings settings) {
         return stuck ? Optional.of(SkipReason.CANNOT_FENCE) : Optional.empty();
     }
 
-    private static SkipReason whyNone(ReplicaRanking ranking) {
+    private static SkipReason noCandidateReason(ReplicaRanking ranking) {
         boolean onlyLag = ranking.view().replicas().stream()
                 .map(ranking::exclusion)
                 .flatMap(Optional::stream)
@@ -122,12 +122,12 @@ public record FailoverPlanner(FailoverSettings settings) {
         return onlyLag ? SkipReason.REPLICAS_LAG : SkipReason.NO_ELIGIBLE_REPLICA;
     }
 
-    private static String sentence(Finding finding, SkipReason reason, ReplicaRanking ranking) {
-        String why = reason.text();
+    private static String skipText(Finding finding, SkipReason reason, ReplicaRanking ranking) {
+        String reasonText = reason.text();
         if (reason == SkipReason.NO_ELIGIBLE_REPLICA || reason == SkipReason.REPLICAS_LAG) {
-            why += ranking.view().replicas().isEmpty() ? " (the shard has none)" : " (" + particulars(ranking) + ")";
+            reasonText += ranking.view().replicas().isEmpty() ? " (the shard has none)" : " (" + describeReplicas(ranking) + ")";
         }
-        return finding.text() + " No failover was started: " + why + "." + remedy(reason, ranking);
+        return finding.text() + " No failover was started: " + reasonText + "." + remedy(reason, ranking);
     }
 
     /** Returns the operator's next step, including the command to run. Empty if waiting resolves the problem. */
@@ -139,7 +139,7 @@ public record FailoverPlanner(FailoverSettings settings) {
                 (view.replicas().isEmpty() ? "" : failover + " promotes a replica despite the pause.") + " `slotkeeper resume` ends a cluster-wide pause, and `slotkeeper resume --shard " + view.shard().id() + "` ends a pause of this shard.";
             case REPLICAS_LAG, REPLICA_AWAITED -> failover + " promotes the best replica anyway; writes that it has not received are lost.";
             case NO_ELIGIBLE_REPLICA ->
-                view.anyReplica(NodeSight::isBlocked)
+                view.anyReplica(ObservedNode::isBlocked)
                         ? " A blocked replica is promoted as soon as it answers."
                         : " Start " + view.primary().name() + " again." + lastResort(view);
             default -> "";
@@ -151,11 +151,11 @@ public record FailoverPlanner(FailoverSettings settings) {
      * the data will come back.
      */
     private static String lastResort(ShardView view) {
-        boolean alone = !view.anyReplica(replica -> replica.agentAlive() && !replica.isGone());
-        return alone && !view.shard().slots().isEmpty() ? " " + LastResort.of(view) : "";
+        boolean noReplicaLeft = !view.anyReplica(replica -> replica.agentAlive() && !replica.isDown());
+        return noReplicaLeft && !view.shard().slots().isEmpty() ? " " + DataLossAdvice.of(view) : "";
     }
 
-    private static String particulars(ReplicaRanking ranking) {
+    private static String describeReplicas(ReplicaRanking ranking) {
         return ranking.view().replicas().stream()
                 .map(r -> r.name() + ": "
                         + ranking.exclusion(r).map(Exclusion::text).orElse("eligible"))

@@ -11,7 +11,7 @@ import java.util.OptionalLong;
  * @param leader the leader's own health, which determines whether it may act on missing heartbeats
  * @param leaseLeftMillis how long a silent primary may still accept writes; 0 if its lease has certainly expired
  * @param primariesByZone the number of other shards' primaries in each zone
- * @param barred replicas that must not be promoted although they are otherwise healthy
+ * @param excluded replicas that must not be promoted although they are otherwise healthy
  * @param paused whether the operator has paused failovers for maintenance
  */
 public record GuardContext(
@@ -19,7 +19,7 @@ public record GuardContext(
         Leader leader,
         long leaseLeftMillis,
         Map<String, Integer> primariesByZone,
-        Map<NodeId, Exclusion> barred,
+        Map<NodeId, Exclusion> excluded,
         boolean paused) {
     /**
      * The leader's own health.

@@ -1,8 +1,8 @@
 package io.slotkeeper.core.decide;
 
-import io.slotkeeper.core.analysis.NodeSight;
+import io.slotkeeper.core.analysis.ObservedNode;
 import io.slotkeeper.core.analysis.ShardView;
-import io.slotkeeper.core.protocol.NodeView;
+import io.slotkeeper.core.protocol.ReportedNodeState;
 import java.util.Optional;
 
 /** Estimates how many acknowledged writes a failover to a given replica loses. All methods are pure functions. */
@@ -13,7 +13,7 @@ public final class LossEstimate {
      * Returns the replica's lag in bytes at the primary's last heartbeat, or -1 if it is unknown. The lag is unknown
      * for a restarted primary, whose offset does not reflect the writes of its previous process.
      */
-    public static long bytes(ShardView view, NodeSight replica) {
+    public static long bytes(ShardView view, ObservedNode replica) {
         return view.isPrimaryUnverified() ? -1 : view.lagBytes(replica);
     }
 
@@ -29,9 +29,9 @@ public final class LossEstimate {
     }
 
     /** Describes what a manual failover to the replica loses, and how old the replica's data is. */
-    public static String text(ShardView view, NodeSight replica) {
-        NodeView state = replica.view().orElseThrow();
-        Optional<NodeView> primary = view.primary().view();
+    public static String describe(ShardView view, ObservedNode replica) {
+        ReportedNodeState state = replica.reportedState().orElseThrow();
+        Optional<ReportedNodeState> primary = view.primary().reportedState();
         String name = replica.name();
         if (primary.isEmpty()) {
             return name + " holds " + keys(state) + ". The data loss is unknown, because the leader has received no report on the primary.";
@@ -55,7 +55,7 @@ public final class LossEstimate {
         return age + "The last " + lag + " bytes of writes on " + former + " are lost, measured at its last heartbeat.";
     }
 
-    private static String keys(NodeView state) {
+    private static String keys(ReportedNodeState state) {
         return state.keys() + (state.keys() == 1 ? " key" : " keys");
     }
 }

@@ -1,14 +1,14 @@
 package io.slotkeeper.core.decide;
 
-import io.slotkeeper.core.analysis.Evidence;
-import io.slotkeeper.core.analysis.NodeSight;
+import io.slotkeeper.core.analysis.ShardConditions;
+import io.slotkeeper.core.analysis.ObservedNode;
 import io.slotkeeper.core.analysis.ShardView;
 import io.slotkeeper.core.analysis.VersionSkew;
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.protocol.DataReport;
-import io.slotkeeper.core.protocol.Lineage;
+import io.slotkeeper.core.protocol.ReplicationHistory;
 import io.slotkeeper.core.protocol.NodeRole;
-import io.slotkeeper.core.protocol.NodeView;
+import io.slotkeeper.core.protocol.ReportedNodeState;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -30,7 +30,7 @@ import java.util.Optional;
  * @param view the shard
  * @param maxLagBytes the replication lag above which a replica is excluded
  * @param primariesByZone the number of other shards' primaries in each zone
- * @param barred replicas that must not be promoted although they are otherwise healthy
+ * @param excluded replicas that must not be promoted although they are otherwise healthy
  * @param lastResort whether to include replicas that have not synced with the primary since they started. Their data
  *     from disk may be old, so synced replicas are preferred
  */
@@ -38,26 +38,26 @@ public record ReplicaRanking(
         ShardView view,
         long maxLagBytes,
         Map<String, Integer> primariesByZone,
-        Map<NodeId, Exclusion> barred,
+        Map<NodeId, Exclusion> excluded,
         boolean lastResort) {
     /** The minimum value that Redis accepts for {@code repl-backlog-size}. */
-    private static final long SHORTEST_BACKLOG_BYTES = 16_384;
+    private static final long MIN_BACKLOG_BYTES = 16_384;
 
     /** Returns the replicas that can be promoted, best first. */
-    public List<NodeSight> eligible() {
-        Comparator<NodeSight> best = Comparator.comparing((NodeSight replica) -> lastResort && holdsKeys(replica))
-                .thenComparingLong(replica -> lastResort ? covered(replica) : 0)
+    public List<ObservedNode> eligible() {
+        Comparator<ObservedNode> best = Comparator.comparing((ObservedNode replica) -> lastResort && holdsKeys(replica))
+                .thenComparingLong(replica -> lastResort ? coveredHistories(replica) : 0)
                 .thenComparing(ReplicaRanking::isSynced)
                 .thenComparing(replica -> view.primary().isUp()
                         && !lastResort
                         && replica.obstacle().isEmpty())
                 .thenComparing(replica -> view.primary().isUp() && !lastResort && servesAllReplicas(replica))
-                .thenComparingLong(NodeSight::offset)
+                .thenComparingLong(ObservedNode::offset)
                 .thenComparing(replica -> replica.obstacle().isEmpty())
                 .thenComparing(this::servesAllReplicas)
                 .reversed()
                 .thenComparingInt(r -> primariesByZone.getOrDefault(r.node().zone(), 0))
-                .thenComparing(NodeSight::id);
+                .thenComparing(ObservedNode::id);
         return view.replicas().stream()
                 .filter(replica -> exclusion(replica).isEmpty())
                 .sorted(best)
@@ -68,37 +68,37 @@ public record ReplicaRanking(
      * Returns whether no other replica runs an older server version, which could not load a full sync from the
      * candidate.
      */
-    private boolean servesAllReplicas(NodeSight candidate) {
+    private boolean servesAllReplicas(ObservedNode candidate) {
         return VersionSkew.olderThan(view, candidate).stream().allMatch(view.primary()::equals);
     }
 
-    private static boolean holdsKeys(NodeSight replica) {
-        return replica.view().filter(view -> view.keys() > 0).isPresent();
+    private static boolean holdsKeys(ObservedNode replica) {
+        return replica.reportedState().filter(view -> view.keys() > 0).isPresent();
     }
 
     /**
      * Returns how many replicas' replication histories this replica's history covers. Offsets of data from different
      * disks cannot be compared, but replication histories can.
      */
-    private long covered(NodeSight replica) {
-        Optional<Lineage> lineage = replica.data().flatMap(DataReport::lineage);
+    private long coveredHistories(ObservedNode replica) {
+        Optional<ReplicationHistory> history = replica.data().flatMap(DataReport::history);
         return view.replicas().stream()
-                .flatMap(other -> other.data().flatMap(DataReport::lineage).stream())
-                .filter(other -> lineage.filter(mine -> mine.covers(other)).isPresent())
+                .flatMap(other -> other.data().flatMap(DataReport::history).stream())
+                .filter(other -> history.filter(mine -> mine.covers(other)).isPresent())
                 .count();
     }
 
-    private static boolean isSynced(NodeSight replica) {
-        return replica.view().filter(NodeView::synced).isPresent();
+    private static boolean isSynced(ObservedNode replica) {
+        return replica.reportedState().filter(ReportedNodeState::synced).isPresent();
     }
 
     /**
      * Returns whether the replica offers nothing over a primary that is up without its data: the replica is empty, or
      * has already synced from the restarted process.
      */
-    private boolean isNoBetter(NodeSight replica, NodeView state) {
+    private boolean isNoBetter(ObservedNode replica, ReportedNodeState state) {
         return view.primary().isUp()
-                && (state.keys() == 0 || (view.lagBytes(replica) >= 0 && Evidence.restartedEmpty(view)));
+                && (state.keys() == 0 || (view.lagBytes(replica) >= 0 && ShardConditions.restartedEmpty(view)));
     }
 
     /**
@@ -109,25 +109,25 @@ public record ReplicaRanking(
      * <p>If the leader has no report on the primary, the offset alone decides: servers report offset 1 for "no offset",
      * and no command is only one byte long.
      */
-    private boolean isEmptied(NodeSight replica, NodeView state) {
+    private boolean isEmptied(ObservedNode replica, ReportedNodeState state) {
         long lag = view.lagBytes(replica);
         return state.keys() == 0
-                && (lag < 0 || (state.offset() <= 1 && lag > SHORTEST_BACKLOG_BYTES))
-                && view.primary().view().map(primary -> primary.keys() > 0).orElse(state.offset() == 1);
+                && (lag < 0 || (state.offset() <= 1 && lag > MIN_BACKLOG_BYTES))
+                && view.primary().reportedState().map(primary -> primary.keys() > 0).orElse(state.offset() == 1);
     }
 
     /**
      * Returns whether the replica has missed real writes. An idle primary sends only PINGs, which also advance the
      * offset.
      */
-    private boolean lacksWrites(NodeSight replica) {
-        long signsOfLife = replica.cutOffMillis() / 1000 + 2;
+    private boolean lacksWrites(ObservedNode replica) {
+        long maxPings = replica.cutOffMillis() / 1000 + 2;
         long lag = view.lagBytes(replica);
-        return lag < 0 || lag > signsOfLife * NodeView.SIGN_OF_LIFE_BYTES;
+        return lag < 0 || lag > maxPings * ReportedNodeState.PING_BYTES;
     }
 
     /** Returns why the replica cannot be promoted; empty if it is eligible. */
-    public Optional<Exclusion> exclusion(NodeSight replica) {
+    public Optional<Exclusion> exclusion(ObservedNode replica) {
         if (!replica.agentAlive()) {
             return Optional.of(Exclusion.AGENT_SILENT);
         }
@@ -137,16 +137,16 @@ public record ReplicaRanking(
         if (!replica.isUpAs(NodeRole.REPLICA)) {
             return Optional.of(Exclusion.NOT_A_REPLICA);
         }
-        NodeView state = replica.view().orElseThrow();
+        ReportedNodeState state = replica.reportedState().orElseThrow();
         if (!state.primary().equals(Optional.of(view.primary().id()))) {
             return Optional.of(Exclusion.FOLLOWS_ANOTHER);
         }
         if (lastResort ? isNoBetter(replica, state) : !state.synced() || isEmptied(replica, state)) {
             return Optional.of(Exclusion.NOT_SYNCED);
         }
-        Exclusion bar = barred.get(replica.id());
-        if (bar != null && (bar != Exclusion.CUT_OFF || (!lastResort && lacksWrites(replica)))) {
-            return Optional.of(bar);
+        Exclusion exclusion = excluded.get(replica.id());
+        if (exclusion != null && (exclusion != Exclusion.CUT_OFF || (!lastResort && lacksWrites(replica)))) {
+            return Optional.of(exclusion);
         }
         return view.lagBytes(replica) > maxLagBytes ? Optional.of(Exclusion.LAGGING) : Optional.empty();
     }

@@ -1,13 +1,13 @@
 package io.slotkeeper.core.declare;
 
-import io.slotkeeper.core.analysis.NodeSight;
+import io.slotkeeper.core.analysis.ObservedNode;
 import io.slotkeeper.core.context.CommandOutcome;
 import io.slotkeeper.core.context.LoopContext;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.protocol.Declared;
 import io.slotkeeper.core.protocol.NodeCondition;
-import io.slotkeeper.core.protocol.Order;
+import io.slotkeeper.core.protocol.AgentCommand;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -33,25 +33,25 @@ final class DeclarationAgents {
 
     List<Node> up() {
         return context.state().nodes().values().stream()
-                .filter(node -> context.sight(node).isUp())
+                .filter(node -> context.observed(node).isUp())
                 .toList();
     }
 
     Optional<NodeCondition> conditionOf(Node node) {
-        NodeSight sight = context.sight(node);
-        return sight.isUp() ? sight.condition() : Optional.empty();
+        ObservedNode observed = context.observed(node);
+        return observed.isUp() ? observed.condition() : Optional.empty();
     }
 
     /** Returns whether the agent has reported which revision of the managed configuration its node has. */
-    boolean keepsDeclarations(Node node) {
+    boolean supportsDeclarations(Node node) {
         return conditionOf(node)
                 .filter(condition -> condition.declaredRevision().isPresent())
                 .isPresent();
     }
 
-    void send(Node node, Declared declared, boolean trial, Consumer<CommandOutcome> then) {
+    void send(Node node, Declared declared, boolean trial, Consumer<CommandOutcome> callback) {
         markHandled(node);
-        context.send(node, "", 0, new Order.Declare(declared, trial), Long.MAX_VALUE, TIMEOUT_MILLIS, then);
+        context.send(node, "", 0, new AgentCommand.Declare(declared, trial), Long.MAX_VALUE, TIMEOUT_MILLIS, callback);
     }
 
     void markHandled(Node node) {

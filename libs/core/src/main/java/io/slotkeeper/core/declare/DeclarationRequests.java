@@ -5,7 +5,7 @@ import io.slotkeeper.core.context.LoopContext;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.protocol.Declared;
-import io.slotkeeper.core.protocol.Order;
+import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.record.DeclarationChanged;
 import io.slotkeeper.core.record.RecordType;
 import io.slotkeeper.core.request.MaintenanceRequest;
@@ -41,9 +41,9 @@ final class DeclarationRequests {
         return context.state().maintenance().declared();
     }
 
-    void requested(long id, MaintenanceRequest.Declare request) {
+    void onRequest(long id, MaintenanceRequest.Declare request) {
         Optional<Result.Refused> refusal = clusterRefusal()
-                .or(() -> DeclarationRules.nameComplaint(request.name(), declared())
+                .or(() -> DeclarationRules.nameError(request.name(), declared())
                         .map(DeclarationRequests::refused));
         if (refusal.isPresent()) {
             refuse(id, refusal.get());
@@ -60,13 +60,13 @@ final class DeclarationRequests {
         }
         agentRefusal(up)
                 .ifPresentOrElse(
-                        why -> refuse(id, why),
+                        reason -> refuse(id, reason),
                         () -> NodeInventory.collect(context, up, answers -> clusterRefusal()
-                                .ifPresentOrElse(why -> refuse(id, why), () -> decide(id, request, up, answers))));
+                                .ifPresentOrElse(reason -> refuse(id, reason), () -> decide(id, request, up, answers))));
     }
 
     private Optional<Result.Refused> clusterRefusal() {
-        if (!context.inCharge()) {
+        if (!context.isManaging()) {
             return Optional.of(
                     new Result.Refused(RefusalCode.NOT_IN_CHARGE, "Slotkeeper only observes this cluster; adopt it first with `slotkeeper adopt`"));
         }
@@ -83,7 +83,7 @@ final class DeclarationRequests {
             return Optional.of(new Result.Refused(RefusalCode.WRONG_STATE, "no node is up"));
         }
         return up.stream()
-                .filter(node -> !agents.keepsDeclarations(node))
+                .filter(node -> !agents.supportsDeclarations(node))
                 .findFirst()
                 .map(node -> new Result.Refused(
                         RefusalCode.WRONG_STATE,
@@ -101,13 +101,13 @@ final class DeclarationRequests {
     }
 
     private static boolean needsMemoryCheck(MaintenanceRequest.Declare request) {
-        return MemoryRules.concerns(request.name()) && request.value().isPresent() && !request.force();
+        return MemoryRules.isMemorySetting(request.name()) && request.value().isPresent() && !request.force();
     }
 
     private void decide(
             long id, MaintenanceRequest.Declare request, List<Node> up, Map<NodeId, NodeInventory> answers) {
         String name = request.name();
-        String present = declared().value(name).orElse("");
+        String current = declared().value(name).orElse("");
         if (isUndeclaredUser(request)) {
             UndeclaredUser user = new UndeclaredUser(request, up, answers);
             Optional<Result.Refused> refusal = user.refusal();
@@ -115,18 +115,18 @@ final class DeclarationRequests {
                 refuse(id, refusal.get());
                 return;
             }
-            present = user.present();
+            current = user.currentRules();
         }
-        Optional<String> value = valueOf(request, present);
-        Optional<String> complaint = complaint(request, present, value);
-        if (complaint.isPresent()) {
-            refuse(id, refused(complaint.get()));
+        Optional<String> value = valueOf(request, current);
+        Optional<String> validationError = validationError(request, current, value);
+        if (validationError.isPresent()) {
+            refuse(id, refused(validationError.get()));
         } else if (declared().value(name).equals(value)) {
-            done(id, sentence(name) + " is already managed with this value. Nothing was changed.");
+            done(id, capitalizedLabel(name) + " is already managed with this value. Nothing was changed.");
         } else {
             agentRefusal(up)
                     .or(() -> memoryRefusal(request, answers))
-                    .ifPresentOrElse(why -> refuse(id, why), () -> proceed(id, request, value, up, answers));
+                    .ifPresentOrElse(reason -> refuse(id, reason), () -> proceed(id, request, value, up, answers));
         }
     }
 
@@ -134,24 +134,24 @@ final class DeclarationRequests {
      * Returns the new value. A removed user or library keeps an empty entry, because a node that was down may still
      * have it.
      */
-    private static Optional<String> valueOf(MaintenanceRequest.Declare request, String present) {
+    private static Optional<String> valueOf(MaintenanceRequest.Declare request, String current) {
         if (request.name().startsWith(Declared.SETTING)) {
             return request.value();
         }
         return Optional.of(request.value()
-                .map(given -> setsUser(request) ? UserRules.merge(present, given, request.keepPasswords()) : given)
+                .map(given -> setsUser(request) ? UserRules.merge(current, given, request.keepPasswords()) : given)
                 .orElse(""));
     }
 
-    private Optional<String> complaint(MaintenanceRequest.Declare request, String present, Optional<String> value) {
+    private Optional<String> validationError(MaintenanceRequest.Declare request, String current, Optional<String> value) {
         if (request.value().isEmpty() && !request.name().startsWith(Declared.SETTING)) {
             return Optional.empty();
         }
-        if (setsUser(request) && request.keepPasswords() && UserRules.endsNopass(present, value.orElseThrow())) {
+        if (setsUser(request) && request.keepPasswords() && UserRules.endsNopass(current, value.orElseThrow())) {
             return Optional.of(
                     Declared.label(request.name()) + " accepts any password (nopass), which cannot stay valid" + " together with a new password; give the applications the password first, then set it without --overlap");
         }
-        return DeclarationRules.valueComplaint(request.name(), value.orElse(""), declared());
+        return DeclarationRules.valueError(request.name(), value.orElse(""), declared());
     }
 
     private Optional<Result.Refused> memoryRefusal(
@@ -190,7 +190,7 @@ final class DeclarationRequests {
                                     RefusalCode.WRONG_STATE,
                                     "no agent can validate the user: the agents do not respond, or run an earlier release"));
         } else {
-            done(id, sentence(name) + " passes the checks. Nothing was changed.");
+            done(id, capitalizedLabel(name) + " passes the checks. Nothing was changed.");
         }
     }
 
@@ -200,11 +200,11 @@ final class DeclarationRequests {
     }
 
     private void checkUserAt(Node node, long id, String name, String rules) {
-        Order check = new Order.CheckUser(name.substring(Declared.USER.length()), rules);
+        AgentCommand check = new AgentCommand.CheckUser(name.substring(Declared.USER.length()), rules);
         context.send(node, "", 0, check, Long.MAX_VALUE, DeclarationAgents.TIMEOUT_MILLIS, outcome -> {
             if (outcome.done()) {
-                done(id, sentence(name) + " passes the checks. Nothing was changed.");
-            } else if (outcome.figures().containsKey(Order.CheckUser.AGENT_USER)) {
+                done(id, capitalizedLabel(name) + " passes the checks. Nothing was changed.");
+            } else if (outcome.stats().containsKey(AgentCommand.CheckUser.AGENT_USER)) {
                 context.refuse(id, RefusalCode.AGENT_USER, outcome.text());
             } else {
                 refuse(id, rejectedBy(node, outcome.text()));
@@ -229,8 +229,8 @@ final class DeclarationRequests {
                             next.revision(), name, value, context.now().epochMillis()),
                     applied -> applied.rejection()
                             .ifPresentOrElse(
-                                    why -> context.refuse(id, RefusalCode.OPERATION_IN_PROGRESS, why.text()),
-                                    () -> spread(id, what(name, value), advice(name))));
+                                    reason -> context.refuse(id, RefusalCode.OPERATION_IN_PROGRESS, reason.text()),
+                                    () -> distribute(id, resultPrefix(name, value), advice(name))));
         });
     }
 
@@ -246,12 +246,12 @@ final class DeclarationRequests {
         context.refuse(id, refusal.code(), refusal.text());
     }
 
-    private static String what(String name, Optional<String> value) {
+    private static String resultPrefix(String name, Optional<String> value) {
         if (value.isEmpty()) {
-            return sentence(name) + " is no longer managed. Each node keeps its current value until it restarts. Notified ";
+            return capitalizedLabel(name) + " is no longer managed. Each node keeps its current value until it restarts. Notified ";
         }
-        boolean gone = Declared.isRemoved(name, value.get());
-        return sentence(name) + (gone ? " is removed from " : " is applied on ");
+        boolean removed = Declared.isRemoved(name, value.get());
+        return capitalizedLabel(name) + (removed ? " is removed from " : " is applied on ");
     }
 
     private static String advice(String name) {
@@ -260,18 +260,18 @@ final class DeclarationRequests {
                 : "";
     }
 
-    private void spread(long id, String what, String advice) {
+    private void distribute(long id, String resultPrefix, String advice) {
         List<Node> nodes = new ArrayList<>();
-        List<String> without = new ArrayList<>();
+        List<String> pending = new ArrayList<>();
         for (Node node : context.state().nodes().values()) {
-            if (agents.keepsDeclarations(node)) {
+            if (agents.supportsDeclarations(node)) {
                 nodes.add(node);
             } else {
-                without.add(node.agent());
+                pending.add(node.agent());
             }
         }
         if (nodes.isEmpty()) {
-            done(id, what + reached(0, without) + advice);
+            done(id, resultPrefix + nodeCountText(0, pending) + advice);
         }
         int[] done = {0, 0};
         for (Node node : nodes) {
@@ -279,23 +279,23 @@ final class DeclarationRequests {
                 if (outcome.done()) {
                     done[0]++;
                 } else {
-                    without.add(node.agent());
+                    pending.add(node.agent());
                 }
                 if (++done[1] == nodes.size()) {
-                    done(id, what + reached(done[0], without) + advice);
+                    done(id, resultPrefix + nodeCountText(done[0], pending) + advice);
                 }
             });
         }
     }
 
-    private static String reached(int nodes, List<String> without) {
-        String away = without.isEmpty()
+    private static String nodeCountText(int nodes, List<String> pending) {
+        String pendingText = pending.isEmpty()
                 ? ""
-                : " Pending: " + String.join(", ", without) + "; they receive the change as soon as they respond.";
-        return nodes + " nodes." + away;
+                : " Pending: " + String.join(", ", pending) + "; they receive the change as soon as they respond.";
+        return nodes + " nodes." + pendingText;
     }
 
-    private static String sentence(String name) {
+    private static String capitalizedLabel(String name) {
         String label = Declared.label(name);
         return Character.toUpperCase(label.charAt(0)) + label.substring(1);
     }

@@ -16,14 +16,14 @@ public final class DeclarationRules {
     private DeclarationRules() {}
 
     /** Returns why the name cannot be managed; empty if it can. */
-    static Optional<String> nameComplaint(String full, Declared declared) {
-        String name = full.substring(full.indexOf(':') + 1);
-        boolean user = full.startsWith(Declared.USER);
-        boolean function = full.startsWith(Declared.FUNCTION);
+    static Optional<String> nameError(String qualifiedName, Declared declared) {
+        String name = qualifiedName.substring(qualifiedName.indexOf(':') + 1);
+        boolean user = qualifiedName.startsWith(Declared.USER);
+        boolean function = qualifiedName.startsWith(Declared.FUNCTION);
         if (!name.matches(function ? "\\w{1,64}" : user ? USER_NAME : "[a-z0-9-]{1,64}")) {
             return Optional.of("'" + name + "' is not a valid " + (function ? "library name: use letters, digits and _" : user ? "user name" : "setting name") + (function ? "" : ": use letters, digits and -"));
         }
-        if (declared.values().size() >= MAX_DECLARATIONS && declared.value(full).isEmpty()) {
+        if (declared.values().size() >= MAX_DECLARATIONS && declared.value(qualifiedName).isEmpty()) {
             return Optional.of(
                     "the limit of " + MAX_DECLARATIONS + " managed users, settings and libraries is reached");
         }
@@ -31,14 +31,14 @@ public final class DeclarationRules {
     }
 
     /** Returns why the value cannot be managed; empty if it can. */
-    static Optional<String> valueComplaint(String full, String value, Declared declared) {
-        String name = full.substring(full.indexOf(':') + 1);
-        if (full.startsWith(Declared.USER)) {
-            return UserRules.complaint(value);
+    static Optional<String> valueError(String qualifiedName, String value, Declared declared) {
+        String name = qualifiedName.substring(qualifiedName.indexOf(':') + 1);
+        if (qualifiedName.startsWith(Declared.USER)) {
+            return UserRules.validationError(value);
         }
-        if (full.startsWith(Declared.FUNCTION)) {
-            return FunctionRules.complaint(name, value, declared);
+        if (qualifiedName.startsWith(Declared.FUNCTION)) {
+            return FunctionRules.validationError(name, value, declared);
         }
-        return SettingRules.why(name).map(why -> "the setting " + name + " cannot be managed: " + why);
+        return SettingRules.refusalReason(name).map(reason -> "the setting " + name + " cannot be managed: " + reason);
     }
 }

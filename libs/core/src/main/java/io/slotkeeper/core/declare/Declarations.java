@@ -38,7 +38,7 @@ public final class Declarations {
      * How long after an adoption to keep querying the nodes. If an earlier release runs for longer, the operator has to
      * add the entries manually.
      */
-    private static final long TAKE_OVER_WITHIN_MILLIS = 60_000;
+    private static final long ADOPTION_TIMEOUT_MILLIS = 60_000;
 
     private final LoopContext context;
     private final DeclarationAgents agents;
@@ -49,10 +49,10 @@ public final class Declarations {
      */
     private final SortedMap<String, String> adopted = new TreeMap<>();
     /** The nodes of an adopted cluster, until all of them have reported their configuration. */
-    private List<Node> untold = List.of();
+    private List<Node> awaitedNodes = List.of();
 
-    private long askedNanos;
-    private long takeOverUntilNanos;
+    private long queriedNanos;
+    private long adoptionDeadlineNanos;
 
     public Declarations(LoopContext context) {
         this.context = context;
@@ -66,28 +66,28 @@ public final class Declarations {
 
     /** Updates the nodes that differ from the managed configuration. */
     public void tick() {
-        if (!untold.isEmpty() && context.now().millisSince(askedNanos) >= DeclarationAgents.RETRY_MILLIS) {
-            if (context.now().nanos() - takeOverUntilNanos < 0) {
-                askAgain();
+        if (!awaitedNodes.isEmpty() && context.now().millisSince(queriedNanos) >= DeclarationAgents.RETRY_MILLIS) {
+            if (context.now().nanos() - adoptionDeadlineNanos < 0) {
+                queryNodes();
             } else {
-                untold = List.of();
+                awaitedNodes = List.of();
             }
         }
-        if ((declared().revision() > 0 || !adopted.isEmpty()) && context.inCharge()) {
+        if ((declared().revision() > 0 || !adopted.isEmpty()) && context.isManaging()) {
             if (!adopted.isEmpty()) {
                 adoptNext();
                 return;
             }
-            List.copyOf(context.state().nodes().values()).forEach(this::attendTo);
+            List.copyOf(context.state().nodes().values()).forEach(this::reconcile);
         }
     }
 
-    private void attendTo(Node node) {
+    private void reconcile(Node node) {
         Optional<NodeCondition> condition = agents.conditionOf(node);
         if (condition.isEmpty() || condition.get().declaredRevision().isEmpty() || agents.wasJustHandled(node)) {
             return;
         }
-        SortedMap<String, String> changed = condition.get().changedByHand();
+        SortedMap<String, String> changed = condition.get().manualChanges();
         boolean current =
                 condition.get().declaredRevision().getAsLong() == declared().revision();
         if (current && changed.isEmpty()) {
@@ -106,12 +106,12 @@ public final class Declarations {
      * other nodes.
      */
     private void adoptIfSafe(Node node, SortedMap<String, String> changed) {
-        List<Node> queried = changed.keySet().stream().anyMatch(MemoryRules::concerns)
-                ? agents.up().stream().filter(agents::keepsDeclarations).toList()
+        List<Node> queried = changed.keySet().stream().anyMatch(MemoryRules::isMemorySetting)
+                ? agents.up().stream().filter(agents::supportsDeclarations).toList()
                 : List.of();
         long revision = declared().revision();
         NodeInventory.collect(context, queried, answers -> {
-            if (!context.inCharge() || declared().revision() != revision) {
+            if (!context.isManaging() || declared().revision() != revision) {
                 return;
             }
             Optional<String> risk = changed.entrySet().stream()
@@ -121,7 +121,7 @@ public final class Declarations {
             if (risk.isPresent()) {
                 revert(node, changed, " The change is not adopted: " + risk.get() + ".");
             } else {
-                noteChange(node, changed, "Slotkeeper adopts the change and applies it to all nodes.");
+                recordManualChange(node, changed, "Slotkeeper adopts the change and applies it to all nodes.");
                 adopted.putAll(changed);
             }
         });
@@ -129,14 +129,14 @@ public final class Declarations {
 
     private void revert(Node node, SortedMap<String, String> changed, String reason) {
         if (!changed.isEmpty()) {
-            noteChange(node, changed, "Slotkeeper restores the managed configuration on that node." + reason);
+            recordManualChange(node, changed, "Slotkeeper restores the managed configuration on that node." + reason);
         }
         agents.send(node, declared(), false, outcome -> {});
     }
 
-    private void noteChange(Node node, SortedMap<String, String> changed, String consequence) {
-        context.note(
-                Effect.Note.Level.WARNING,
+    private void recordManualChange(Node node, SortedMap<String, String> changed, String consequence) {
+        context.recordEvent(
+                Effect.ReportEvent.Level.WARNING,
                 "",
                 "CHANGED_BY_HAND",
                 "Found a manual change to " + labels(changed) + " on " + node.label() + ". " + consequence);
@@ -145,23 +145,23 @@ public final class Declarations {
     /**
      * Finds the unmanaged configuration that is identical on the nodes.
      *
-     * @param then receives empty if that cannot be determined now: a node does not respond, or an agent or a
+     * @param callback receives empty if that cannot be determined now: a node does not respond, or an agent or a
      *     coordinator runs an earlier release or has not reported its version yet
      */
-    public void agree(Collection<Node> nodes, Consumer<Optional<Agreement>> then) {
+    public void findCommonConfig(Collection<Node> nodes, Consumer<Optional<CommonNodeConfig>> callback) {
         if (nodes.isEmpty()
                 || !context.isReadable(RecordType.DECLARATION_CHANGED)
-                || !nodes.stream().allMatch(agents::keepsDeclarations)) {
-            then.accept(Optional.empty());
+                || !nodes.stream().allMatch(agents::supportsDeclarations)) {
+            callback.accept(Optional.empty());
             return;
         }
         NodeInventory.collect(
                 context,
                 nodes,
-                answers -> then.accept(Optional.of(answers.values())
+                answers -> callback.accept(Optional.of(answers.values())
                         .filter(all -> all.size() == nodes.size())
-                        .map(all -> Agreement.of(
-                                all.stream().map(NodeInventory::belongings).toList(), this::isDeclarable))));
+                        .map(all -> CommonNodeConfig.of(
+                                all.stream().map(NodeInventory::config).toList(), this::isDeclarable))));
     }
 
     /**
@@ -169,18 +169,18 @@ public final class Declarations {
      * it.
      */
     public void takeOver(Collection<Node> nodes) {
-        untold = List.copyOf(nodes);
-        takeOverUntilNanos = context.now().nanos() + TAKE_OVER_WITHIN_MILLIS * 1_000_000;
-        askAgain();
+        awaitedNodes = List.copyOf(nodes);
+        adoptionDeadlineNanos = context.now().nanos() + ADOPTION_TIMEOUT_MILLIS * 1_000_000;
+        queryNodes();
     }
 
-    private void askAgain() {
-        askedNanos = context.now().nanos();
-        agree(
-                untold,
+    private void queryNodes() {
+        queriedNanos = context.now().nanos();
+        findCommonConfig(
+                awaitedNodes,
                 agreement -> agreement.ifPresent(found -> {
-                    untold = List.of();
-                    found.alike().entrySet().stream()
+                    awaitedNodes = List.of();
+                    found.identical().entrySet().stream()
                             .limit(Math.max(
                                     0,
                                     DeclarationRules.MAX_DECLARATIONS
@@ -201,7 +201,7 @@ public final class Declarations {
 
     private boolean isDeclarable(String name, String value) {
         return (!name.startsWith(Declared.USER) || AclRules.isReplayable(value))
-                && DeclarationRules.valueComplaint(name, value, declared()).isEmpty();
+                && DeclarationRules.valueError(name, value, declared()).isEmpty();
     }
 
     /**
@@ -221,7 +221,7 @@ public final class Declarations {
     }
 
     /** Handles a request to set a managed entry, or to stop managing it. */
-    public void requested(long id, MaintenanceRequest.Declare request) {
-        requests.requested(id, request);
+    public void onRequest(long id, MaintenanceRequest.Declare request) {
+        requests.onRequest(id, request);
     }
 }

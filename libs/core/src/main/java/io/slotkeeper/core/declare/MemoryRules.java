@@ -45,7 +45,7 @@ public final class MemoryRules {
     record Usage(OptionalLong used, OptionalLong limit, Optional<String> policy) {}
 
     /** Returns whether the name, with its kind prefix, is {@code maxmemory} or {@code maxmemory-policy}. */
-    static boolean concerns(String name) {
+    static boolean isMemorySetting(String name) {
         return name.equals(Declared.SETTING + LIMIT) || name.equals(Declared.SETTING + POLICY);
     }
 

@@ -3,60 +3,60 @@ package io.slotkeeper.core.declare;
 import io.slotkeeper.core.context.LoopContext;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.NodeId;
-import io.slotkeeper.core.protocol.Belongings;
+import io.slotkeeper.core.protocol.NodeLocalConfig;
 import io.slotkeeper.core.protocol.Declared;
-import io.slotkeeper.core.protocol.Order;
+import io.slotkeeper.core.protocol.AgentCommand;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
 
-/** A node's reply to {@link Order.Disclose}: its users, settings and memory use. Agents of 0.2 send no stats. */
-record NodeInventory(Belongings belongings, Map<String, Long> figures) {
+/** A node's reply to {@link AgentCommand.ReadLocalConfig}: its users, settings and memory use. Agents of 0.2 send no stats. */
+record NodeInventory(NodeLocalConfig config, Map<String, Long> stats) {
     private static final long TIMEOUT_MILLIS = 3000;
 
     /** Queries the nodes in parallel. Nodes that do not answer are missing from the result. */
-    static void collect(LoopContext context, Collection<Node> nodes, Consumer<Map<NodeId, NodeInventory>> then) {
+    static void collect(LoopContext context, Collection<Node> nodes, Consumer<Map<NodeId, NodeInventory>> callback) {
         Map<NodeId, NodeInventory> answers = new LinkedHashMap<>();
         if (nodes.isEmpty()) {
-            then.accept(answers);
+            callback.accept(answers);
         }
         int[] pending = {nodes.size()};
         for (Node node : nodes) {
-            context.send(node, "", 0, new Order.Disclose(), Long.MAX_VALUE, TIMEOUT_MILLIS, outcome -> {
+            context.send(node, "", 0, new AgentCommand.ReadLocalConfig(), Long.MAX_VALUE, TIMEOUT_MILLIS, outcome -> {
                 if (outcome.done()) {
-                    answers.put(node.id(), new NodeInventory(Belongings.ofText(outcome.text()), outcome.figures()));
+                    answers.put(node.id(), new NodeInventory(NodeLocalConfig.ofText(outcome.text()), outcome.stats()));
                 }
                 if (--pending[0] == 0) {
-                    then.accept(answers);
+                    callback.accept(answers);
                 }
             });
         }
     }
 
-    /** Returns the value of one of {@link Belongings#USUAL_SETTINGS}. */
+    /** Returns the value of one of {@link NodeLocalConfig#COMMON_SETTING_DEFAULTS}. */
     String setting(String name) {
-        return belongings.values().getOrDefault(Declared.SETTING + name, Belongings.USUAL_SETTINGS.get(name));
+        return config.values().getOrDefault(Declared.SETTING + name, NodeLocalConfig.COMMON_SETTING_DEFAULTS.get(name));
     }
 
     /** Returns the rules of a user, whose name includes the kind prefix; empty if the node does not have the user. */
     String user(String name) {
-        return belongings.values().getOrDefault(name, "");
+        return config.values().getOrDefault(name, "");
     }
 
     /** Returns false if the node refused {@code ACL LIST}, so that its users are unknown. */
     boolean listsUsers() {
-        return figures.getOrDefault(Order.Disclose.USERS_LISTED, 1L) == 1;
+        return stats.getOrDefault(AgentCommand.ReadLocalConfig.USERS_LISTED, 1L) == 1;
     }
 
-    /** Returns whether the agent can decode {@link Order.CheckUser}. */
+    /** Returns whether the agent can decode {@link AgentCommand.CheckUser}. */
     boolean checksUsers() {
-        return figures.containsKey(Order.Disclose.USERS_LISTED);
+        return stats.containsKey(AgentCommand.ReadLocalConfig.USERS_LISTED);
     }
 
     OptionalLong usedMemory() {
-        Long bytes = figures.get(Order.Disclose.USED_MEMORY);
+        Long bytes = stats.get(AgentCommand.ReadLocalConfig.USED_MEMORY);
         return bytes == null ? OptionalLong.empty() : OptionalLong.of(bytes);
     }
 }

@@ -11,7 +11,7 @@ final class SettingRules {
     private static final String GUARD =
             "agents use it to block full syncs, so that a primary that restarts without its data cannot empty its replicas";
     private static final String LOGIN = "agents set it to their own Redis credentials";
-    private static final String OWN = "it is specific to each node; set it in the node's redis.conf";
+    private static final String PER_NODE = "it is specific to each node; set it in the node's redis.conf";
 
     private static final Map<String, String> REASONS = Map.ofEntries(
             Map.entry("min-replicas-to-write", FENCE + "; use the coordinators' --write-safety option instead"),
@@ -28,8 +28,8 @@ final class SettingRules {
                     "requirepass",
                     "it is the password of the user 'default'; see docs/security.md for how to change it"));
 
-    private static final List<String> OWN_BEGINNINGS = List.of("cluster-", "tls-");
-    private static final List<String> OWN_NAMES = List.of(
+    private static final List<String> PER_NODE_PREFIXES = List.of("cluster-", "tls-");
+    private static final List<String> PER_NODE_NAMES = List.of(
             "aclfile",
             "bind",
             "dbfilename",
@@ -49,14 +49,14 @@ final class SettingRules {
     private SettingRules() {}
 
     /** Returns why the setting cannot be managed; empty if it can. */
-    static Optional<String> why(String name) {
+    static Optional<String> refusalReason(String name) {
         if (NodeConfig.REQUIRED.containsKey(name)) {
             return Optional.of("Slotkeeper requires the value " + NodeConfig.REQUIRED.get(name) + "; otherwise the servers could override the coordinators' decisions or lose data");
         }
         if (REASONS.containsKey(name)) {
             return Optional.of(REASONS.get(name));
         }
-        boolean own = OWN_NAMES.contains(name) || OWN_BEGINNINGS.stream().anyMatch(name::startsWith);
-        return own ? Optional.of(OWN) : Optional.empty();
+        boolean perNode = PER_NODE_NAMES.contains(name) || PER_NODE_PREFIXES.stream().anyMatch(name::startsWith);
+        return perNode ? Optional.of(PER_NODE) : Optional.empty();
     }
 }

@@ -20,17 +20,17 @@ record UndeclaredUser(MaintenanceRequest.Declare request, List<Node> nodes, Map<
     /** The default user, which agents never report. */
     private static final String DEFAULT = Declared.USER + "default";
 
-    private static final String DEFINE_IT =
+    private static final String FULL_DEFINITION_ADVICE =
             "specify both its rules and its password (--rules and --password-file), without --overlap";
 
     /** Returns a refusal if the nodes provide no common starting point for the user. */
     Optional<Result.Refused> refusal() {
-        boolean replaces = !request.keepPasswords() && UserRules.hasPasswordsAndRights(given());
+        boolean replaces = !request.keepPasswords() && UserRules.hasPasswordsAndPermissions(given());
         String label = Declared.label(request.name());
         if (!replaces && request.name().equals(DEFAULT)) {
             return refused(
                     RefusalCode.DECLARATION_REFUSED,
-                    "the user 'default' cannot be managed if the agents log in with it; if they do not, " + DEFINE_IT);
+                    "the user 'default' cannot be managed if the agents log in with it; if they do not, " + FULL_DEFINITION_ADVICE);
         }
         for (Node node : nodes) {
             NodeInventory answer = answers.get(node.id());
@@ -42,7 +42,7 @@ record UndeclaredUser(MaintenanceRequest.Declare request, List<Node> nodes, Map<
             if (!replaces && !answer.listsUsers()) {
                 return refused(
                         RefusalCode.DECLARATION_REFUSED,
-                        node.label() + " refuses ACL LIST, so its " + label + " is unknown; " + DEFINE_IT);
+                        node.label() + " refuses ACL LIST, so its " + label + " is unknown; " + FULL_DEFINITION_ADVICE);
             }
         }
         Node first = nodes.get(0);
@@ -52,11 +52,11 @@ record UndeclaredUser(MaintenanceRequest.Declare request, List<Node> nodes, Map<
                 .findFirst()
                 .flatMap(other -> refused(
                         RefusalCode.DECLARATION_REFUSED,
-                        "the nodes disagree about " + label + ", which is not managed yet: " + difference(first, other) + ". To replace it on all nodes, " + DEFINE_IT + ", and start the rules with on or off"));
+                        "the nodes disagree about " + label + ", which is not managed yet: " + difference(first, other) + ". To replace it on all nodes, " + FULL_DEFINITION_ADVICE + ", and start the rules with on or off"));
     }
 
     /** Returns the rules that the request is merged into; empty for a new user. Valid only if there is no refusal. */
-    String present() {
+    String currentRules() {
         return rulesAt(nodes.get(0));
     }
 

@@ -20,7 +20,7 @@ final class UserRules {
     private static final String RESET = "reset";
     private static final Set<String> STATES = Set.of("on", "off");
     private static final Set<String> KEYWORDS = Set.of("on", "off", NOPASS, RESETPASS, RESET);
-    private static final int LONGEST = 8000;
+    private static final int MAX_LENGTH = 8000;
 
     private UserRules() {}
 
@@ -36,19 +36,19 @@ final class UserRules {
      * Returns the new rules of a user. Each part that is given replaces the current one, and the other parts stay.
      * After {@code reset} nothing stays, and the user is off unless {@code on} follows.
      *
-     * @param present the current rules; empty for a new user
+     * @param current the current rules; empty for a new user
      * @param keepPasswords whether the current passwords stay valid together with the new ones
      */
-    static String merge(String present, String given, boolean keepPasswords) {
+    static String merge(String current, String given, boolean keepPasswords) {
         List<String> added = words(given);
-        boolean newRights = added.stream().anyMatch(UserRules::isRight);
+        boolean newPermissions = added.stream().anyMatch(UserRules::isPermission);
         boolean newPasswords = added.stream().anyMatch(UserRules::setsPasswords);
         boolean newState = added.stream().anyMatch(STATES::contains);
-        Stream<String> kept = simplify(words(present)).stream().filter(word -> {
+        Stream<String> kept = simplify(words(current)).stream().filter(word -> {
             if (STATES.contains(word)) {
                 return !newState;
             }
-            return isRight(word) ? !newRights : !newPasswords || keepPasswords;
+            return isPermission(word) ? !newPermissions : !newPasswords || keepPasswords;
         });
         List<String> merged = simplify(Stream.concat(kept, added.stream()).toList());
         String state = merged.stream().anyMatch(STATES::contains) ? "" : "on ";
@@ -86,7 +86,7 @@ final class UserRules {
         return word.startsWith(ADD_HASH) || word.equals(NOPASS) || word.equals(RESETPASS);
     }
 
-    private static boolean isRight(String word) {
+    private static boolean isPermission(String word) {
         return !setsPasswords(word) && !word.startsWith(REMOVE_HASH) && !STATES.contains(word);
     }
 
@@ -95,28 +95,28 @@ final class UserRules {
         return words(given).contains(RESET);
     }
 
-    static boolean hasPasswordsAndRights(String given) {
+    static boolean hasPasswordsAndPermissions(String given) {
         List<String> words = words(given);
         return words.stream().anyMatch(UserRules::setsPasswords)
-                && words.stream().anyMatch(UserRules::isRight);
+                && words.stream().anyMatch(UserRules::isPermission);
     }
 
     /**
      * Returns whether the change removes {@code nopass}. A server clears it when a password is added, so the two cannot
      * be valid together.
      */
-    static boolean endsNopass(String present, String merged) {
-        return simplify(words(present)).contains(NOPASS) && !words(merged).contains(NOPASS);
+    static boolean endsNopass(String current, String merged) {
+        return simplify(words(current)).contains(NOPASS) && !words(merged).contains(NOPASS);
     }
 
     /**
      * Returns what is wrong with the rules; empty if only a server can judge them further. The text never quotes the
      * rules.
      */
-    static Optional<String> complaint(String rules) {
-        if (rules.length() > LONGEST || rules.chars().anyMatch(Character::isISOControl)) {
+    static Optional<String> validationError(String rules) {
+        if (rules.length() > MAX_LENGTH || rules.chars().anyMatch(Character::isISOControl)) {
             return Optional.of(
-                    "the rules have " + rules.length() + " characters; they must be a single line of at most " + LONGEST + " characters, without control characters");
+                    "the rules have " + rules.length() + " characters; they must be a single line of at most " + MAX_LENGTH + " characters, without control characters");
         }
         // The first word of a selector starts with its parenthesis.
         List<String> words = words(rules).stream()

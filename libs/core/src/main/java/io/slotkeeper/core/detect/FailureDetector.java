@@ -14,7 +14,7 @@ import java.util.function.ToLongFunction;
  *
  * <p>If two processes use the same agent name, the first process keeps the name as long as it sends heartbeats. The new
  * process takes over the name after the first has been silent for {@link #TAKE_OVER_AFTER_MILLIS}, which allows an
- * agent to restart. If the first process keeps sending heartbeats, the new process is an {@link Hearing#IMPOSTOR}.
+ * agent to restart. If the first process keeps sending heartbeats, the new process is an {@link Verdict#IMPOSTOR}.
  *
  * <p>A heartbeat that the first process sent before it exited can arrive late, and must not count as proof of life.
  * Otherwise the new process would be dismissed, and the node would be left without an agent.
@@ -27,13 +27,13 @@ public final class FailureDetector {
     static final long TAKE_OVER_AFTER_MILLIS = 700;
 
     /** The longest delay of a heartbeat that is not mistaken for proof that its sender is still alive. */
-    static final long LATE_MILLIS = 1000;
+    static final long MAX_DELAY_MILLIS = 1000;
 
     private final DetectionSettings settings;
     private final Map<String, AgentSession> sessions = new LinkedHashMap<>();
     private final Map<String, Contender> contenders = new TreeMap<>();
     /** Returns the factor by which an agent's silence timeout is multiplied. */
-    private ToLongFunction<String> patience = agent -> 1;
+    private ToLongFunction<String> silenceFactor = agent -> 1;
 
     /**
      * A second process that uses an agent's name.
@@ -44,18 +44,18 @@ public final class FailureDetector {
      */
     private record Contender(String instance, long provenFromNanos, boolean incumbentAlive) {
         static Contender against(AgentSession incumbent, String instance, Moment now) {
-            long sinceNanos = now.nanos() - incumbent.heardNanos() + LATE_MILLIS * 1_000_000;
+            long sinceNanos = now.nanos() - incumbent.receivedNanos() + MAX_DELAY_MILLIS * 1_000_000;
             return new Contender(instance, incumbent.report().sentNanos() + sinceNanos, false);
         }
 
-        Contender afterWordOfIncumbent(AgentReport report) {
+        Contender afterIncumbentReport(AgentReport report) {
             boolean alive = incumbentAlive || report.sentNanos() - provenFromNanos > 0;
             return new Contender(instance, provenFromNanos, alive);
         }
     }
 
     /** The detector's verdict on a report. */
-    public enum Hearing {
+    public enum Verdict {
         /** The report is the latest one of its agent. */
         ACCEPTED,
         /** The report is outdated, or its process must wait until the agent name is free. */
@@ -69,18 +69,18 @@ public final class FailureDetector {
     }
 
     /** Processes a report and returns the verdict on it. */
-    public Hearing heard(AgentReport report, Moment now) {
+    public Verdict onReport(AgentReport report, Moment now) {
         String name = report.identity().name();
         AgentSession known = sessions.get(name);
-        if (known == null || known.speaks(report)) {
+        if (known == null || known.isSameAgentProcess(report)) {
             if (known != null && known.report().sequence() >= report.sequence()) {
-                return Hearing.IGNORED;
+                return Verdict.IGNORED;
             }
             if (!contenders.isEmpty()) {
-                contenders.computeIfPresent(name, (n, c) -> c.afterWordOfIncumbent(report));
+                contenders.computeIfPresent(name, (n, c) -> c.afterIncumbentReport(report));
             }
             sessions.put(name, session(known, report, now));
-            return Hearing.ACCEPTED;
+            return Verdict.ACCEPTED;
         }
         return contend(name, known, report, now);
     }
@@ -88,35 +88,35 @@ public final class FailureDetector {
     private static AgentSession session(AgentSession before, AgentReport report, Moment now) {
         return before == null
                 ? new AgentSession(report, now.nanos(), now.nanos(), false)
-                : before.heard(report, now.nanos());
+                : before.withReport(report, now.nanos());
     }
 
-    private Hearing contend(String name, AgentSession incumbent, AgentReport report, Moment now) {
+    private Verdict contend(String name, AgentSession incumbent, AgentReport report, Moment now) {
         String instance = report.identity().instance();
         Contender contender = contenders.get(name);
         if (contender == null || !contender.instance.equals(instance)) {
             contender = Contender.against(incumbent, instance, now);
             contenders.put(name, contender);
         }
-        if (incumbent.departed() || now.millisSince(incumbent.heardNanos()) > TAKE_OVER_AFTER_MILLIS) {
+        if (incumbent.departed() || now.millisSince(incumbent.receivedNanos()) > TAKE_OVER_AFTER_MILLIS) {
             contenders.remove(name);
             sessions.put(name, session(incumbent, report, now));
-            return Hearing.ACCEPTED;
+            return Verdict.ACCEPTED;
         }
-        sessions.put(name, incumbent.asDoubted());
-        return contender.incumbentAlive ? Hearing.IMPOSTOR : Hearing.IGNORED;
+        sessions.put(name, incumbent.asContested());
+        return contender.incumbentAlive ? Verdict.IMPOSTOR : Verdict.IGNORED;
     }
 
     /**
      * Sets the factor by which each agent's silence timeout is multiplied, replacing the previous factors. Heartbeats
      * arrive late on hosts that are short of CPU.
      */
-    public void waitLonger(ToLongFunction<String> timesByAgent) {
-        patience = timesByAgent;
+    public void setSilenceFactors(ToLongFunction<String> factorByAgent) {
+        silenceFactor = factorByAgent;
     }
 
     /** Records that Hazelcast has seen the agent process leave. The agent's next report, if any, clears this state. */
-    public void departed(String agent) {
+    public void onDeparted(String agent) {
         sessions.computeIfPresent(agent, (name, session) -> session.asDeparted());
     }
 
@@ -136,9 +136,9 @@ public final class FailureDetector {
         if (session == null || session.departed()) {
             return false;
         }
-        long silent = now.millisSince(session.heardNanos());
-        return silent <= settings.silenceAfterMillis()
-                || silent <= settings.silenceAfterMillis() * patience.applyAsLong(agent);
+        long silentMillis = now.millisSince(session.receivedNanos());
+        return silentMillis <= settings.silenceAfterMillis()
+                || silentMillis <= settings.silenceAfterMillis() * silenceFactor.applyAsLong(agent);
     }
 
     /**

@@ -7,11 +7,11 @@ import io.slotkeeper.core.context.NodeNames;
 import io.slotkeeper.core.failover.Promotions;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.Shard;
-import io.slotkeeper.core.overview.Overviews;
+import io.slotkeeper.core.overview.OverviewBuilder;
 import io.slotkeeper.core.protocol.DrillFault;
-import io.slotkeeper.core.protocol.NodeView;
-import io.slotkeeper.core.protocol.Order;
-import io.slotkeeper.core.record.DecisionNoted;
+import io.slotkeeper.core.protocol.ReportedNodeState;
+import io.slotkeeper.core.protocol.AgentCommand;
+import io.slotkeeper.core.record.DecisionRecorded;
 import io.slotkeeper.core.record.ElectionKind;
 import io.slotkeeper.core.record.SlotMapRecord;
 import io.slotkeeper.core.request.DrillRequest;
@@ -38,51 +38,51 @@ public final class Drills {
     /** The reason code of a drill in the history. */
     static final String CODE = "DRILL";
 
-    private static final long ORDER_TIMEOUT_MILLIS = 3000;
+    private static final long COMMAND_TIMEOUT_MILLIS = 3000;
     /** The command's deadline. A later command would inject a fault that the operator no longer expects. */
     private static final long START_WITHIN_NANOS = 1_000_000_000L;
 
     private final LoopContext context;
     private final Promotions promotions;
-    private final Overviews overviews;
-    private Optional<Pending> open = Optional.empty();
+    private final OverviewBuilder overviews;
+    private Optional<Pending> current = Optional.empty();
 
     /**
      * The drill in progress.
      *
      * @param node the target node, if the fault targets a node
-     * @param run the run ID of that node; empty for other targets
-     * @param note the history event for the drill
+     * @param runId the run ID of that node; empty for other targets
+     * @param event the history event for the drill
      */
-    private record Pending(long requestId, DrillRequest request, Optional<Node> node, String run, DecisionNoted note) {}
+    private record Pending(long requestId, DrillRequest request, Optional<Node> node, String runId, DecisionRecorded event) {}
 
-    public Drills(LoopContext context, Promotions promotions, Overviews overviews) {
+    public Drills(LoopContext context, Promotions promotions, OverviewBuilder overviews) {
         this.context = context;
         this.promotions = promotions;
         this.overviews = overviews;
     }
 
-    public void requested(long requestId, DrillRequest request) {
+    public void onRequest(long requestId, DrillRequest request) {
         Optional<Result.Refused> refusal = refusal(request);
         if (refusal.isPresent()) {
             context.emit(new Effect.Answer(requestId, refusal.get()));
             return;
         }
         Pending pending = pending(requestId, request);
-        open = Optional.of(pending);
+        current = Optional.of(pending);
         if (pending.node().isPresent()) {
-            order(pending, true);
+            sendCommand(pending, true);
         } else {
-            rehearsed(pending);
+            onValidated(pending);
         }
     }
 
     private Optional<Result.Refused> refusal(DrillRequest request) {
-        if (open.isPresent()) {
+        if (current.isPresent()) {
             return refused(
                     RefusalCode.OPERATION_IN_PROGRESS, "another drill is in progress; wait until it has finished");
         }
-        return unknownTarget(request).or(this::notHealthy).or(() -> noSwitchover(request));
+        return unknownTarget(request).or(this::notHealthy).or(() -> switchoverRefusal(request));
     }
 
     private Optional<Result.Refused> unknownTarget(DrillRequest request) {
@@ -92,7 +92,7 @@ public final class Drills {
                 context.state().map().shard(request.target()).isPresent()
                         ? Optional.empty()
                         : refused(
-                                RefusalCode.UNKNOWN_SHARD, context.state().map().noShard(request.target()));
+                                RefusalCode.UNKNOWN_SHARD, context.state().map().unknownShardMessage(request.target()));
             case NODE ->
                 node(request)
                                 .flatMap(node -> context.state().map().shardOf(node.id()))
@@ -106,17 +106,17 @@ public final class Drills {
 
     private Optional<Result.Refused> notHealthy() {
         return overviews
-                .unhealthy()
-                .flatMap(why -> refused(
-                        RefusalCode.CLUSTER_NOT_HEALTHY, "drills run only in a healthy cluster, but " + why));
+                .firstProblem()
+                .flatMap(reason -> refused(
+                        RefusalCode.CLUSTER_NOT_HEALTHY, "drills run only in a healthy cluster, but " + reason));
     }
 
-    private Optional<Result.Refused> noSwitchover(DrillRequest request) {
+    private Optional<Result.Refused> switchoverRefusal(DrillRequest request) {
         return request.fault() == DrillFault.SWITCHOVER ? promotions.refusal(switchover(request)) : Optional.empty();
     }
 
     private Optional<Node> node(DrillRequest request) {
-        return new NodeNames(context).present(request.target());
+        return new NodeNames(context).resolve(request.target());
     }
 
     private Pending pending(long requestId, DrillRequest request) {
@@ -124,18 +124,18 @@ public final class Drills {
         String shard = node.flatMap(n -> context.state().map().shardOf(n.id()))
                 .map(Shard::id)
                 .orElse(request.target());
-        String run = node.map(n -> context.sight(n).view().map(NodeView::runId).orElse(""))
+        String runId = node.map(n -> context.observed(n).reportedState().map(ReportedNodeState::runId).orElse(""))
                 .orElse("");
-        String text = "A drill was requested: " + sentence(request, node, shard) + ".";
+        String text = "A drill was requested: " + describe(request, node, shard) + ".";
         return new Pending(
                 requestId,
                 request,
                 node,
-                run,
-                new DecisionNoted(shard, CODE, text, context.now().epochMillis()));
+                runId,
+                new DecisionRecorded(shard, CODE, text, context.now().epochMillis()));
     }
 
-    private String sentence(DrillRequest request, Optional<Node> node, String shard) {
+    private String describe(DrillRequest request, Optional<Node> node, String shard) {
         String where = node.map(
                         n -> n.agent() + ", the " + role(n) + " " + n.host() + ":" + n.port() + " of shard " + shard)
                 .orElse("");
@@ -158,29 +158,29 @@ public final class Drills {
                 .orElse("replica");
     }
 
-    private void rehearsed(Pending pending) {
+    private void onValidated(Pending pending) {
         if (pending.request().dryRun()) {
-            begun(pending);
-        } else if (!context.propose(pending.note())) {
-            end(pending, RefusalCode.OPERATION_IN_PROGRESS, "the same drill is already being recorded in the history; try again");
+            answerStarted(pending);
+        } else if (!context.propose(pending.event())) {
+            answerRefused(pending, RefusalCode.OPERATION_IN_PROGRESS, "the same drill is already being recorded in the history; try again");
         }
     }
 
     /** Starts the drill when its history event is committed. No fault is injected before that. */
-    public void applied(SlotMapRecord record) {
-        open.filter(pending -> pending.note().equals(record)).ifPresent(pending -> {
-            context.emit(new Effect.Note(
-                    Effect.Note.Level.WARNING,
-                    pending.note().shard(),
+    public void onApplied(SlotMapRecord record) {
+        current.filter(pending -> pending.event().equals(record)).ifPresent(pending -> {
+            context.emit(new Effect.ReportEvent(
+                    Effect.ReportEvent.Level.WARNING,
+                    pending.event().shard(),
                     CODE,
-                    pending.note().text()));
+                    pending.event().text()));
             if (pending.node().isPresent()) {
-                order(pending, false);
+                sendCommand(pending, false);
                 return;
             }
-            begun(pending);
+            answerStarted(pending);
             if (pending.request().fault() == DrillFault.SWITCHOVER) {
-                promotions.requested(switchover(pending.request()), ended -> {});
+                promotions.onRequest(switchover(pending.request()), ended -> {});
             }
         });
     }
@@ -190,7 +190,7 @@ public final class Drills {
                 ElectionKind.SWITCHOVER, request.target(), Optional.empty(), PromotionRequest.DEFAULT_TIMEOUT_MILLIS);
     }
 
-    private void order(Pending pending, boolean rehearsal) {
+    private void sendCommand(Pending pending, boolean dryRun) {
         Node node = pending.node().orElseThrow();
         DrillRequest request = pending.request();
         long millis = request.fault() == DrillFault.HANG ? request.forMillis() : 0;
@@ -198,50 +198,50 @@ public final class Drills {
                 node,
                 "",
                 0,
-                new Order.Drill(request.fault(), pending.run(), millis, rehearsal),
+                new AgentCommand.Drill(request.fault(), pending.runId(), millis, dryRun),
                 context.onAgentClock(node, context.now().nanos() + START_WITHIN_NANOS),
-                ORDER_TIMEOUT_MILLIS,
-                outcome -> ordered(pending, rehearsal, outcome));
+                COMMAND_TIMEOUT_MILLIS,
+                outcome -> onCommandOutcome(pending, dryRun, outcome));
     }
 
-    private void ordered(Pending pending, boolean rehearsal, CommandOutcome outcome) {
-        if (outcome.done() && rehearsal) {
-            rehearsed(pending);
+    private void onCommandOutcome(Pending pending, boolean dryRun, CommandOutcome outcome) {
+        if (outcome.done() && dryRun) {
+            onValidated(pending);
         } else if (outcome.done()) {
-            begun(pending);
-        } else if (outcome.kind() == CommandOutcome.Kind.UNKNOWN && !rehearsal) {
-            end(
+            answerStarted(pending);
+        } else if (outcome.kind() == CommandOutcome.Kind.UNKNOWN && !dryRun) {
+            answerRefused(
                     pending,
                     RefusalCode.OUTCOME_UNKNOWN,
                     "the fault may or may not have been injected (" + outcome.text() + "); check `slotkeeper status`");
         } else {
-            end(
+            answerRefused(
                     pending,
                     RefusalCode.DRILL_NOT_POSSIBLE,
                     "agent " + pending.node().orElseThrow().agent() + " cannot inject the fault: " + outcome.text());
         }
     }
 
-    private void begun(Pending pending) {
+    private void answerStarted(Pending pending) {
         DrillRequest request = pending.request();
-        answer(pending, new DrillResult.Begun(request.fault(), pending.note().text(), request.dryRun()));
+        answer(pending, new DrillResult.Started(request.fault(), pending.event().text(), request.dryRun()));
     }
 
-    private void end(Pending pending, RefusalCode code, String text) {
+    private void answerRefused(Pending pending, RefusalCode code, String text) {
         answer(pending, new Result.Refused(code, text));
     }
 
     private void answer(Pending pending, DrillResult result) {
-        open = Optional.empty();
+        current = Optional.empty();
         context.emit(new Effect.Answer(pending.requestId(), result));
     }
 
-    public void proposalFailed(SlotMapRecord record, String why) {
-        open.filter(pending -> pending.note().equals(record))
-                .ifPresent(pending -> end(
+    public void onProposalFailed(SlotMapRecord record, String reason) {
+        current.filter(pending -> pending.event().equals(record))
+                .ifPresent(pending -> answerRefused(
                         pending,
                         RefusalCode.NOT_LEADER,
-                        "the drill was not started, because it could not be recorded in the history (" + why + "); try again"));
+                        "the drill was not started, because it could not be recorded in the history (" + reason + "); try again"));
     }
 
     private static Optional<Result.Refused> refused(RefusalCode code, String text) {

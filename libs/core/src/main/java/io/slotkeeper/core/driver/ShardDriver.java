@@ -1,11 +1,11 @@
 package io.slotkeeper.core.driver;
 
-import io.slotkeeper.core.analysis.NodeSight;
+import io.slotkeeper.core.analysis.ObservedNode;
 import io.slotkeeper.core.analysis.ShardView;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.Shard;
-import io.slotkeeper.core.protocol.NodeView;
-import io.slotkeeper.core.protocol.Order;
+import io.slotkeeper.core.protocol.ReportedNodeState;
+import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.record.Election;
 import java.util.Optional;
 
@@ -24,7 +24,7 @@ public interface ShardDriver {
      *
      * @param onDone runs when the agent has executed the command
      */
-    record Preparation(Order order, Runnable onDone) {}
+    record Preparation(AgentCommand command, Runnable onDone) {}
 
     // --- promote -------------------------------------------------------------------------------------------------
 
@@ -32,14 +32,14 @@ public interface ShardDriver {
     Optional<Preparation> prepareSwitchover();
 
     /** Returns why a healthy primary cannot switch over to this replica now; empty if it can. */
-    Optional<String> switchoverObstacle(ShardView view, NodeSight replica);
+    Optional<String> switchoverObstacle(ShardView view, ObservedNode replica);
 
     /**
-     * Builds the command that promotes the candidate. The last three parameters are those of {@link Order.Promote}.
+     * Builds the command that promotes the candidate. The last three parameters are those of {@link AgentCommand.Promote}.
      *
      * @param shard the shard as it was when the election began
      */
-    Order promote(Shard shard, Election election, long minOffset, String history, String harmlessRun);
+    AgentCommand promote(Shard shard, Election election, long minOffset, String history, String harmlessRun);
 
     // --- follow --------------------------------------------------------------------------------------------------
 
@@ -47,7 +47,7 @@ public interface ShardDriver {
      * Builds the command that ends a switchover on the paused old primary. The command completes when that node
      * replicates from its successor and has resumed its clients.
      */
-    Order demote(Node successor);
+    AgentCommand demote(Node successor);
 
     /**
      * Makes the other nodes replicate from the shard's new primary. Called when the activation of that primary is
@@ -58,48 +58,48 @@ public interface ShardDriver {
     // --- fence ---------------------------------------------------------------------------------------------------
 
     /** Builds the command that makes a node reject writes. */
-    Order fence();
+    AgentCommand fence();
 
     /**
      * Builds the command that prevents the old primary from ever replicating from an abandoned candidate, which may
      * have been promoted.
      */
-    Order isolate(Node candidate);
+    AgentCommand isolate(Node candidate);
 
     // --- probe ---------------------------------------------------------------------------------------------------
 
     /** Returns whether a primary accepts writes for any of the shard's keys. */
-    boolean acceptsWrites(Shard shard, NodeView primary);
+    boolean acceptsWrites(Shard shard, ReportedNodeState primary);
 
     /** Returns whether a primary still claims all of the shard's keys, whether or not it is fenced. */
-    boolean ownsShard(Shard shard, NodeView primary);
+    boolean ownsShard(Shard shard, ReportedNodeState primary);
 
     /** Returns whether a new primary serves clients yet. */
-    boolean isServing(NodeView primary);
+    boolean isServing(ReportedNodeState primary);
 
     // --- identity of the primary ---------------------------------------------------------------------------------
 
     /** Returns whether the candidate's report proves that it was promoted. */
-    boolean isPromoted(Shard shard, NodeView candidate);
+    boolean isPromoted(Shard shard, ReportedNodeState candidate);
 
     /**
      * Returns whether a node replicates from the candidate because of this election, and not because the candidate was
      * its primary at an earlier time.
      */
-    boolean followsNewerPrimary(ShardView view, NodeSight follower);
+    boolean followsNewerPrimary(ShardView view, ObservedNode follower);
 
     /** Returns the replica that has replaced the primary without an election, if any. */
-    Optional<NodeSight> unelectedPrimary(ShardView view);
+    Optional<ObservedNode> unelectedPrimary(ShardView view);
 
     /**
      * Describes the state of a primary that was replaced without an election, as the end of a sentence about that
      * primary; for example, "is down."
      */
-    String fateOfPrimary(ShardView view);
+    String describeReplacedPrimary(ShardView view);
 
     /** Returns whether the primary was demoted and no node serves the shard. */
-    boolean isLeaderless(ShardView view);
+    boolean hasNoPrimary(ShardView view);
 
     /** Returns whether a node of a shard without a primary is in a state in which it can be promoted. */
-    boolean canTakeOver(NodeSight node);
+    boolean canTakeOver(ObservedNode node);
 }

@@ -1,8 +1,8 @@
 package io.slotkeeper.core.failover;
 
-import io.slotkeeper.core.analysis.Evidence;
+import io.slotkeeper.core.analysis.ShardConditions;
 import io.slotkeeper.core.analysis.Finding;
-import io.slotkeeper.core.analysis.NodeSight;
+import io.slotkeeper.core.analysis.ObservedNode;
 import io.slotkeeper.core.analysis.ShardView;
 import io.slotkeeper.core.context.ClusterModel;
 import io.slotkeeper.core.context.Effect;
@@ -12,7 +12,7 @@ import io.slotkeeper.core.decide.ReplicaRanking;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.map.ShardState;
-import io.slotkeeper.core.protocol.Order;
+import io.slotkeeper.core.protocol.AgentCommand;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -25,12 +25,12 @@ import java.util.Set;
  * alone. An instance belongs to one leadership.
  */
 final class BlockedReplicas {
-    private static final long EVERY_MILLIS = 1000;
+    private static final long RETRY_INTERVAL_MILLIS = 1000;
     /** Longer than the default {@code busy-reply-threshold} of 5 s. */
     private static final long TIMEOUT_MILLIS = 8000;
 
     private final LoopContext context;
-    private final Set<NodeId> underWay = new HashSet<>();
+    private final Set<NodeId> pending = new HashSet<>();
     private final Map<NodeId, Long> endedNanos = new HashMap<>();
 
     BlockedReplicas(LoopContext context) {
@@ -47,13 +47,13 @@ final class BlockedReplicas {
     }
 
     void reconcile(ShardView view, List<Finding> findings) {
-        if (!view.anyReplica(NodeSight::isBlocked)) {
+        if (!view.anyReplica(ObservedNode::isBlocked)) {
             return;
         }
         boolean needsPromotion = view.shard().state() == ShardState.FAILING_OVER
-                || (FailoverPlanner.callForPromotion(findings)
+                || (FailoverPlanner.anyCallsForPromotion(findings)
                         && !context.state().maintenance().isPaused(view.shard().id()));
-        boolean promoted = view.anyReplica(replica -> Evidence.claims(view, replica));
+        boolean promoted = view.anyReplica(replica -> ShardConditions.claims(view, replica));
         if (view.isPrimaryUnverified() || (needsPromotion && !promoted && !hasAlternative(context, view))) {
             view.replicas().stream()
                     .filter(replica -> replica.isBlocked() && isDue(replica.id()))
@@ -63,17 +63,17 @@ final class BlockedReplicas {
 
     private boolean isDue(NodeId replica) {
         Long ended = endedNanos.get(replica);
-        return !underWay.contains(replica) && (ended == null || context.now().millisSince(ended) >= EVERY_MILLIS);
+        return !pending.contains(replica) && (ended == null || context.now().millisSince(ended) >= RETRY_INTERVAL_MILLIS);
     }
 
     private void stopScript(String shard, Node replica) {
-        underWay.add(replica.id());
-        context.send(replica, "", 0, new Order.StopScript(), Long.MAX_VALUE, TIMEOUT_MILLIS, outcome -> {
-            underWay.remove(replica.id());
+        pending.add(replica.id());
+        context.send(replica, "", 0, new AgentCommand.StopScript(), Long.MAX_VALUE, TIMEOUT_MILLIS, outcome -> {
+            pending.remove(replica.id());
             endedNanos.put(replica.id(), context.now().nanos());
             if (outcome.done()) {
-                context.note(
-                        Effect.Note.Level.WARNING,
+                context.recordEvent(
+                        Effect.ReportEvent.Level.WARNING,
                         shard,
                         "SCRIPT_KILLED",
                         "Killed a read-only script that blocked replica " + replica.label() + ", because shard " + shard + " needs that replica.");

@@ -1,11 +1,11 @@
 package io.slotkeeper.core.failover;
 
-import io.slotkeeper.core.analysis.NodeSight;
+import io.slotkeeper.core.analysis.ObservedNode;
 import io.slotkeeper.core.context.LoopContext;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.protocol.NodeRole;
-import io.slotkeeper.core.protocol.NodeView;
+import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.slotkeeper.core.record.Election;
 
 /**
@@ -14,7 +14,7 @@ import io.slotkeeper.core.record.Election;
  */
 final class CandidateWatch {
     /** The maximum age of the candidate's last heartbeat. Agents send ten heartbeats a second. */
-    private static final long HEARD_WITHIN_MILLIS = 500;
+    private static final long MAX_HEARTBEAT_AGE_MILLIS = 500;
     /**
      * How long to wait for a slow command on the candidate. The wait is worthwhile because the candidate has the most
      * data.
@@ -46,13 +46,13 @@ final class CandidateWatch {
     /** Returns the run ID of the process to promote. Pins the current process if none was chosen before. */
     String pinProcess() {
         if (runId.isEmpty()) {
-            runId = context.sight(candidate).runId();
+            runId = context.observed(candidate).runId();
         }
         return runId;
     }
 
     boolean hasRestarted() {
-        String current = context.sight(candidate).runId();
+        String current = context.observed(candidate).runId();
         return !runId.isEmpty() && !current.isEmpty() && !current.equals(runId);
     }
 
@@ -60,9 +60,9 @@ final class CandidateWatch {
      * Returns whether the candidate's last heartbeat is recent. If this leader was stalled, the candidate may have
      * restarted with less data in the meantime.
      */
-    boolean isHeard() {
+    boolean hasRecentHeartbeat() {
         return context.sessionOf(candidate)
-                .filter(session -> context.now().millisSince(session.heardNanos()) <= HEARD_WITHIN_MILLIS)
+                .filter(session -> context.now().millisSince(session.receivedNanos()) <= MAX_HEARTBEAT_AGE_MILLIS)
                 .isPresent();
     }
 
@@ -71,7 +71,7 @@ final class CandidateWatch {
      * could take over.
      */
     boolean isBlocked() {
-        return context.sight(candidate).isBlocked()
+        return context.observed(candidate).isBlocked()
                 && context.now().millisSince(beganNanos) >= BLOCKED_MILLIS
                 && BlockedReplicas.hasAlternative(context, context.view(shard));
     }
@@ -82,23 +82,23 @@ final class CandidateWatch {
      * no more writes, so the lag cannot have grown for another reason.
      */
     boolean hasLessThanWhenElected() {
-        NodeSight sight = context.sight(candidate);
-        Node former = shard.node(election.former()).orElseThrow();
+        ObservedNode observed = context.observed(candidate);
+        Node oldPrimary = shard.node(election.oldPrimary()).orElseThrow();
         boolean emptied = election.estimatedLossBytes() >= 0
-                && sight.isUpAs(NodeRole.REPLICA)
-                && sight.view().filter(NodeView::synced).isEmpty();
+                && observed.isUpAs(NodeRole.REPLICA)
+                && observed.reportedState().filter(ReportedNodeState::synced).isEmpty();
         return runId.isEmpty()
                 && (emptied
-                        || hasFormerRestarted()
-                        || (context.sight(former).isGone()
-                                && context.view(shard).lagBytes(sight) > Math.max(0, election.estimatedLossBytes())));
+                        || hasOldPrimaryRestarted()
+                        || (context.observed(oldPrimary).isDown()
+                                && context.view(shard).lagBytes(observed) > Math.max(0, election.estimatedLossBytes())));
     }
 
     /**
      * Returns whether the old primary has restarted since the loss was estimated. Its offset then no longer shows which
      * writes the candidate lacks.
      */
-    private boolean hasFormerRestarted() {
+    private boolean hasOldPrimaryRestarted() {
         return election.estimatedLossBytes() >= 0 && context.view(shard).isPrimaryUnverified();
     }
 }

@@ -11,17 +11,17 @@ import java.util.Map;
 
 /**
  * Applies exponential backoff to a shard whose failovers keep being aborted. The first retries, one for each replica,
- * start at once, because the next candidate may succeed. After that the delay doubles, up to {@link #LONGEST_MILLIS}.
+ * start at once, because the next candidate may succeed. After that the delay doubles, up to {@link #MAX_DELAY_MILLIS}.
  *
  * <p>Without the backoff, a persistent cause would be retried, recorded and published as fast as the Raft log commits,
  * and would push all other events out of the history.
  */
 final class FailoverBackoff {
-    static final long LONGEST_MILLIS = 30_000;
+    static final long MAX_DELAY_MILLIS = 30_000;
 
-    private static final long SHORTEST_MILLIS = 200;
-    private static final int DOUBLINGS = 8;
-    private static final long FORGET_AFTER_MILLIS = 2 * LONGEST_MILLIS;
+    private static final long MIN_DELAY_MILLIS = 200;
+    private static final int MAX_DOUBLINGS = 8;
+    private static final long RESET_AFTER_MILLIS = 2 * MAX_DELAY_MILLIS;
 
     private final LoopContext context;
     private final Map<String, Failures> byShard = new HashMap<>();
@@ -32,14 +32,14 @@ final class FailoverBackoff {
         this.context = context;
     }
 
-    boolean isResting(Shard shard) {
+    boolean isBackingOff(Shard shard) {
         Failures failures = byShard.get(shard.id());
-        return failures != null && context.now().millisSince(failures.lastNanos) < pauseMillis(failures.count, shard);
+        return failures != null && context.now().millisSince(failures.lastNanos) < delayMillis(failures.count, shard);
     }
 
-    private static long pauseMillis(int count, Shard shard) {
-        int over = count - shard.replicas().size() - 1;
-        return over < 0 ? 0 : Math.min(LONGEST_MILLIS, SHORTEST_MILLIS << Math.min(over, DOUBLINGS));
+    private static long delayMillis(int count, Shard shard) {
+        int doublings = count - shard.replicas().size() - 1;
+        return doublings < 0 ? 0 : Math.min(MAX_DELAY_MILLIS, MIN_DELAY_MILLIS << Math.min(doublings, MAX_DOUBLINGS));
     }
 
     /**
@@ -47,15 +47,15 @@ final class FailoverBackoff {
      *
      * @param before the state before the record, which still contains the election that the record ends
      */
-    void applied(SlotMapRecord record, ClusterState before) {
+    void onApplied(SlotMapRecord record, ClusterState before) {
         if (record instanceof PrimaryActivated activated) {
             byShard.remove(activated.shard());
         } else if (record instanceof ElectionAborted aborted && before.isFailover(aborted.shard(), aborted.epoch())) {
             Failures last = byShard.get(aborted.shard());
-            boolean inARow = last != null && context.now().millisSince(last.lastNanos) < FORGET_AFTER_MILLIS;
+            boolean consecutive = last != null && context.now().millisSince(last.lastNanos) < RESET_AFTER_MILLIS;
             byShard.put(
                     aborted.shard(),
-                    new Failures(inARow ? last.count + 1 : 1, context.now().nanos()));
+                    new Failures(consecutive ? last.count + 1 : 1, context.now().nanos()));
         }
     }
 }

@@ -2,7 +2,7 @@ package io.slotkeeper.core.failover;
 
 import io.slotkeeper.core.analysis.AnalysisCode;
 import io.slotkeeper.core.analysis.Finding;
-import io.slotkeeper.core.analysis.NodeSight;
+import io.slotkeeper.core.analysis.ObservedNode;
 import io.slotkeeper.core.analysis.ShardAnalyzer;
 import io.slotkeeper.core.context.CommandOutcome;
 import io.slotkeeper.core.context.LoopContext;
@@ -11,8 +11,8 @@ import io.slotkeeper.core.detect.Moment;
 import io.slotkeeper.core.lease.Leases;
 import io.slotkeeper.core.protocol.AgentReport;
 import io.slotkeeper.core.protocol.NodeRole;
-import io.slotkeeper.core.protocol.NodeView;
-import io.slotkeeper.core.protocol.Order;
+import io.slotkeeper.core.protocol.ReportedNodeState;
+import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.ProcessState;
 import io.slotkeeper.core.record.Election;
 import java.util.Optional;
@@ -54,35 +54,35 @@ import java.util.Optional;
  * outcome.
  */
 final class FailoverRun extends PromotionRun {
-    private static final long ATTEMPT_MILLIS = 2000;
+    private static final long COMMAND_TIMEOUT_MILLIS = 2000;
     private static final long RETRY_AFTER_MILLIS = 100;
     private static final long FENCE_WITHIN_MILLIS = 3000;
     /**
      * How long a report that the old primary is down or fenced remains valid. A new process may have started since the
      * report. That process rejects writes only for its first two seconds, and after that only a live agent fences it.
      */
-    private static final long WORD_COUNTS_MILLIS = 1500;
+    private static final long EVIDENCE_TTL_MILLIS = 1500;
 
     private final Leases leases;
     private final long beganNanos;
     private final CandidateWatch watch;
 
-    private boolean ordering;
-    private boolean sealing;
+    private boolean commandPending;
+    private boolean abortCheckPending;
     private boolean waitsForConfirmation;
     /** The run ID of the old primary's process that a command has fenced or killed; empty if there is none. */
-    private String fencedRun = "";
+    private String fencedRunId = "";
     /** The run ID of the old primary's process that certainly accepts no writes; empty if there is none. */
-    private String harmlessRun = "";
+    private String harmlessRunId = "";
 
     /** Whether a Promote from this leader or the previous one may be in flight. */
-    private boolean mayBeOrdered;
+    private boolean promoteMayBeInFlight;
     /** Whether a Promote may have succeeded without this leader's knowledge. */
     private boolean mayBePromoted;
 
     private long lastAttemptNanos;
     /** The latest deadline of any Promote from this leader or the previous one. */
-    private long lastOrderNanos;
+    private long promoteDeadlineNanos;
 
     private Optional<Moment> promoteSent = Optional.empty();
 
@@ -90,17 +90,17 @@ final class FailoverRun extends PromotionRun {
         super(context, drivers, election, times);
         this.leases = leases;
         beganNanos = context.now().nanos();
-        lastOrderNanos = beganNanos;
-        watch = new CandidateWatch(context, election, shard, times.candidateRun());
-        harmlessRun = times.goneRun();
-        noteIfGone(context.sight(former));
+        promoteDeadlineNanos = beganNanos;
+        watch = new CandidateWatch(context, election, shard, times.candidateRunId());
+        harmlessRunId = times.downRunId();
+        recordIfDown(context.observed(oldPrimary));
     }
 
     @Override
     void start() {
-        figure("commitMicros", context.now().microsSince(times.decidedNanos()));
+        recordStat("commitMicros", context.now().microsSince(times.decidedNanos()));
         if (times.detectMicros() >= 0) {
-            figure("detectMicros", times.detectMicros());
+            recordStat("detectMicros", times.detectMicros());
         }
         if (candidateIsPrimary()) {
             finish();
@@ -111,55 +111,55 @@ final class FailoverRun extends PromotionRun {
 
     @Override
     void resume() {
-        mayBeOrdered = true;
+        promoteMayBeInFlight = true;
         mayBePromoted = true;
-        long ledMillis = Math.max(ATTEMPT_MILLIS, context.options().leases().leaseMillis());
-        lastOrderNanos = context.now().nanosAfter(ledMillis + ATTEMPT_MILLIS);
+        long deposedLeaderMillis = Math.max(COMMAND_TIMEOUT_MILLIS, context.options().leases().leaseMillis());
+        promoteDeadlineNanos = context.now().nanosAfter(deposedLeaderMillis + COMMAND_TIMEOUT_MILLIS);
         advance();
     }
 
     @Override
-    void attendTo() {
-        if (isEnding() || (mayBeOrdered && endsBySilence(lastOrderNanos)) || sealing) {
+    void reconcile() {
+        if (isEnding() || (promoteMayBeInFlight && tryEndForSilentCandidate(promoteDeadlineNanos)) || abortCheckPending) {
             return;
         }
         if (candidateIsPrimary() || candidateDiedAsPrimary()) {
             finish();
-        } else if (context.sight(candidate).isGone()) {
+        } else if (context.observed(candidate).isDown()) {
             giveUp(AbortCode.CANDIDATE_GONE, "nothing listens at " + candidate.address());
-        } else if (!mayBeOrdered && context.sight(candidate).agentLost()) {
+        } else if (!promoteMayBeInFlight && context.observed(candidate).agentLost()) {
             abort(AbortCode.CANDIDATE_GONE, "the agent of " + candidate.address() + " has stopped sending heartbeats");
         } else if (watch.hasRestarted()) {
             giveUp(AbortCode.CANDIDATE_GONE, candidate.address() + " has restarted and may have older data");
         } else if (watch.isBlocked()) {
             giveUp(AbortCode.PROMOTION_FAILED, candidate.address() + " does not answer, and another replica is available");
-        } else if (!ordering && context.now().millisSince(lastAttemptNanos) >= RETRY_AFTER_MILLIS) {
+        } else if (!commandPending && context.now().millisSince(lastAttemptNanos) >= RETRY_AFTER_MILLIS) {
             advance();
         }
     }
 
     @Override
-    void leadershipConfirmed() {
-        if (waitsForConfirmation && !isEnding() && !sealing && !ordering) {
+    void onLeadershipConfirmed() {
+        if (waitsForConfirmation && !isEnding() && !abortCheckPending && !commandPending) {
             advance();
         }
     }
 
     private void advance() {
-        ordering = true;
+        commandPending = true;
         lastAttemptNanos = context.now().nanos();
-        NodeSight old = context.sight(former);
-        noteIfGone(old);
+        ObservedNode old = context.observed(oldPrimary);
+        recordIfDown(old);
         if (RequestChecks.canBeFenced(old) && !isFenced(old)) {
-            order(former, driver.fence(), Long.MAX_VALUE, ATTEMPT_MILLIS, this::fencingEnded);
+            sendCommand(oldPrimary, driver.fence(), Long.MAX_VALUE, COMMAND_TIMEOUT_MILLIS, this::onFenceOutcome);
         } else if (mustBeKilled(old) && !isFenced(old)) {
-            order(former, new Order.KillNode(old.runId()), Long.MAX_VALUE, ATTEMPT_MILLIS, this::fencingEnded);
-        } else if (isHarmless(old)) {
-            pretender().ifPresentOrElse(this::fence, this::promote);
-        } else if (old.agentLost() && !(isByLease() && isUnreachable())) {
-            giveUpInTime(isByLease() ? FENCE_WITHIN_MILLIS : -1, "its agent has stopped sending heartbeats");
+            sendCommand(oldPrimary, new AgentCommand.KillNode(old.runId()), Long.MAX_VALUE, COMMAND_TIMEOUT_MILLIS, this::onFenceOutcome);
+        } else if (acceptsNoWrites(old)) {
+            writableClaimant().ifPresentOrElse(this::fence, this::promote);
+        } else if (old.agentLost() && !(mayRelyOnLeaseExpiry() && isUnreachable())) {
+            giveUpAfter(mayRelyOnLeaseExpiry() ? FENCE_WITHIN_MILLIS : -1, "its agent has stopped sending heartbeats");
         } else {
-            giveUpInTime(old.agentLost() ? Long.MAX_VALUE : FENCE_WITHIN_MILLIS, "it does not answer");
+            giveUpAfter(old.agentLost() ? Long.MAX_VALUE : FENCE_WITHIN_MILLIS, "it does not answer");
         }
     }
 
@@ -167,34 +167,34 @@ final class FailoverRun extends PromotionRun {
      * Returns whether the old primary must be killed because it cannot be fenced. A manual failover does not wait for a
      * busy primary to finish, or for its agent to reconnect to it.
      */
-    private boolean mustBeKilled(NodeSight old) {
-        return old.isIn(ProcessState.HUNG) || (isRequested() && RequestChecks.isToBeKilled(old));
+    private boolean mustBeKilled(ObservedNode old) {
+        return old.isIn(ProcessState.HUNG) || (isRequested() && RequestChecks.mustBeKilled(old));
     }
 
     /** Returns another node of the shard that accepts writes for the shard's keys, if there is one. */
-    private Optional<NodeSight> pretender() {
+    private Optional<ObservedNode> writableClaimant() {
         return context.view(shard).replicas().stream()
                 .filter(node -> !node.id().equals(candidate.id()) && node.isUpAs(NodeRole.PRIMARY))
                 .filter(node ->
-                        node.view().filter(v -> driver.acceptsWrites(shard, v)).isPresent())
+                        node.reportedState().filter(v -> driver.acceptsWrites(shard, v)).isPresent())
                 .findFirst();
     }
 
-    private void fence(NodeSight pretender) {
-        order(pretender.node(), driver.fence(), Long.MAX_VALUE, ATTEMPT_MILLIS, outcome -> {
-            ordering = false;
+    private void fence(ObservedNode writableClaimant) {
+        sendCommand(writableClaimant.node(), driver.fence(), Long.MAX_VALUE, COMMAND_TIMEOUT_MILLIS, outcome -> {
+            commandPending = false;
             if (!isEnding() && outcome.done()) {
                 advance();
             } else if (!isEnding()) {
-                giveUpInTime(FENCE_WITHIN_MILLIS, pretender.name() + " still claims the shard's slots: " + outcome.text());
+                giveUpAfter(FENCE_WITHIN_MILLIS, writableClaimant.name() + " still claims the shard's slots: " + outcome.text());
             }
         });
     }
 
-    private void giveUpInTime(long millis, String why) {
-        ordering = false;
+    private void giveUpAfter(long millis, String reason) {
+        commandPending = false;
         if (context.now().millisSince(beganNanos) > millis) {
-            giveUp(AbortCode.FENCE_FAILED, why);
+            giveUp(AbortCode.FENCE_FAILED, reason);
         }
     }
 
@@ -203,24 +203,24 @@ final class FailoverRun extends PromotionRun {
      * regardless of earlier commands. A process that was recently seen down qualifies, because a restarted server
      * rejects writes for long enough after its start.
      */
-    private boolean isHarmless(NodeSight old) {
+    private boolean acceptsNoWrites(ObservedNode old) {
         if (!old.agentAlive()
                 && context.lagMillis() > context.options().failover().maxLeaderLagMillis()) {
             // The leader was stalled, and may not have processed the agent's latest heartbeats yet.
             return false;
         }
-        boolean seenGone = old.isGone() || (!harmlessRun.isEmpty() && harmlessRun.equals(old.runId()));
-        return (seenGone && context.now().nanos() - wordCountsUntilNanos() < 0) || isLeaseOver(old);
+        boolean seenDown = old.isDown() || (!harmlessRunId.isEmpty() && harmlessRunId.equals(old.runId()));
+        return (seenDown && context.now().nanos() - evidenceExpiresNanos() < 0) || isLeaseExpired(old);
     }
 
-    private boolean isLeaseOver(NodeSight old) {
-        return isByLease() && old.agentLost() && leases.isOver(former) && isUnreachable();
+    private boolean isLeaseExpired(ObservedNode old) {
+        return mayRelyOnLeaseExpiry() && old.agentLost() && leases.isExpired(oldPrimary) && isUnreachable();
     }
 
-    private long wordCountsUntilNanos() {
-        long heardNanos =
-                context.sessionOf(former).map(AgentSession::heardNanos).orElse(beganNanos);
-        return heardNanos + WORD_COUNTS_MILLIS * 1_000_000;
+    private long evidenceExpiresNanos() {
+        long receivedNanos =
+                context.sessionOf(oldPrimary).map(AgentSession::receivedNanos).orElse(beganNanos);
+        return receivedNanos + EVIDENCE_TTL_MILLIS * 1_000_000;
     }
 
     /**
@@ -239,18 +239,18 @@ final class FailoverRun extends PromotionRun {
      * Returns whether the old primary's current process is fenced. A fence ends with its process, so a restarted node
      * must be fenced again.
      */
-    private boolean isFenced(NodeSight old) {
-        return !fencedRun.isEmpty() && fencedRun.equals(old.runId());
+    private boolean isFenced(ObservedNode old) {
+        return !fencedRunId.isEmpty() && fencedRunId.equals(old.runId());
     }
 
     /** Records the run ID of a process that is seen down. A process that starts later does not count as harmless. */
-    private void noteIfGone(NodeSight old) {
-        if (old.isGone()) {
-            harmlessRun = old.runId();
+    private void recordIfDown(ObservedNode old) {
+        if (old.isDown()) {
+            harmlessRunId = old.runId();
         }
     }
 
-    private boolean isByLease() {
+    private boolean mayRelyOnLeaseExpiry() {
         return isRequested() || isCause(AnalysisCode.PRIMARY_UNREACHABLE) || isCause(AnalysisCode.PRIMARY_PARTITIONED);
     }
 
@@ -262,76 +262,76 @@ final class FailoverRun extends PromotionRun {
         return election.cause().equals(code.name());
     }
 
-    private void fencingEnded(CommandOutcome outcome) {
-        ordering = false;
+    private void onFenceOutcome(CommandOutcome outcome) {
+        commandPending = false;
         if (isEnding()) {
             return;
         }
         if (outcome.done()) {
-            fencedRun = outcome.report()
-                    .flatMap(AgentReport::view)
-                    .map(NodeView::runId)
+            fencedRunId = outcome.report()
+                    .flatMap(AgentReport::nodeState)
+                    .map(ReportedNodeState::runId)
                     .orElse("");
-            harmlessRun = fencedRun;
+            harmlessRunId = fencedRunId;
             advance();
         } else if (outcome.kind() == CommandOutcome.Kind.STALE) {
             // A retry cannot succeed: the agent has seen a newer term or shard epoch.
             giveUp(AbortCode.FENCE_FAILED, outcome.text());
         } else if (outcome.kind() == CommandOutcome.Kind.NOT_DONE
-                && !context.sight(former).isGone()) {
-            giveUpInTime(mayBeOrdered ? FENCE_WITHIN_MILLIS : -1, outcome.text());
+                && !context.observed(oldPrimary).isDown()) {
+            giveUpAfter(promoteMayBeInFlight ? FENCE_WITHIN_MILLIS : -1, outcome.text());
         }
     }
 
-    private void giveUp(AbortCode code, String why) {
-        ordering = false;
-        if (!mayBeOrdered) {
-            abort(code, why);
+    private void giveUp(AbortCode code, String reason) {
+        commandPending = false;
+        if (!promoteMayBeInFlight) {
+            abort(code, reason);
             return;
         }
-        sealing = true;
+        abortCheckPending = true;
         long nextEpoch = election.epoch() + 1;
         context.send(
                 candidate,
                 shard.id(),
                 nextEpoch,
-                new Order.Report(),
+                new AgentCommand.Report(),
                 Long.MAX_VALUE,
-                ATTEMPT_MILLIS,
-                outcome -> sealEnded(outcome, code, why));
+                COMMAND_TIMEOUT_MILLIS,
+                outcome -> onAbortCheckOutcome(outcome, code, reason));
     }
 
-    private void sealEnded(CommandOutcome outcome, AbortCode code, String why) {
-        sealing = false;
+    private void onAbortCheckOutcome(CommandOutcome outcome, AbortCode code, String reason) {
+        abortCheckPending = false;
         if (isEnding()) {
             return;
         }
         if (candidateIsPrimary() || candidateDiedAsPrimary()) {
             finish();
         } else if (outcome.report().isPresent() && outcome.kind() != CommandOutcome.Kind.UNKNOWN) {
-            abort(code, why);
+            abort(code, reason);
         }
     }
 
     private void promote() {
-        waitsForConfirmation = !leases.mayOrder(candidate) || !hasJustLed();
-        if (waitsForConfirmation || !watch.isHeard()) {
-            ordering = false;
+        waitsForConfirmation = !leases.maySendCommand(candidate) || !isLeadershipRecent();
+        if (waitsForConfirmation || !watch.hasRecentHeartbeat()) {
+            commandPending = false;
             return;
         }
         if (watch.hasLessThanWhenElected()) {
             giveUp(AbortCode.CANDIDATE_GONE, candidate.address() + " may have lost data since it was chosen");
             return;
         }
-        String candidateRun = watch.pinProcess();
+        String candidateRunId = watch.pinProcess();
         promoteSent = Optional.of(context.now());
-        mayBeOrdered = true;
-        long soon = context.now().nanosAfter(ATTEMPT_MILLIS);
-        long notAfter = isLeaseOver(context.sight(former)) ? soon : Math.min(soon, wordCountsUntilNanos());
-        lastOrderNanos = lastOrderNanos - soon > 0 ? lastOrderNanos : soon;
-        order(candidate, promotion(0, candidateRun, harmlessRun), notAfter, ATTEMPT_MILLIS, outcome -> {
-            ordering = false;
-            promotionEnded(outcome);
+        promoteMayBeInFlight = true;
+        long commandDeadline = context.now().nanosAfter(COMMAND_TIMEOUT_MILLIS);
+        long notAfter = isLeaseExpired(context.observed(oldPrimary)) ? commandDeadline : Math.min(commandDeadline, evidenceExpiresNanos());
+        promoteDeadlineNanos = promoteDeadlineNanos - commandDeadline > 0 ? promoteDeadlineNanos : commandDeadline;
+        sendCommand(candidate, promoteCommand(0, candidateRunId, harmlessRunId), notAfter, COMMAND_TIMEOUT_MILLIS, outcome -> {
+            commandPending = false;
+            onPromoteOutcome(outcome);
         });
     }
 
@@ -339,19 +339,19 @@ final class FailoverRun extends PromotionRun {
      * Returns whether a recent confirmation or commit proves this leadership. A deposed leader must soon stop sending
      * Promote commands, because its successor may give up on a silent candidate.
      */
-    private boolean hasJustLed() {
-        boolean ownDecision = !times.candidateRun().isEmpty();
+    private boolean isLeadershipRecent() {
+        boolean ownDecision = !times.candidateRunId().isEmpty();
         return leases.isLeadershipFresh()
-                || (ownDecision && context.now().millisSince(times.decidedNanos()) <= ATTEMPT_MILLIS);
+                || (ownDecision && context.now().millisSince(times.decidedNanos()) <= COMMAND_TIMEOUT_MILLIS);
     }
 
     private void finish() {
-        promoteSent.ifPresent(sent -> figure("promoteMicros", context.now().microsSince(sent.nanos())));
+        promoteSent.ifPresent(sent -> recordStat("promoteMicros", context.now().microsSince(sent.nanos())));
         activate();
-        EmptySuccessor.tellOf(context, shard.id(), candidate, former);
+        EmptyPromotionCheck.recordLossIfEmpty(context, shard.id(), candidate, oldPrimary);
     }
 
-    private void promotionEnded(CommandOutcome outcome) {
+    private void onPromoteOutcome(CommandOutcome outcome) {
         if (isEnding()) {
             return;
         }
@@ -360,7 +360,7 @@ final class FailoverRun extends PromotionRun {
             return;
         }
         switch (outcome.kind()) {
-            case NOT_DONE -> promotionFailed(outcome.text());
+            case NOT_DONE -> onPromoteFailed(outcome.text());
             // A retry cannot succeed: a leader has already started to abort this election.
             case STALE -> giveUp(AbortCode.PROMOTION_FAILED, outcome.text());
             case DONE, UNKNOWN -> mayBePromoted = true;
@@ -369,15 +369,15 @@ final class FailoverRun extends PromotionRun {
         }
     }
 
-    /** Handles a failed Promote. {@link #attendTo} handles a candidate that is down. */
-    private void promotionFailed(String why) {
-        NodeSight sight = context.sight(candidate);
-        if (watch.hasRestarted() || isFormerBackWithLess()) {
-            attendTo();
-        } else if (mayBePromoted && sight.isUp()) {
-            giveUp(AbortCode.PROMOTION_FAILED, why);
-        } else if (!mayBePromoted && !sight.isGone()) {
-            abort(AbortCode.PROMOTION_FAILED, why);
+    /** Handles a failed Promote. {@link #reconcile} handles a candidate that is down. */
+    private void onPromoteFailed(String reason) {
+        ObservedNode observed = context.observed(candidate);
+        if (watch.hasRestarted() || isOldPrimaryBackWithoutData()) {
+            reconcile();
+        } else if (mayBePromoted && observed.isUp()) {
+            giveUp(AbortCode.PROMOTION_FAILED, reason);
+        } else if (!mayBePromoted && !observed.isDown()) {
+            abort(AbortCode.PROMOTION_FAILED, reason);
         }
     }
 
@@ -386,8 +386,8 @@ final class FailoverRun extends PromotionRun {
      * the candidate's last attempt. If the election were aborted instead, the old primary would accept writes that the
      * next failover loses.
      */
-    private boolean isFormerBackWithLess() {
-        return !isFenced(context.sight(former))
+    private boolean isOldPrimaryBackWithoutData() {
+        return !isFenced(context.observed(oldPrimary))
                 && ShardAnalyzer.analyze(context.view(shard)).stream()
                         .anyMatch(finding -> finding.code() == AnalysisCode.PRIMARY_RESTARTED_EMPTY);
     }

@@ -1,15 +1,15 @@
 package io.slotkeeper.core.failover;
 
 import io.slotkeeper.core.analysis.AnalysisCode;
-import io.slotkeeper.core.analysis.Coverage;
-import io.slotkeeper.core.analysis.Evidence;
+import io.slotkeeper.core.analysis.DataComparison;
+import io.slotkeeper.core.analysis.ShardConditions;
 import io.slotkeeper.core.analysis.Finding;
-import io.slotkeeper.core.analysis.NodeSight;
+import io.slotkeeper.core.analysis.ObservedNode;
 import io.slotkeeper.core.analysis.ShardAnalyzer;
 import io.slotkeeper.core.analysis.ShardView;
 import io.slotkeeper.core.analysis.VersionSkew;
 import io.slotkeeper.core.context.LoopContext;
-import io.slotkeeper.core.context.NoteBook;
+import io.slotkeeper.core.context.EventDeduplicator;
 import io.slotkeeper.core.decide.Decision;
 import io.slotkeeper.core.decide.Exclusion;
 import io.slotkeeper.core.decide.FailoverPlanner;
@@ -24,7 +24,7 @@ import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.map.ShardState;
 import io.slotkeeper.core.protocol.AgentReport;
 import io.slotkeeper.core.protocol.NodeRole;
-import io.slotkeeper.core.protocol.NodeView;
+import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.slotkeeper.core.record.ClusterState;
 import io.slotkeeper.core.record.ElectionAborted;
 import io.slotkeeper.core.record.ElectionKind;
@@ -50,36 +50,36 @@ public final class Failovers {
     private final Promotions promotions;
     private final Leases leases;
     private final ShardDrivers drivers;
-    private final PrimaryProbes soundings;
+    private final PrimaryProbes primaryProbes;
     private final FailoverPlanner planner;
-    private final NoteBook notes;
+    private final EventDeduplicator events;
     private final FreshReports freshReports;
     private final Map<String, Long> lastFailoverNanos = new HashMap<>();
-    private final Map<String, Long> leaderlessSince = new HashMap<>();
-    private final Map<String, Long> succeededSince = new HashMap<>();
-    private final FailoverBackoff retreat;
+    private final Map<String, Long> noPrimarySince = new HashMap<>();
+    private final Map<String, Long> replacedSince = new HashMap<>();
+    private final FailoverBackoff backoff;
     private final BlockedReplicas blockedReplicas;
 
     public Failovers(LoopContext context, Promotions promotions, Leases leases) {
         this.context = context;
         this.leases = leases;
         this.drivers = new ShardDrivers(context);
-        this.soundings = new PrimaryProbes(context);
+        this.primaryProbes = new PrimaryProbes(context);
         this.promotions = promotions;
         this.planner = new FailoverPlanner(context.options().failover());
-        this.notes = new NoteBook(context);
-        this.freshReports = new FreshReports(context, this::attendTo);
-        this.retreat = new FailoverBackoff(context);
+        this.events = new EventDeduplicator(context);
+        this.freshReports = new FreshReports(context, this::reconcile);
+        this.backoff = new FailoverBackoff(context);
         this.blockedReplicas = new BlockedReplicas(context);
     }
 
-    public void attendTo(Shard shard) {
+    public void reconcile(Shard shard) {
         ShardView view = context.view(shard);
         List<Finding> findings = ShardAnalyzer.analyze(view);
-        notes.update(shard.id(), findings, shard.state() == ShardState.ACTIVE);
-        soundings.attendTo(view);
-        if (!context.inCharge()) {
-            notes.watched(shard.id(), decide(view, findings));
+        events.update(shard.id(), findings, shard.state() == ShardState.ACTIVE);
+        primaryProbes.reconcile(view);
+        if (!context.isManaging()) {
+            events.onObservedDecision(shard.id(), decide(view, findings));
             return;
         }
         blockedReplicas.reconcile(view, findings);
@@ -87,31 +87,31 @@ public final class Failovers {
             return;
         }
         ShardDriver driver = drivers.of(shard);
-        Optional<NodeSight> successor = driver.unelectedPrimary(view);
+        Optional<ObservedNode> successor = driver.unelectedPrimary(view);
         if (successor.isPresent()) {
-            if (isSaidAgain(view.primary(), successor.get())) {
-                follow(view, successor.get());
+            if (checkBothReportedAgain(view.primary(), successor.get())) {
+                onUnelectedPrimary(view, successor.get());
             }
             return;
         }
-        succeededSince.remove(shard.id());
-        if (driver.isLeaderless(view)) {
+        replacedSince.remove(shard.id());
+        if (driver.hasNoPrimary(view)) {
             reinstate(view);
             return;
         }
-        leaderlessSince.remove(shard.id());
+        noPrimarySince.remove(shard.id());
         Decision decision = decide(view, findings);
         if (decision instanceof Decision.Promote promote) {
-            if (!retreat.isResting(shard) && promotions.mayElect(shard.id())) {
+            if (!backoff.isBackingOff(shard) && promotions.mayElect(shard.id())) {
                 promote(view, promote);
             }
         } else if (decision instanceof Decision.Skip skip && skip.reason() == SkipReason.NO_ELIGIBLE_REPLICA) {
-            if (!freshReports.areAwaited(shard.id(), FreshReports.Reason.NO_CANDIDATE, () -> whoCanBeAsked(view))) {
-                notes.skipped(shard.id(), decision);
+            if (!freshReports.requestAndCheckPending(shard.id(), FreshReports.Reason.NO_CANDIDATE, () -> reportingReplicas(view))) {
+                events.onDecision(shard.id(), decision);
             }
         } else {
-            freshReports.forget(shard.id());
-            notes.skipped(shard.id(), decision);
+            freshReports.clear(shard.id());
+            events.onDecision(shard.id(), decision);
         }
     }
 
@@ -120,9 +120,9 @@ public final class Failovers {
      * finding calls for a promotion.
      */
     private Decision decide(ShardView view, List<Finding> findings) {
-        return FailoverPlanner.callForPromotion(findings)
+        return FailoverPlanner.anyCallsForPromotion(findings)
                 ? planner.decide(view, findings, guards(view.shard()))
-                : new Decision.Stay();
+                : new Decision.NoAction();
     }
 
     /**
@@ -133,21 +133,21 @@ public final class Failovers {
      * alone, if it comes back while its successor has no newer claim. All nodes would then sync its outdated data: what
      * it loaded at its start or, if it never stopped, what it held when it was fenced.
      */
-    private void follow(ShardView view, NodeSight successor) {
+    private void onUnelectedPrimary(ShardView view, ObservedNode successor) {
         if (!view.primary().isUpAs(NodeRole.REPLICA)) {
-            adopt(view, successor);
+            acceptSuccessor(view, successor);
             return;
         }
-        Coverage coverage = successor.view().filter(NodeView::isUnproven).isPresent()
-                ? Coverage.of(successor, view.primary())
-                : Coverage.ofWinner(successor, view.primary());
-        if (coverage == Coverage.LESS || (coverage == Coverage.ALL && Coverage.isAsGood(view.primary(), successor))) {
+        DataComparison comparison = successor.reportedState().filter(ReportedNodeState::isUnverified).isPresent()
+                ? DataComparison.of(successor, view.primary())
+                : DataComparison.ofWinner(successor, view.primary());
+        if (comparison == DataComparison.LESS || (comparison == DataComparison.ALL && DataComparison.isAtLeastAsCurrent(view.primary(), successor))) {
             elect(
                     view,
                     view.primary(),
                     view.primary().name() + " was demoted to a replica of " + successor.name() + ", which may lack some of its data. The demoted primary is promoted again.");
-        } else if (coverage != Coverage.AWAITED) {
-            adopt(view, successor);
+        } else if (comparison != DataComparison.AWAITED) {
+            acceptSuccessor(view, successor);
         }
     }
 
@@ -157,55 +157,55 @@ public final class Failovers {
      */
     private void reinstate(ShardView view) {
         String shard = view.shard().id();
-        long since = leaderlessSince.computeIfAbsent(shard, id -> context.now().nanos());
+        long since = noPrimarySince.computeIfAbsent(shard, id -> context.now().nanos());
         if (context.now().millisSince(since) <= context.options().detection().silenceAfterMillis()) {
             return;
         }
-        NodeSight heir = holderOfData(view);
-        if (!drivers.of(view.shard()).canTakeOver(heir)) {
-            askOperator(view, heir);
-        } else if (!retreat.isResting(view.shard())) {
-            reinstate(view, heir);
+        ObservedNode candidate = chooseByData(view);
+        if (!drivers.of(view.shard()).canTakeOver(candidate)) {
+            askOperator(view, candidate);
+        } else if (!backoff.isBackingOff(view.shard())) {
+            reinstate(view, candidate);
         }
     }
 
-    private void askOperator(ShardView view, NodeSight heir) {
+    private void askOperator(ShardView view, ObservedNode candidate) {
         String shard = view.shard().id();
-        String problem = "Shard " + shard + " has no primary, and " + heir.name()
+        String problem = "Shard " + shard + " has no primary, and " + candidate.name()
                 + " cannot be promoted because it is a replica of no node.";
         String remedy = " `slotkeeper failover " + shard + "` promotes another node; writes that the promoted node has not received are lost.";
         Finding finding = new Finding(AnalysisCode.WRONG_PRIMARY, problem);
-        notes.skipped(shard, new Decision.Skip(finding, SkipReason.NO_ELIGIBLE_REPLICA, problem + remedy));
+        events.onDecision(shard, new Decision.Skip(finding, SkipReason.NO_ELIGIBLE_REPLICA, problem + remedy));
     }
 
-    private void reinstate(ShardView view, NodeSight heir) {
+    private void reinstate(ShardView view, ObservedNode candidate) {
         String shard = view.shard().id();
-        String text = view.primary().name() + " was demoted, and shard " + shard + " has no primary. " + (heir.equals(view.primary()) ? "The demoted primary is promoted again." : heir.name() + " still has data and is promoted.");
-        elect(view, heir, text);
+        String text = view.primary().name() + " was demoted, and shard " + shard + " has no primary. " + (candidate.equals(view.primary()) ? "The demoted primary is promoted again." : candidate.name() + " still has data and is promoted.");
+        elect(view, candidate, text);
     }
 
     /**
      * Returns the node to promote: the demoted primary, unless a replica has data that the primary has lost. In that
      * case, returns the replica with the most keys.
      */
-    private static NodeSight holderOfData(ShardView view) {
+    private static ObservedNode chooseByData(ShardView view) {
         return view.replicas().stream()
                 .filter(replica -> replica.isUpAs(NodeRole.REPLICA) && keysOf(replica) > 0)
                 .filter(replica -> keysOf(view.primary()) == 0
-                        || (view.isPrimaryUnverified() && Coverage.of(view.primary(), replica) == Coverage.LESS))
+                        || (view.isPrimaryUnverified() && DataComparison.of(view.primary(), replica) == DataComparison.LESS))
                 .max(Comparator.comparingLong(Failovers::keysOf))
                 .orElse(view.primary());
     }
 
-    private static long keysOf(NodeSight node) {
-        return node.view().map(NodeView::keys).orElse(0L);
+    private static long keysOf(ObservedNode node) {
+        return node.reportedState().map(ReportedNodeState::keys).orElse(0L);
     }
 
     /**
      * Proposes the election for a demoted primary's shard. The data loss is unknown (-1), unless the demoted primary
      * itself is elected and has not restarted.
      */
-    private void elect(ShardView view, NodeSight candidate, String text) {
+    private void elect(ShardView view, ObservedNode candidate, String text) {
         long loss = candidate.equals(view.primary()) && !view.isPrimaryUnverified() ? 0 : -1;
         promotions.elect(
                 promotions.record(
@@ -223,12 +223,12 @@ public final class Failovers {
      * the first call. Earlier reports may predate the election of the current primary. For example, a new leader's last
      * report of a primary that was cut off may still show it as a replica.
      */
-    private boolean isSaidAgain(NodeSight primary, NodeSight successor) {
+    private boolean checkBothReportedAgain(ObservedNode primary, ObservedNode successor) {
         String shard =
                 context.state().map().shardOf(primary.id()).map(Shard::id).orElseThrow();
-        long since = succeededSince.computeIfAbsent(shard, id -> context.now().nanos());
+        long since = replacedSince.computeIfAbsent(shard, id -> context.now().nanos());
         return Stream.of(primary, successor).allMatch(node -> context.sessionOf(node.node())
-                .filter(session -> session.heardNanos() - since > 0)
+                .filter(session -> session.receivedNanos() - since > 0)
                 .isPresent());
     }
 
@@ -236,13 +236,13 @@ public final class Failovers {
      * Updates the slot map to a promotion that has already happened. Undoing the promotion would lose the writes that
      * the new primary has accepted.
      */
-    private void adopt(ShardView view, NodeSight successor) {
+    private void acceptSuccessor(ShardView view, ObservedNode successor) {
         String text = successor.name() + " became the primary of shard "
                 + view.shard().id()
                 + " without an election, and " + view.primary().name()
-                + " " + drivers.of(view.shard()).fateOfPrimary(view)
+                + " " + drivers.of(view.shard()).describeReplacedPrimary(view)
                 + (view.primary().isUp()
-                                && successor.view().filter(NodeView::isUnproven).isPresent()
+                                && successor.reportedState().filter(ReportedNodeState::isUnverified).isPresent()
                         ? " The new primary started from the data on its disk, so writes that only the old primary holds may be lost."
                         : "");
         PromotionTimes times = PromotionTimes.now(context.now(), successor);
@@ -251,20 +251,20 @@ public final class Failovers {
     }
 
     private void promote(ShardView view, Decision.Promote decision) {
-        if (freshReports.areAwaited(
-                view.shard().id(), FreshReports.Reason.SEVERAL_CANDIDATES, () -> contenders(view))) {
+        if (freshReports.requestAndCheckPending(
+                view.shard().id(), FreshReports.Reason.SEVERAL_CANDIDATES, () -> competingCandidates(view))) {
             return;
         }
-        freshReports.forget(view.shard().id());
+        freshReports.clear(view.shard().id());
         String text = decision.finding().text() + " " + decision.candidate().name() + " takes over shard "
                 + view.shard().id() + ". " + LossEstimate.summary(decision.estimatedLossBytes())
                 + VersionSkew.warning(view, decision.candidate());
-        NodeSight primary = view.primary();
-        String goneRun = primary.isGone() ? primary.runId() : "";
+        ObservedNode primary = view.primary();
+        String downRunId = primary.isDown() ? primary.runId() : "";
         PromotionTimes times = new PromotionTimes(
                 detectMicros(primary),
                 context.now().nanos(),
-                goneRun,
+                downRunId,
                 decision.candidate().runId());
         promotions.elect(
                 promotions.record(
@@ -277,15 +277,15 @@ public final class Failovers {
                 times);
     }
 
-    private static List<NodeSight> whoCanBeAsked(ShardView view) {
+    private static List<ObservedNode> reportingReplicas(ShardView view) {
         return view.replicas().stream()
-                .filter(replica -> replica.agentAlive() && !replica.isSupplanted())
+                .filter(replica -> replica.agentAlive() && !replica.isReplacedAtAddress())
                 .toList();
     }
 
     /** Returns the eligible replicas if there are at least two; otherwise an empty list. */
-    private List<NodeSight> contenders(ShardView view) {
-        List<NodeSight> candidates =
+    private List<ObservedNode> competingCandidates(ShardView view) {
+        List<ObservedNode> candidates =
                 view.replicas().size() < 2 ? List.of() : ranking(view).eligible();
         return candidates.size() < 2 ? List.of() : candidates;
     }
@@ -293,15 +293,15 @@ public final class Failovers {
     private ReplicaRanking ranking(ShardView view) {
         GuardContext guards = guards(view.shard());
         return new ReplicaRanking(
-                view, context.options().failover().maxLagBytes(), guards.primariesByZone(), guards.barred(), false);
+                view, context.options().failover().maxLagBytes(), guards.primariesByZone(), guards.excluded(), false);
     }
 
-    private long detectMicros(NodeSight primary) {
+    private long detectMicros(ObservedNode primary) {
         long atAgent = primary.report().map(AgentReport::downMicros).orElse(0L);
-        long here = context.sessionOf(primary.node())
-                .map(session -> context.now().microsSince(session.heardNanos()))
+        long sinceReceived = context.sessionOf(primary.node())
+                .map(session -> context.now().microsSince(session.receivedNanos()))
                 .orElse(0L);
-        return atAgent + here;
+        return atAgent + sinceReceived;
     }
 
     private GuardContext guards(Shard shard) {
@@ -320,32 +320,32 @@ public final class Failovers {
                         leases.isLeadershipFresh()),
                 leases.leftMillis(shard.primary()),
                 primariesByZone,
-                barred(shard),
+                excluded(shard),
                 context.state().maintenance().isPaused(shard.id()));
     }
 
-    private Map<NodeId, Exclusion> barred(Shard shard) {
-        Map<NodeId, Exclusion> barred = new HashMap<>(context.cutOff(shard));
+    private Map<NodeId, Exclusion> excluded(Shard shard) {
+        Map<NodeId, Exclusion> excluded = new HashMap<>(context.cutOffReplicas(shard));
         ShardView view = context.view(shard);
         view.replicas().stream()
-                .filter(replica -> Evidence.waitsForFormer(view, replica))
-                .forEach(replica -> barred.put(replica.id(), Exclusion.FORMER_HOLDS_MORE));
-        barred.putAll(promotions.barred());
-        if (Evidence.restartedEmpty(view)
-                && !view.anyReplica(other -> other.isUp() && !barred.containsKey(other.id()))) {
+                .filter(replica -> ShardConditions.mustWaitForFormerPrimary(view, replica))
+                .forEach(replica -> excluded.put(replica.id(), Exclusion.FORMER_HOLDS_MORE));
+        excluded.putAll(promotions.excluded());
+        if (ShardConditions.restartedEmpty(view)
+                && !view.anyReplica(other -> other.isUp() && !excluded.containsKey(other.id()))) {
             // Retry at once: only an election fences the restarted primary, and any writes that it accepts until then
             // are lost.
-            barred.values().removeIf(Exclusion.FAILED_RECENTLY::equals);
+            excluded.values().removeIf(Exclusion.FAILED_RECENTLY::equals);
         }
-        return barred;
+        return excluded;
     }
 
     /** Returns the share of hosts on which all agents are lost. Only the guards for a silent primary use this value. */
     private double silentHosts() {
         Map<String, Boolean> silent = context.state().map().shards().stream()
                 .flatMap(Shard::nodes)
-                .map(context::sight)
-                .collect(Collectors.toMap(s -> s.node().host(), NodeSight::agentLost, Boolean::logicalAnd));
+                .map(context::observed)
+                .collect(Collectors.toMap(s -> s.node().host(), ObservedNode::agentLost, Boolean::logicalAnd));
         long count = silent.values().stream().filter(Boolean::booleanValue).count();
         return silent.isEmpty() ? 0 : (double) count / silent.size();
     }
@@ -355,21 +355,21 @@ public final class Failovers {
      *
      * @param before the state before the record, which still contains the election that the record ends
      */
-    public void applied(SlotMapRecord record, ClusterState before) {
+    public void onApplied(SlotMapRecord record, ClusterState before) {
         if (record instanceof PrimaryActivated activated && before.isFailover(activated.shard(), activated.epoch())) {
             lastFailoverNanos.put(activated.shard(), context.now().nanos());
         }
-        retreat.applied(record, before);
+        backoff.onApplied(record, before);
         context.state().map().shards().stream()
-                .filter(shard -> concerns(record, shard))
-                .forEach(this::attendTo);
+                .filter(shard -> abortsElectionOf(record, shard))
+                .forEach(this::reconcile);
     }
 
     /**
      * Returns whether the record aborts an election of the shard. The next election must then start at once, not at the
      * next heartbeat.
      */
-    private static boolean concerns(SlotMapRecord record, Shard shard) {
+    private static boolean abortsElectionOf(SlotMapRecord record, Shard shard) {
         return record instanceof ElectionAborted aborted && aborted.shard().equals(shard.id());
     }
 }

@@ -1,11 +1,11 @@
 package io.slotkeeper.core.failover;
 
-import io.slotkeeper.core.analysis.NodeSight;
+import io.slotkeeper.core.analysis.ObservedNode;
 import io.slotkeeper.core.context.Effect;
 import io.slotkeeper.core.context.LoopContext;
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.map.Shard;
-import io.slotkeeper.core.protocol.Order;
+import io.slotkeeper.core.protocol.AgentCommand;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -22,10 +22,10 @@ import java.util.function.Supplier;
 final class FreshReports {
 
     /** The maximum time to wait for the reports. */
-    private static final long LONGEST_MILLIS = 20;
+    private static final long MAX_WAIT_MILLIS = 20;
 
     private final LoopContext context;
-    private final Consumer<Shard> answered;
+    private final Consumer<Shard> onReply;
     private final Map<String, Round> rounds = new HashMap<>();
 
     /** Why the reports are needed. The replicas are asked once for each reason. */
@@ -34,45 +34,45 @@ final class FreshReports {
         NO_CANDIDATE
     }
 
-    private record Round(Reason reason, long sinceNanos, Set<NodeId> open) {}
+    private record Round(Reason reason, long sinceNanos, Set<NodeId> pending) {}
 
     /**
      * Creates an instance with no pending requests.
      *
-     * @param answered called after each reply, with the current state of the shard
+     * @param onReply called after each reply, with the current state of the shard
      */
-    FreshReports(LoopContext context, Consumer<Shard> answered) {
+    FreshReports(LoopContext context, Consumer<Shard> onReply) {
         this.context = context;
-        this.answered = answered;
+        this.onReply = onReply;
     }
 
     /** Requests the reports unless that was already done, and returns whether the decision must still wait for them. */
-    boolean areAwaited(String shard, Reason reason, Supplier<List<NodeSight>> replicas) {
+    boolean requestAndCheckPending(String shard, Reason reason, Supplier<List<ObservedNode>> replicas) {
         Round round = rounds.get(shard);
         if (round == null || round.reason != reason) {
-            round = ask(shard, reason, replicas.get());
+            round = request(shard, reason, replicas.get());
         }
-        return !round.open.isEmpty() && context.now().millisSince(round.sinceNanos) < LONGEST_MILLIS;
+        return !round.pending.isEmpty() && context.now().millisSince(round.sinceNanos) < MAX_WAIT_MILLIS;
     }
 
-    private Round ask(String shard, Reason reason, List<NodeSight> replicas) {
+    private Round request(String shard, Reason reason, List<ObservedNode> replicas) {
         Round round = new Round(reason, context.now().nanos(), new HashSet<>());
-        replicas.forEach(replica -> round.open.add(replica.id()));
+        replicas.forEach(replica -> round.pending.add(replica.id()));
         rounds.put(shard, round);
-        for (NodeSight replica : replicas) {
-            context.send(replica.node(), "", 0, new Order.Report(), Long.MAX_VALUE, LONGEST_MILLIS, outcome -> {
-                round.open.remove(replica.id());
-                context.state().map().shard(shard).ifPresent(answered);
+        for (ObservedNode replica : replicas) {
+            context.send(replica.node(), "", 0, new AgentCommand.Report(), Long.MAX_VALUE, MAX_WAIT_MILLIS, outcome -> {
+                round.pending.remove(replica.id());
+                context.state().map().shard(shard).ifPresent(onReply);
             });
         }
         if (!replicas.isEmpty()) {
-            context.emit(new Effect.WakeUp(LONGEST_MILLIS));
+            context.emit(new Effect.WakeUp(MAX_WAIT_MILLIS));
         }
         return round;
     }
 
     /** Clears the shard's requests, because the decision is made or no longer needed. */
-    void forget(String shard) {
+    void clear(String shard) {
         rounds.remove(shard);
     }
 }

@@ -1,14 +1,14 @@
 package io.slotkeeper.core.failover;
 
-import io.slotkeeper.core.analysis.NodeSight;
+import io.slotkeeper.core.analysis.ObservedNode;
 import io.slotkeeper.core.context.CommandOutcome;
 import io.slotkeeper.core.context.LoopContext;
 import io.slotkeeper.core.driver.ShardDriver;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.protocol.NodeRole;
-import io.slotkeeper.core.protocol.NodeView;
-import io.slotkeeper.core.protocol.Order;
+import io.slotkeeper.core.protocol.ReportedNodeState;
+import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.record.Election;
 import io.slotkeeper.core.record.ElectionAborted;
 import io.slotkeeper.core.record.PrimaryActivated;
@@ -18,16 +18,16 @@ import java.util.function.Consumer;
 
 /** Carries out one open election. This base class holds the logic that failovers and switchovers share. */
 abstract class PromotionRun {
-    private static final long ISOLATE_MILLIS = 1500;
+    private static final long ISOLATE_TIMEOUT_MILLIS = 1500;
 
     final LoopContext context;
     final ShardDriver driver;
     final Election election;
     final Shard shard;
     final Node candidate;
-    final Node former;
+    final Node oldPrimary;
     final PromotionTimes times;
-    private final Map<String, Long> figures = new TreeMap<>();
+    private final Map<String, Long> stats = new TreeMap<>();
     private final SilentCandidate silentCandidate;
     private boolean ending;
     private boolean isolating;
@@ -38,11 +38,11 @@ abstract class PromotionRun {
         this.times = times;
         this.shard = context.state().map().shard(election.shard()).orElseThrow();
         this.candidate = shard.node(election.candidate()).orElseThrow();
-        this.former = shard.node(election.former()).orElseThrow();
+        this.oldPrimary = shard.node(election.oldPrimary()).orElseThrow();
         this.driver = drivers.of(shard);
         this.silentCandidate = new SilentCandidate(context, driver, shard, candidate);
-        figures.put("epoch", election.epoch());
-        figures.put("estimatedLossBytes", election.estimatedLossBytes());
+        stats.put("epoch", election.epoch());
+        stats.put("estimatedLossBytes", election.estimatedLossBytes());
     }
 
     /** Starts an election that this leader has just committed. */
@@ -52,13 +52,13 @@ abstract class PromotionRun {
     abstract void resume();
 
     /** Advances the election after a tick, or after a report from a node of the shard. */
-    abstract void attendTo();
+    abstract void reconcile();
 
     /** Called when the abort of the election is committed. */
-    void aborted() {}
+    void onAborted() {}
 
     /** Called when the leadership is confirmed, which may allow a Promote that had to wait. */
-    void leadershipConfirmed() {}
+    void onLeadershipConfirmed() {}
 
     /**
      * Returns whether the activation or abort has been proposed, or is about to be. No new command may be started after
@@ -68,18 +68,18 @@ abstract class PromotionRun {
         return ending || isolating;
     }
 
-    void figure(String name, long value) {
-        figures.put(name, value);
+    void recordStat(String name, long value) {
+        stats.put(name, value);
     }
 
-    Map<String, Long> figures() {
-        return figures;
+    Map<String, Long> stats() {
+        return stats;
     }
 
     /** Returns whether the candidate reports that it is the shard's primary, which proves the promotion. */
     boolean candidateIsPrimary() {
-        NodeSight sight = context.sight(candidate);
-        return sight.isUp() && wasPromoted(sight);
+        ObservedNode observed = context.observed(candidate);
+        return observed.isUp() && wasPromoted(observed);
     }
 
     /**
@@ -87,24 +87,24 @@ abstract class PromotionRun {
      * are on its disk.
      */
     boolean candidateDiedAsPrimary() {
-        NodeSight sight = context.sight(candidate);
-        return sight.isGone() && wasPromoted(sight);
+        ObservedNode observed = context.observed(candidate);
+        return observed.isDown() && wasPromoted(observed);
     }
 
-    private boolean wasPromoted(NodeSight sight) {
-        return sight.view().filter(v -> driver.isPromoted(shard, v)).isPresent();
+    private boolean wasPromoted(ObservedNode observed) {
+        return observed.reportedState().filter(v -> driver.isPromoted(shard, v)).isPresent();
     }
 
     /**
      * Ends the election if the candidate's agent is silent and the outcome can be decided; see {@link SilentCandidate}.
      *
-     * @param lastOrderNanos the latest deadline of any Promote
+     * @param promoteDeadlineNanos the latest deadline of any Promote
      * @return whether the election is ending
      */
-    boolean endsBySilence(long lastOrderNanos) {
-        switch (silentCandidate.judge(lastOrderNanos)) {
+    boolean tryEndForSilentCandidate(long promoteDeadlineNanos) {
+        switch (silentCandidate.judge(promoteDeadlineNanos)) {
             case PROMOTED -> activate();
-            case LOST -> goOnWithoutCandidate();
+            case LOST -> abandonCandidate();
             case OPEN -> {}
         }
         return isEnding();
@@ -114,16 +114,16 @@ abstract class PromotionRun {
      * Aborts the election of a lost candidate. From then on, the old primary's data counts as newer than the
      * candidate's only if the old primary still has all of it.
      */
-    private void goOnWithoutCandidate() {
-        NodeSight old = context.sight(former);
-        String why =
+    private void abandonCandidate() {
+        ObservedNode old = context.observed(oldPrimary);
+        String reason =
                 candidate.address() + " is unreachable; writes that it accepted as a primary, if any, are lost";
         if (!old.isUpAs(NodeRole.PRIMARY)) {
-            abort(AbortCode.CANDIDATE_GONE, why);
-        } else if (old.view().filter(NodeView::isUnproven).isPresent()) {
-            abortOnceIsolated(AbortCode.CANDIDATE_GONE, why);
+            abort(AbortCode.CANDIDATE_GONE, reason);
+        } else if (old.reportedState().filter(ReportedNodeState::isUnverified).isPresent()) {
+            isolateAndAbort(AbortCode.CANDIDATE_GONE, reason);
         } else {
-            abortOnceIsolated(AbortCode.CANDIDATE_CUT_OFF, "");
+            isolateAndAbort(AbortCode.CANDIDATE_CUT_OFF, "");
         }
     }
 
@@ -132,35 +132,35 @@ abstract class PromotionRun {
      * If the old primary later became its replica, it would lose all writes that it accepts from now on. The old
      * primary stays fenced until the abort is committed.
      */
-    void abortOnceIsolated(AbortCode code, String why) {
+    void isolateAndAbort(AbortCode code, String reason) {
         isolating = true;
-        order(former, driver.isolate(candidate), Long.MAX_VALUE, ISOLATE_MILLIS, outcome -> {
+        sendCommand(oldPrimary, driver.isolate(candidate), Long.MAX_VALUE, ISOLATE_TIMEOUT_MILLIS, outcome -> {
             isolating = false;
-            NodeSight old = context.sight(former);
+            ObservedNode old = context.observed(oldPrimary);
             if (outcome.done()
-                    || old.isGone()
+                    || old.isDown()
                     || (old.agentLost() && !old.reachable().orElse(true))) {
-                abort(code, why);
+                abort(code, reason);
             }
         });
     }
 
-    void order(Node node, Order order, long notAfterNanos, long timeoutMillis, Consumer<CommandOutcome> then) {
+    void sendCommand(Node node, AgentCommand command, long notAfterNanos, long timeoutMillis, Consumer<CommandOutcome> callback) {
         long deadline = notAfterNanos == Long.MAX_VALUE ? Long.MAX_VALUE : context.onAgentClock(node, notAfterNanos);
-        context.send(node, shard.id(), election.epoch(), order, deadline, timeoutMillis, then);
+        context.send(node, shard.id(), election.epoch(), command, deadline, timeoutMillis, callback);
     }
 
-    Order promotion(long minOffset, String history, String harmlessRun) {
-        return driver.promote(shard, election, minOffset, history, harmlessRun);
+    AgentCommand promoteCommand(long minOffset, String history, String harmlessRunId) {
+        return driver.promote(shard, election, minOffset, history, harmlessRunId);
     }
 
     void activate() {
         ending = context.propose(new PrimaryActivated(
-                shard.id(), election.epoch(), figures, context.now().epochMillis()));
+                shard.id(), election.epoch(), stats, context.now().epochMillis()));
     }
 
-    void abort(AbortCode code, String why) {
-        String text = code.text() + (why.isEmpty() ? "." : ": " + why + ".");
+    void abort(AbortCode code, String reason) {
+        String text = code.text() + (reason.isEmpty() ? "." : ": " + reason + ".");
         ending = context.propose(new ElectionAborted(
                 shard.id(), election.epoch(), code.name(), text, context.now().epochMillis()));
     }
@@ -168,7 +168,7 @@ abstract class PromotionRun {
     /**
      * Handles a failed proposal of the activation or abort. The proposal is repeated when the shard is next reconciled.
      */
-    void endFailed() {
+    void onEndProposalFailed() {
         ending = false;
     }
 }

@@ -1,6 +1,6 @@
 package io.slotkeeper.core.failover;
 
-import io.slotkeeper.core.analysis.NodeSight;
+import io.slotkeeper.core.analysis.ObservedNode;
 import io.slotkeeper.core.detect.Moment;
 
 /**
@@ -8,12 +8,12 @@ import io.slotkeeper.core.detect.Moment;
  *
  * @param detectMicros the time from the failure on the node to the leader's decision; -1 if unknown
  * @param decidedNanos when the election was proposed
- * @param goneRun the run ID of the old primary's process if it was known to be down; otherwise empty
- * @param candidateRun the run ID of the elected process; empty if unknown
+ * @param downRunId the run ID of the old primary's process if it was known to be down; otherwise empty
+ * @param candidateRunId the run ID of the elected process; empty if unknown
  */
-record PromotionTimes(long detectMicros, long decidedNanos, String goneRun, String candidateRun) {
+record PromotionTimes(long detectMicros, long decidedNanos, String downRunId, String candidateRunId) {
     /** Returns the values for a decision that is made now, and that no failure of the old primary has caused. */
-    static PromotionTimes now(Moment now, NodeSight candidate) {
+    static PromotionTimes now(Moment now, ObservedNode candidate) {
         return new PromotionTimes(-1, now.nanos(), "", candidate.runId());
     }
 }

@@ -1,12 +1,12 @@
 package io.slotkeeper.core.failover;
 
 import io.slotkeeper.core.analysis.AnalysisCode;
-import io.slotkeeper.core.analysis.Evidence;
-import io.slotkeeper.core.analysis.NodeSight;
+import io.slotkeeper.core.analysis.ShardConditions;
+import io.slotkeeper.core.analysis.ObservedNode;
 import io.slotkeeper.core.analysis.ShardView;
 import io.slotkeeper.core.analysis.VersionSkew;
 import io.slotkeeper.core.context.Effect;
-import io.slotkeeper.core.context.Effect.Note.Level;
+import io.slotkeeper.core.context.Effect.ReportEvent.Level;
 import io.slotkeeper.core.context.LoopContext;
 import io.slotkeeper.core.decide.Exclusion;
 import io.slotkeeper.core.decide.LossEstimate;
@@ -14,7 +14,7 @@ import io.slotkeeper.core.lease.Leases;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.map.Shard;
-import io.slotkeeper.core.protocol.Order;
+import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.record.ApplyOutcome;
 import io.slotkeeper.core.record.Election;
 import io.slotkeeper.core.record.ElectionAborted;
@@ -42,13 +42,13 @@ public final class Promotions {
     static final String FAILOVER_REQUESTED = "FAILOVER_REQUESTED";
 
     private static final long FAILED_RECENTLY_MILLIS = 3000;
-    private static final long YIELD_MILLIS = 1000;
+    private static final long YIELD_TIMEOUT_MILLIS = 1000;
     /** How long a promotion may exceed its timeout before its request is answered with {@code OUTCOME_UNKNOWN}. */
     private static final long ANSWER_MARGIN_MILLIS = 4000;
     /**
      * The longest time for which Redis keeps rejecting writes after a node has rejoined the majority of the cluster.
      */
-    private static final long LONGEST_REJOIN_MILLIS = 5500;
+    private static final long MAX_REJOIN_MILLIS = 5500;
 
     private final LoopContext context;
     private final Leases leases;
@@ -66,17 +66,17 @@ public final class Promotions {
 
     /** The details of an election that are not in the Raft log: who requested it, and when. */
     private record Origin(
-            PromotionTimes times, Optional<Consumer<PromotionResult>> askedBy, long timeoutMillis, String cost) {
+            PromotionTimes times, Optional<Consumer<PromotionResult>> requester, long timeoutMillis, String lossText) {
         static Origin ownDecision(PromotionTimes times) {
             return new Origin(times, Optional.empty(), PromotionRequest.DEFAULT_TIMEOUT_MILLIS, "");
         }
 
-        boolean asked() {
-            return askedBy.isPresent();
+        boolean isRequested() {
+            return requester.isPresent();
         }
 
         void answer(PromotionResult result) {
-            askedBy.ifPresent(asker -> asker.accept(result));
+            requester.ifPresent(callback -> callback.accept(result));
         }
     }
 
@@ -92,7 +92,7 @@ public final class Promotions {
      * leader checks the shard again after that.
      */
     boolean mayElect(String shard) {
-        return !context.state().operations().undecided().contains(shard);
+        return !context.state().operations().shardsInAtomicMigration().contains(shard);
     }
 
     /** Proposes an election that the leader has decided on by itself. */
@@ -108,8 +108,8 @@ public final class Promotions {
     }
 
     /** Handles a request for a failover or switchover. The callback runs once. */
-    public void requested(PromotionRequest request, Consumer<PromotionResult> answer) {
-        Optional<Shard> decided = checks.keepsPrimary(request);
+    public void onRequest(PromotionRequest request, Consumer<PromotionResult> answer) {
+        Optional<Shard> decided = checks.shardKeepingPrimary(request);
         if (decided.isPresent()) {
             keepPrimary(decided.get(), request, answer);
             return;
@@ -132,19 +132,19 @@ public final class Promotions {
             return;
         }
         Shard shard = checked.shard().orElseThrow();
-        NodeSight candidate = checked.candidate().orElseThrow();
+        ObservedNode candidate = checked.candidate().orElseThrow();
         String warning = VersionSkew.warning(context.view(shard), candidate);
-        String cost = (request.kind() == ElectionKind.SWITCHOVER
+        String lossText = (request.kind() == ElectionKind.SWITCHOVER
                         ? "Nothing is lost."
-                        : LossEstimate.text(context.view(shard), candidate))
+                        : LossEstimate.describe(context.view(shard), candidate))
                 + warning;
         if (request.dryRun()) {
-            answer.accept(new PromotionResult.Planned(context.state().map().version(), candidate.node(), cost));
+            answer.accept(new PromotionResult.Planned(context.state().map().version(), candidate.node(), lossText));
             return;
         }
         String text = "A " + request.kind().name().toLowerCase(Locale.ROOT) + " of shard " + shard.id() + " to "
                 + candidate.name() + " " + reason
-                + (request.kind() == ElectionKind.SWITCHOVER ? warning : " " + cost);
+                + (request.kind() == ElectionKind.SWITCHOVER ? warning : " " + lossText);
         long loss = request.kind() == ElectionKind.SWITCHOVER ? 0 : LossEstimate.bytes(context.view(shard), candidate);
         PrimaryElected record = record(shard, candidate, request.kind(), cause, loss, text);
         propose(
@@ -153,16 +153,16 @@ public final class Promotions {
                         PromotionTimes.now(context.now(), candidate),
                         Optional.of(answer),
                         request.timeoutMillis(),
-                        cost));
+                        lossText));
     }
 
     /** Makes the current primary's data authoritative. Its replicas do a full sync from it, whatever data they hold. */
     private void keepPrimary(Shard shard, PromotionRequest request, Consumer<PromotionResult> answer) {
         Node primary = shard.primary();
-        String cost = "The replicas do a full sync from " + primary.label() + ", so writes that only they hold are lost.";
+        String lossText = "The replicas do a full sync from " + primary.label() + ", so writes that only they hold are lost.";
         long version = context.state().map().version();
         if (request.dryRun()) {
-            answer.accept(new PromotionResult.Planned(version, primary, cost));
+            answer.accept(new PromotionResult.Planned(version, primary, lossText));
             return;
         }
         long began = context.now().nanos();
@@ -171,19 +171,19 @@ public final class Promotions {
                 primary,
                 shard.id(),
                 epoch,
-                new Order.AllowSync(),
-                context.deadlineToFeed(primary),
+                new AgentCommand.AllowSync(),
+                context.allowSyncDeadline(primary),
                 request.timeoutMillis(),
                 outcome -> {
                     if (outcome.done()) {
-                        giveUpKeys(shard, epoch);
-                        context.note(
+                        flushFormerPrimaries(shard, epoch);
+                        context.recordEvent(
                                 Level.INFO,
                                 shard.id(),
                                 "PRIMARY_KEPT",
-                                "The data on " + primary.label() + " is kept, as requested. " + cost);
+                                "The data on " + primary.label() + " is kept, as requested. " + lossText);
                         answer.accept(new PromotionResult.Promoted(
-                                version, primary, context.now().microsSince(began), 0, cost));
+                                version, primary, context.now().microsSince(began), 0, lossText));
                     } else {
                         answer.accept(new Result.Refused(
                                 RefusalCode.PRIMARY_DOWN,
@@ -196,23 +196,23 @@ public final class Promotions {
      * Makes former primaries delete their keys if gossip will not demote them. Such a node cannot become a replica
      * while it holds keys.
      */
-    private void giveUpKeys(Shard shard, long epoch) {
+    private void flushFormerPrimaries(Shard shard, long epoch) {
         ShardView view = context.view(shard);
         view.replicas().stream()
-                .filter(replica -> Evidence.clingsToKeys(view, replica))
-                .map(NodeSight::node)
+                .filter(replica -> ShardConditions.wouldLoseKeysAsReplica(view, replica))
+                .map(ObservedNode::node)
                 .forEach(node -> context.send(
                         node,
                         shard.id(),
                         epoch,
-                        new Order.Yield(),
-                        context.onAgentClock(node, context.now().nanosAfter(YIELD_MILLIS)),
-                        YIELD_MILLIS,
+                        new AgentCommand.Yield(),
+                        context.onAgentClock(node, context.now().nanosAfter(YIELD_TIMEOUT_MILLIS)),
+                        YIELD_TIMEOUT_MILLIS,
                         outcome -> {}));
     }
 
     PrimaryElected record(
-            Shard shard, NodeSight candidate, ElectionKind kind, String cause, long lossBytes, String text) {
+            Shard shard, ObservedNode candidate, ElectionKind kind, String cause, long lossBytes, String text) {
         Election election = new Election(
                 shard.id(),
                 context.state().nextElectionEpoch(shard),
@@ -228,13 +228,13 @@ public final class Promotions {
     private void propose(PrimaryElected record, Origin origin) {
         if (context.propose(record)) {
             origins.put(key(record.election()), origin);
-        } else if (origin.asked()) {
+        } else if (origin.isRequested()) {
             origin.answer(new Result.Refused(
                     RefusalCode.OPERATION_IN_PROGRESS, "another change to the shard is in progress; try again"));
         }
     }
 
-    public void applied(SlotMapRecord record, ApplyOutcome outcome) {
+    public void onApplied(SlotMapRecord record, ApplyOutcome outcome) {
         if (record instanceof PrimaryElected elected) {
             if (outcome.rejection().isPresent()) {
                 answer(
@@ -247,15 +247,15 @@ public final class Promotions {
             }
         } else if (record instanceof PrimaryActivated activated
                 && outcome.rejection().isEmpty()) {
-            finished(activated.shard());
+            onActivated(activated.shard());
         } else if (record instanceof ElectionAborted aborted
                 && outcome.rejection().isEmpty()) {
-            givenUp(aborted);
+            onAborted(aborted);
         }
     }
 
     private void begin(PrimaryElected elected) {
-        context.emit(new Effect.Note(
+        context.emit(new Effect.ReportEvent(
                 Level.INFO, elected.election().shard(), elected.election().cause(), elected.text()));
         PromotionRun run = run(elected.election());
         run.start();
@@ -272,15 +272,15 @@ public final class Promotions {
         return run;
     }
 
-    private void finished(String shardId) {
+    private void onActivated(String shardId) {
         PromotionRun run = runs.remove(shardId);
         if (run == null) {
             return;
         }
         context.emit(
-                new Effect.Promoted(shardId, run.election.epoch(), run.election.cause(), "promoted", run.figures()));
+                new Effect.Promoted(shardId, run.election.epoch(), run.election.cause(), "promoted", run.stats()));
         run.driver.followNewPrimary(shardId);
-        if (awaitsClients(run)) {
+        if (mustDelayAnswer(run)) {
             rejoining.put(shardId, run);
         } else {
             answerPromoted(run);
@@ -289,14 +289,14 @@ public final class Promotions {
 
     private void answerPromoted(PromotionRun run) {
         long tookMicros = context.now().microsSince(run.times.decidedNanos());
-        long blocked = run.figures().getOrDefault("blockedMicros", 0L);
-        String cost = Optional.ofNullable(origins.get(key(run.election)))
-                .map(Origin::cost)
+        long blocked = run.stats().getOrDefault("blockedMicros", 0L);
+        String lossText = Optional.ofNullable(origins.get(key(run.election)))
+                .map(Origin::lossText)
                 .orElse("");
         answer(
                 run.election,
                 new PromotionResult.Promoted(
-                        context.state().map().version(), run.candidate, tookMicros, blocked, cost));
+                        context.state().map().version(), run.candidate, tookMicros, blocked, lossText));
     }
 
     /**
@@ -304,66 +304,66 @@ public final class Promotions {
      * likely to write next. A node that was long cut off from most primaries keeps rejecting clients for a moment, and
      * reports {@code cluster_state:fail} during that time.
      */
-    private boolean awaitsClients(PromotionRun run) {
+    private boolean mustDelayAnswer(PromotionRun run) {
         Origin origin = origins.get(key(run.election));
-        boolean refuses = context.sight(run.candidate)
-                .view()
+        boolean refuses = context.observed(run.candidate)
+                .reportedState()
                 .filter(view -> !run.driver.isServing(view))
                 .isPresent();
         return refuses
                 && origin != null
-                && origin.asked()
-                && context.now().millisSince(origin.times().decidedNanos()) < LONGEST_REJOIN_MILLIS;
+                && origin.isRequested()
+                && context.now().millisSince(origin.times().decidedNanos()) < MAX_REJOIN_MILLIS;
     }
 
-    private void givenUp(ElectionAborted aborted) {
+    private void onAborted(ElectionAborted aborted) {
         PromotionRun run = runs.remove(aborted.shard());
-        context.emit(new Effect.Note(Level.WARNING, aborted.shard(), aborted.code(), aborted.text()));
+        context.emit(new Effect.ReportEvent(Level.WARNING, aborted.shard(), aborted.code(), aborted.text()));
         if (run != null) {
-            run.aborted();
+            run.onAborted();
             if (AbortCode.valueOf(aborted.code()).blamesCandidate()) {
-                String process = context.sight(run.candidate).runId();
-                failures.put(run.candidate, new Failure(process, context.now().nanos()));
+                String runId = context.observed(run.candidate).runId();
+                failures.put(run.candidate, new Failure(runId, context.now().nanos()));
             }
             context.emit(new Effect.Promoted(
-                    aborted.shard(), aborted.epoch(), run.election.cause(), aborted.code(), run.figures()));
+                    aborted.shard(), aborted.epoch(), run.election.cause(), aborted.code(), run.stats()));
             answer(
                     run.election,
                     new Result.Refused(AbortCode.valueOf(aborted.code()).refusal(), aborted.text()));
         }
     }
 
-    public void proposalFailed(SlotMapRecord record, String why) {
+    public void onProposalFailed(SlotMapRecord record, String reason) {
         if (record instanceof PrimaryElected elected) {
             answer(
                     elected.election(),
                     new Result.Refused(
                             RefusalCode.OUTCOME_UNKNOWN,
-                            "the election may or may not have been committed (" + why + "); check `slotkeeper status` before you repeat the request"));
+                            "the election may or may not have been committed (" + reason + "); check `slotkeeper status` before you repeat the request"));
         } else if (record instanceof PrimaryActivated activated && runs.containsKey(activated.shard())) {
-            runs.get(activated.shard()).endFailed();
+            runs.get(activated.shard()).onEndProposalFailed();
         } else if (record instanceof ElectionAborted aborted && runs.containsKey(aborted.shard())) {
-            runs.get(aborted.shard()).endFailed();
+            runs.get(aborted.shard()).onEndProposalFailed();
         }
     }
 
-    public void attendTo(Shard shard) {
+    public void reconcile(Shard shard) {
         PromotionRun rejoined = rejoining.get(shard.id());
-        if (rejoined != null && !awaitsClients(rejoined)) {
+        if (rejoined != null && !mustDelayAnswer(rejoined)) {
             rejoining.remove(shard.id());
             answerPromoted(rejoined);
         }
         PromotionRun run = runs.get(shard.id());
         if (run != null) {
-            run.attendTo();
-            answerLate(run);
+            run.reconcile();
+            answerIfOverdue(run);
         }
     }
 
-    private void answerLate(PromotionRun run) {
+    private void answerIfOverdue(PromotionRun run) {
         Origin origin = origins.get(key(run.election));
         if (origin != null
-                && origin.asked()
+                && origin.isRequested()
                 && context.now().millisSince(origin.times().decidedNanos())
                         > origin.timeoutMillis() + ANSWER_MARGIN_MILLIS) {
             answer(
@@ -375,8 +375,8 @@ public final class Promotions {
     }
 
     /** Continues the promotions that were waiting for a confirmation of the leadership. */
-    public void leadershipConfirmed() {
-        List.copyOf(runs.values()).forEach(PromotionRun::leadershipConfirmed);
+    public void onLeadershipConfirmed() {
+        List.copyOf(runs.values()).forEach(PromotionRun::onLeadershipConfirmed);
     }
 
     /** Resumes the elections that the previous leader left open. */
@@ -388,16 +388,16 @@ public final class Promotions {
      * Returns the replicas that must not be promoted automatically although they are otherwise healthy. Also drops
      * expired failures.
      */
-    Map<NodeId, Exclusion> barred() {
+    Map<NodeId, Exclusion> excluded() {
         failures.entrySet()
                 .removeIf(failed -> context.now().millisSince(failed.getValue().nanos()) > FAILED_RECENTLY_MILLIS
-                        || !context.sight(failed.getKey())
+                        || !context.observed(failed.getKey())
                                 .runId()
                                 .equals(failed.getValue().runId()));
-        Map<NodeId, Exclusion> barred = new HashMap<>();
-        failures.keySet().forEach(node -> barred.put(node.id(), Exclusion.FAILED_RECENTLY));
-        barred.putAll(context.notPromotable());
-        return barred;
+        Map<NodeId, Exclusion> excluded = new HashMap<>();
+        failures.keySet().forEach(node -> excluded.put(node.id(), Exclusion.FAILED_RECENTLY));
+        excluded.putAll(context.notPromotable());
+        return excluded;
     }
 
     private void answer(Election election, PromotionResult result) {

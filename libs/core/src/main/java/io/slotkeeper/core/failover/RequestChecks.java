@@ -1,8 +1,8 @@
 package io.slotkeeper.core.failover;
 
 import io.slotkeeper.core.analysis.AnalysisCode;
-import io.slotkeeper.core.analysis.Evidence;
-import io.slotkeeper.core.analysis.NodeSight;
+import io.slotkeeper.core.analysis.ShardConditions;
+import io.slotkeeper.core.analysis.ObservedNode;
 import io.slotkeeper.core.analysis.ShardAnalyzer;
 import io.slotkeeper.core.analysis.ShardView;
 import io.slotkeeper.core.context.LoopContext;
@@ -33,7 +33,7 @@ final class RequestChecks {
     private final NodeNames names;
 
     /** The result of the validation: either a refusal, or the shard and the replica to promote. */
-    record Checked(Optional<Result.Refused> refusal, Optional<Shard> shard, Optional<NodeSight> candidate) {
+    record Checked(Optional<Result.Refused> refusal, Optional<Shard> shard, Optional<ObservedNode> candidate) {
         static Checked refused(RefusalCode code, String text) {
             return new Checked(Optional.of(new Result.Refused(code, text)), Optional.empty(), Optional.empty());
         }
@@ -49,12 +49,12 @@ final class RequestChecks {
         Shard shard = context.state().map().shard(request.shard()).orElse(null);
         if (shard == null) {
             return Checked.refused(
-                    RefusalCode.UNKNOWN_SHARD, context.state().map().noShard(request.shard()));
+                    RefusalCode.UNKNOWN_SHARD, context.state().map().unknownShardMessage(request.shard()));
         }
-        if (!context.inCharge()) {
+        if (!context.isManaging()) {
             return Checked.refused(
                     RefusalCode.NOT_IN_CHARGE,
-                    "Slotkeeper does not manage this cluster (mode: " + context.custody().charge().label() + ") and cannot promote a replica; adopt the cluster first, or use CLUSTER FAILOVER");
+                    "Slotkeeper does not manage this cluster (mode: " + context.management().mode().label() + ") and cannot promote a replica; adopt the cluster first, or use CLUSTER FAILOVER");
         }
         if (shard.state() == ShardState.FORMING) {
             return Checked.refused(
@@ -66,12 +66,12 @@ final class RequestChecks {
                     RefusalCode.OPERATION_IN_PROGRESS,
                     "shard " + shard.id() + " is already " + shard.state().label() + "; wait until it is active again");
         }
-        if (request.kind() == ElectionKind.SWITCHOVER && context.isHandingOver(shard.id())) {
+        if (request.kind() == ElectionKind.SWITCHOVER && context.isInCutover(shard.id())) {
             return Checked.refused(
                     RefusalCode.OPERATION_IN_PROGRESS,
                     "writes to shard " + shard.id() + " are paused for the cutover of a slot migration; try again in a second");
         }
-        if (context.state().operations().undecided().contains(shard.id())) {
+        if (context.state().operations().shardsInAtomicMigration().contains(shard.id())) {
             return Checked.refused(
                     RefusalCode.OPERATION_IN_PROGRESS,
                     "an atomic slot migration of shard " + shard.id() + " is in progress; try again in a second");
@@ -99,38 +99,38 @@ final class RequestChecks {
      * Returns the shard if the request resolves a data conflict in favour of the current primary. The operator does
      * that with a failover that names the primary itself.
      */
-    Optional<Shard> keepsPrimary(PromotionRequest request) {
+    Optional<Shard> shardKeepingPrimary(PromotionRequest request) {
         return context.state()
                 .map()
                 .shard(request.shard())
-                .filter(shard -> context.leader() && context.inCharge() && request.kind() == ElectionKind.FAILOVER)
+                .filter(shard -> context.leader() && context.isManaging() && request.kind() == ElectionKind.FAILOVER)
                 .filter(shard -> request.to()
-                        .flatMap(names::present)
+                        .flatMap(names::resolve)
                         .filter(shard.primary()::equals)
                         .isPresent())
                 .filter(shard -> shard.state() == ShardState.ACTIVE
                         && !context.isProposing(ProposalSubject.shard(shard.id()))
-                        && isUndecided(context.view(shard)));
+                        && hasDataConflict(context.view(shard)));
     }
 
     /**
      * Returns whether the shard has a data conflict: Slotkeeper cannot determine whether the primary's data or a
      * replica's should be kept.
      */
-    private static boolean isUndecided(ShardView view) {
+    private static boolean hasDataConflict(ShardView view) {
         return ShardAnalyzer.analyze(view).stream().anyMatch(finding -> finding.code() == AnalysisCode.COPY_WITHHELD)
-                || view.anyReplica(replica -> Evidence.clingsToKeys(view, replica));
+                || view.anyReplica(replica -> ShardConditions.wouldLoseKeysAsReplica(view, replica));
     }
 
     private Optional<Checked> checkPrimary(PromotionRequest request, ShardView view) {
-        NodeSight primary = view.primary();
+        ObservedNode primary = view.primary();
         if (request.kind() == ElectionKind.SWITCHOVER && !primary.isUpAs(NodeRole.PRIMARY)) {
             return Optional.of(Checked.refused(
                     RefusalCode.PRIMARY_DOWN,
                     "primary " + primary.name() + " does not answer, and a switchover needs a running primary; use failover"));
         }
         return request.kind() == ElectionKind.FAILOVER
-                ? unfenceable(view).map(why -> Checked.refused(RefusalCode.PRIMARY_NOT_FENCED, why))
+                ? fenceObstacle(view).map(reason -> Checked.refused(RefusalCode.PRIMARY_NOT_FENCED, reason))
                 : Optional.empty();
     }
 
@@ -144,43 +144,43 @@ final class RequestChecks {
      *   <li>its agent is silent and the node is unreachable, so that its lease expires.
      * </ul>
      */
-    private static Optional<String> unfenceable(ShardView view) {
-        NodeSight primary = view.primary();
-        String start = "primary " + primary.name() + " may still accept writes: ";
-        if (canBeFenced(primary) || primary.isGone() || isToBeKilled(primary)) {
+    private static Optional<String> fenceObstacle(ShardView view) {
+        ObservedNode primary = view.primary();
+        String prefix = "primary " + primary.name() + " may still accept writes: ";
+        if (canBeFenced(primary) || primary.isDown() || mustBeKilled(primary)) {
             return Optional.empty();
         }
         if (primary.isUnusable()) {
-            return Optional.of(start + "its agent cannot manage it, because " + primary.report().orElseThrow().problem().text() + "; or stop the node, so that a replica takes over");
+            return Optional.of(prefix + "its agent cannot manage it, because " + primary.report().orElseThrow().problem().text() + "; or stop the node, so that a replica takes over");
         }
         if (primary.agentAlive()) {
-            return Optional.of(start + "it does not answer its agent, and the agent cannot kill it; stop its process or" + " container, so that a replica takes over");
+            return Optional.of(prefix + "it does not answer its agent, and the agent cannot kill it; stop its process or" + " container, so that a replica takes over");
         }
         if (!primary.agentLost()) {
             return Optional.of(
-                    start + "the current leader has not received a heartbeat from its agent yet; try again in a few seconds");
+                    prefix + "the current leader has not received a heartbeat from its agent yet; try again in a few seconds");
         }
-        if (!primary.isGuarded() && Evidence.replicaSeesPrimary(view)) {
-            return Optional.of(start
+        if (!primary.isGuarded() && ShardConditions.replicaSeesPrimary(view)) {
+            return Optional.of(prefix
                     + "no agent enforces its lease, and its replicas can still reach it; stop the node, so that a replica takes over");
         }
         return primary.reachable().filter(reached -> !reached).isPresent()
                 ? Optional.empty()
                 : Optional.of(
-                        start + "its agent has stopped sending heartbeats, but the node still answers; restart the agent, or stop the node so that a" + " replica takes over");
+                        prefix + "its agent has stopped sending heartbeats, but the node still answers; restart the agent, or stop the node so that a" + " replica takes over");
     }
 
     /**
      * Returns whether the primary accepts the {@code CONFIG SET} that fences it. A server accepts that command even
      * while it loads its data.
      */
-    static boolean canBeFenced(NodeSight primary) {
+    static boolean canBeFenced(ObservedNode primary) {
         return primary.isUp()
                 || (primary.isIn(ProcessState.LOADING) && !primary.runId().isEmpty());
     }
 
     /** Returns whether the primary does not answer and its agent can kill it. */
-    static boolean isToBeKilled(NodeSight primary) {
+    static boolean mustBeKilled(ObservedNode primary) {
         return !primary.isUp()
                 && !primary.isUnusable()
                 && primary.canBeKilled()
@@ -192,7 +192,7 @@ final class RequestChecks {
             return Optional.empty();
         }
         String to = request.to().get();
-        Optional<Node> named = names.present(to);
+        Optional<Node> named = names.resolve(to);
         if (named.isEmpty()) {
             return Optional.of(Checked.refused(
                     RefusalCode.UNKNOWN_NODE,
@@ -223,43 +223,43 @@ final class RequestChecks {
                 context.notPromotable(),
                 request.kind() == ElectionKind.FAILOVER
                         && (!view.primary().isUp()
-                                || isUndecided(view)
-                                || Evidence.restartedEmpty(view)
-                                || driver.isLeaderless(view)));
-        Function<NodeSight, Optional<String>> linked = replica -> request.kind() == ElectionKind.SWITCHOVER
-                ? unlinked(view, replica).or(() -> driver.switchoverObstacle(view, replica))
+                                || hasDataConflict(view)
+                                || ShardConditions.restartedEmpty(view)
+                                || driver.hasNoPrimary(view)));
+        Function<ObservedNode, Optional<String>> obstacleOf = replica -> request.kind() == ElectionKind.SWITCHOVER
+                ? replicationObstacle(view, replica).or(() -> driver.switchoverObstacle(view, replica))
                 : Optional.empty();
-        Optional<NodeSight> wanted = request.to().flatMap(names::present).flatMap(to -> view.replicas().stream()
+        Optional<ObservedNode> requested = request.to().flatMap(names::resolve).flatMap(to -> view.replicas().stream()
                 .filter(r -> r.id().equals(to.id()))
                 .findFirst());
-        if (wanted.isPresent()) {
-            return checkWanted(ranking, linked, wanted.get());
+        if (requested.isPresent()) {
+            return checkRequested(ranking, obstacleOf, requested.get());
         }
         return ranking.eligible().stream()
-                .filter(r -> linked.apply(r).isEmpty())
+                .filter(r -> obstacleOf.apply(r).isEmpty())
                 .findFirst()
                 .map(best -> accepted(view, best))
                 .orElseGet(() -> Checked.refused(
                         RefusalCode.NO_ELIGIBLE_REPLICA,
-                        "no replica of " + view.shard().id() + " can take over" + reasons(ranking, linked)));
+                        "no replica of " + view.shard().id() + " can take over" + reasons(ranking, obstacleOf)));
     }
 
-    private static Checked checkWanted(
-            ReplicaRanking ranking, Function<NodeSight, Optional<String>> linked, NodeSight wanted) {
-        Optional<Exclusion> exclusion = ranking.exclusion(wanted);
-        Optional<String> why = exclusion.map(Exclusion::text).or(() -> linked.apply(wanted));
+    private static Checked checkRequested(
+            ReplicaRanking ranking, Function<ObservedNode, Optional<String>> obstacleOf, ObservedNode requested) {
+        Optional<Exclusion> exclusion = ranking.exclusion(requested);
+        Optional<String> reason = exclusion.map(Exclusion::text).or(() -> obstacleOf.apply(requested));
         RefusalCode code = exclusion.map(RequestChecks::codeOf).orElse(RefusalCode.REPLICA_NOT_IN_SYNC);
-        return why.map(text -> Checked.refused(code, "replica " + wanted.name() + " cannot take over: " + text))
-                .orElseGet(() -> accepted(ranking.view(), wanted));
+        return reason.map(text -> Checked.refused(code, "replica " + requested.name() + " cannot take over: " + text))
+                .orElseGet(() -> accepted(ranking.view(), requested));
     }
 
     /**
      * Returns why the replica cannot be the target of a switchover, if so. Offsets are comparable only within one
      * replication ID, so a switchover to a replica with another ID would lose writes.
      */
-    private static Optional<String> unlinked(ShardView view, NodeSight replica) {
-        boolean linked = replica.follows(view.primary().id()) && view.lagBytes(replica) >= 0;
-        return linked
+    private static Optional<String> replicationObstacle(ShardView view, ObservedNode replica) {
+        boolean inSync = replica.follows(view.primary().id()) && view.lagBytes(replica) >= 0;
+        return inSync
                 ? replica.obstacle()
                         .filter(obstacle -> !isEquallyFull(view, obstacle))
                         .map(obstacle -> "it would reject clients, because " + obstacle.text() + "; " + obstacle.remedy())
@@ -275,7 +275,7 @@ final class RequestChecks {
                 && view.primary().obstacle().equals(Optional.of(ofReplica));
     }
 
-    private static Checked accepted(ShardView view, NodeSight candidate) {
+    private static Checked accepted(ShardView view, ObservedNode candidate) {
         return new Checked(Optional.empty(), Optional.of(view.shard()), Optional.of(candidate));
     }
 
@@ -288,7 +288,7 @@ final class RequestChecks {
         };
     }
 
-    private static String reasons(ReplicaRanking ranking, Function<NodeSight, Optional<String>> linked) {
+    private static String reasons(ReplicaRanking ranking, Function<ObservedNode, Optional<String>> obstacleOf) {
         if (ranking.view().replicas().isEmpty()) {
             return ": the shard has no replicas";
         }
@@ -297,7 +297,7 @@ final class RequestChecks {
                         .map(r -> r.name() + ": "
                                 + ranking.exclusion(r)
                                         .map(Exclusion::text)
-                                        .or(() -> linked.apply(r))
+                                        .or(() -> obstacleOf.apply(r))
                                         .orElse("eligible"))
                         .collect(Collectors.joining(", "));
     }

@@ -1,6 +1,6 @@
 package io.slotkeeper.core.failover;
 
-import io.slotkeeper.core.analysis.NodeSight;
+import io.slotkeeper.core.analysis.ObservedNode;
 import io.slotkeeper.core.analysis.ShardView;
 import io.slotkeeper.core.context.Effect;
 import io.slotkeeper.core.context.LoopContext;
@@ -8,7 +8,7 @@ import io.slotkeeper.core.driver.ShardDriver;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.protocol.NodeRole;
-import io.slotkeeper.core.protocol.NodeView;
+import io.slotkeeper.core.protocol.ReportedNodeState;
 import java.util.Optional;
 import java.util.OptionalLong;
 
@@ -29,7 +29,7 @@ final class SilentCandidate {
     /** How long to wait for a candidate that has the only copy of the data. */
     static final long WAIT_FOR_DATA_MILLIS = 60_000;
 
-    private static final long PROBE_EVERY_MILLIS = 300;
+    private static final long PROBE_INTERVAL_MILLIS = 300;
 
     enum Verdict {
         OPEN,
@@ -53,11 +53,11 @@ final class SilentCandidate {
     /**
      * Returns the verdict, and probes the candidate while its agent is silent.
      *
-     * @param lastOrderNanos the latest deadline of any Promote; a promoted node may serve for one lease after that
+     * @param promoteDeadlineNanos the latest deadline of any Promote; a promoted node may serve for one lease after that
      */
-    Verdict judge(long lastOrderNanos) {
-        NodeSight sight = context.sight(candidate);
-        if (!sight.agentLost()) {
+    Verdict judge(long promoteDeadlineNanos) {
+        ObservedNode observed = context.observed(candidate);
+        if (!observed.agentLost()) {
             return Verdict.OPEN;
         }
         ShardView view = context.view(shard);
@@ -65,18 +65,18 @@ final class SilentCandidate {
             return Verdict.PROMOTED;
         }
         probe();
-        long harmlessNanos = lastOrderNanos + context.leaseOf(shard.id()).harmlessAfterNanos();
-        if (sight.reachable().orElse(true) || context.now().nanos() - harmlessNanos < 0) {
+        long leaseExpiredNanos = promoteDeadlineNanos + context.leaseOf(shard.id()).fencedAfterNanos();
+        if (observed.reachable().orElse(true) || context.now().nanos() - leaseExpiredNanos < 0) {
             return Verdict.OPEN;
         }
-        return view.anyNode(SilentCandidate::mayGoOn) || context.now().millisSince(harmlessNanos) > WAIT_FOR_DATA_MILLIS
+        return view.anyNode(SilentCandidate::canServeShard) || context.now().millisSince(leaseExpiredNanos) > WAIT_FOR_DATA_MILLIS
                 ? Verdict.LOST
                 : Verdict.OPEN;
     }
 
-    private boolean follows(NodeSight node) {
+    private boolean follows(ObservedNode node) {
         return node.isUpAs(NodeRole.REPLICA)
-                && node.view().flatMap(NodeView::primary).equals(Optional.of(candidate.id()))
+                && node.reportedState().flatMap(ReportedNodeState::primary).equals(Optional.of(candidate.id()))
                 && !candidate.id().equals(shard.primary().id());
     }
 
@@ -84,15 +84,15 @@ final class SilentCandidate {
      * Returns whether the shard can continue with this node. A primary that has restarted from its disk may lack data
      * that the candidate has.
      */
-    private static boolean mayGoOn(NodeSight node) {
+    private static boolean canServeShard(ObservedNode node) {
         return node.isUp()
-                && node.view()
-                        .filter(view -> view.role() == NodeRole.PRIMARY ? !view.isUnproven() : view.synced())
+                && node.reportedState()
+                        .filter(view -> view.role() == NodeRole.PRIMARY ? !view.isUnverified() : view.synced())
                         .isPresent();
     }
 
     private void probe() {
-        if (probedNanos.isEmpty() || context.now().millisSince(probedNanos.getAsLong()) >= PROBE_EVERY_MILLIS) {
+        if (probedNanos.isEmpty() || context.now().millisSince(probedNanos.getAsLong()) >= PROBE_INTERVAL_MILLIS) {
             probedNanos = OptionalLong.of(context.now().nanos());
             context.emit(new Effect.Probe(candidate));
         }

@@ -1,6 +1,6 @@
 package io.slotkeeper.core.failover;
 
-import io.slotkeeper.core.analysis.NodeSight;
+import io.slotkeeper.core.analysis.ObservedNode;
 import io.slotkeeper.core.context.CommandOutcome;
 import io.slotkeeper.core.context.LoopContext;
 import io.slotkeeper.core.driver.ShardDriver;
@@ -8,8 +8,8 @@ import io.slotkeeper.core.lease.Leases;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.protocol.AgentReport;
 import io.slotkeeper.core.protocol.NodeRole;
-import io.slotkeeper.core.protocol.NodeView;
-import io.slotkeeper.core.protocol.Order;
+import io.slotkeeper.core.protocol.ReportedNodeState;
+import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.record.Election;
 import java.util.Optional;
 
@@ -56,22 +56,22 @@ final class SwitchoverRun extends PromotionRun {
     /** The safety margin between the deadline of the promotion and the end of the write pause. */
     static final long MARGIN_MILLIS = 50;
 
-    private static final long PREPARE_AGAIN_MILLIS = 50;
+    private static final long PREPARE_RETRY_MILLIS = 50;
     /** After this time the switchover proceeds without its preparation. */
-    private static final long PREPARE_MILLIS = 3_000;
+    private static final long PREPARE_TIMEOUT_MILLIS = 3_000;
 
-    private static final long CHECK_AGAIN_MILLIS = 100;
-    private static final long PROMISED_AGAIN_MILLIS = 20;
+    private static final long CHECK_RETRY_MILLIS = 100;
+    private static final long PEER_LEASE_RETRY_MILLIS = 20;
     private static final long RESUME_TIMEOUT_MILLIS = 1500;
 
     private final Leases leases;
     private final long timeoutMillis;
     /** The old primary's run ID at the start of the switchover. A later process may have started with older data. */
-    private final String formerRun;
+    private final String oldPrimaryRunId;
 
     private boolean preparing;
     private boolean checking;
-    private boolean ordering;
+    private boolean commandPending;
     /** Whether ResumeWrites was sent to the old primary before the abort. */
     private boolean resumed;
 
@@ -79,7 +79,7 @@ final class SwitchoverRun extends PromotionRun {
     private long pauseSentNanos;
     private long lastAttemptNanos;
     /** The Promote to retry, which the candidate's agent has refused because of a peer lease. */
-    private Optional<Order> promised = Optional.empty();
+    private Optional<AgentCommand> refusedPromote = Optional.empty();
 
     SwitchoverRun(
             LoopContext context,
@@ -91,12 +91,12 @@ final class SwitchoverRun extends PromotionRun {
         super(context, drivers, election, times);
         this.leases = leases;
         this.timeoutMillis = timeoutMillis;
-        this.formerRun = context.sight(former).runId();
+        this.oldPrimaryRunId = context.observed(oldPrimary).runId();
     }
 
     @Override
     void start() {
-        figure("commitMicros", context.now().microsSince(times.decidedNanos()));
+        recordStat("commitMicros", context.now().microsSince(times.decidedNanos()));
         prepare(context.now().nanos());
     }
 
@@ -104,15 +104,15 @@ final class SwitchoverRun extends PromotionRun {
         Optional<ShardDriver.Preparation> preparation = driver.prepareSwitchover();
         preparingSinceNanos = beganNanos;
         lastAttemptNanos = context.now().nanos();
-        if (preparation.isEmpty() || context.now().millisSince(beganNanos) >= PREPARE_MILLIS) {
+        if (preparation.isEmpty() || context.now().millisSince(beganNanos) >= PREPARE_TIMEOUT_MILLIS) {
             preparing = false;
             pause();
             return;
         }
-        ordering = true;
-        order(candidate, preparation.get().order(), Long.MAX_VALUE, timeoutMillis, outcome -> {
-            ordering = false;
-            preparing = !outcome.done() && mayBeHelped();
+        commandPending = true;
+        sendCommand(candidate, preparation.get().command(), Long.MAX_VALUE, timeoutMillis, outcome -> {
+            commandPending = false;
+            preparing = !outcome.done() && isThirdNodeUp();
             if (outcome.done()) {
                 preparation.get().onDone().run();
             }
@@ -125,16 +125,16 @@ final class SwitchoverRun extends PromotionRun {
     }
 
     /** Returns whether a third node is up. With its help, a failed preparation may succeed later. */
-    private boolean mayBeHelped() {
+    private boolean isThirdNodeUp() {
         return context.state().map().shards().stream()
                 .flatMap(Shard::nodes)
-                .filter(node -> !node.equals(former) && !node.equals(candidate))
-                .anyMatch(node -> context.sight(node).isUp());
+                .filter(node -> !node.equals(oldPrimary) && !node.equals(candidate))
+                .anyMatch(node -> context.observed(node).isUp());
     }
 
     private void pause() {
         pauseSentNanos = context.now().nanos();
-        order(former, new Order.PauseWrites(timeoutMillis), Long.MAX_VALUE, timeoutMillis, this::paused);
+        sendCommand(oldPrimary, new AgentCommand.PauseWrites(timeoutMillis), Long.MAX_VALUE, timeoutMillis, this::onPauseOutcome);
     }
 
     @Override
@@ -144,56 +144,56 @@ final class SwitchoverRun extends PromotionRun {
     }
 
     @Override
-    void attendTo() {
-        if (isEnding() || ordering) {
+    void reconcile() {
+        if (isEnding() || commandPending) {
             return;
         }
-        if (preparing && context.now().millisSince(lastAttemptNanos) >= PREPARE_AGAIN_MILLIS) {
+        if (preparing && context.now().millisSince(lastAttemptNanos) >= PREPARE_RETRY_MILLIS) {
             prepare(preparingSinceNanos);
-        } else if (checking && context.now().millisSince(lastAttemptNanos) >= CHECK_AGAIN_MILLIS) {
+        } else if (checking && context.now().millisSince(lastAttemptNanos) >= CHECK_RETRY_MILLIS) {
             check();
-        } else if (promised.isPresent() && context.now().millisSince(lastAttemptNanos) >= PROMISED_AGAIN_MILLIS) {
-            promote(promised.get());
+        } else if (refusedPromote.isPresent() && context.now().millisSince(lastAttemptNanos) >= PEER_LEASE_RETRY_MILLIS) {
+            promote(refusedPromote.get());
         }
     }
 
-    private void paused(CommandOutcome outcome) {
+    private void onPauseOutcome(CommandOutcome outcome) {
         if (!outcome.done()) {
-            undo(AbortCode.PAUSE_FAILED, outcome.text());
+            rollBack(AbortCode.PAUSE_FAILED, outcome.text());
             return;
         }
-        Optional<String> history = historyOf(outcome);
-        if (history.isEmpty() || !history.equals(context.sight(candidate).view().map(NodeView::replicationId))) {
-            undo(AbortCode.HISTORY_CHANGED, "wait until the replica has synced, then try again");
+        Optional<String> history = replicationIdOf(outcome);
+        if (history.isEmpty() || !history.equals(context.observed(candidate).reportedState().map(ReportedNodeState::replicationId))) {
+            rollBack(AbortCode.HISTORY_CHANGED, "wait until the replica has synced, then try again");
             return;
         }
-        if (!context.sight(former).runId().equals(formerRun)) {
-            undo(AbortCode.HISTORY_CHANGED, "the primary has restarted; try again");
+        if (!context.observed(oldPrimary).runId().equals(oldPrimaryRunId)) {
+            rollBack(AbortCode.HISTORY_CHANGED, "the primary has restarted; try again");
             return;
         }
-        if (!leases.mayOrder(candidate)) {
-            undo(AbortCode.SWITCHOVER_TIMED_OUT, "the replica's agent has just started; try again");
+        if (!leases.maySendCommand(candidate)) {
+            rollBack(AbortCode.SWITCHOVER_TIMED_OUT, "the replica's agent has just started; try again");
             return;
         }
-        String meant =
-                outcome.offset() > 0 ? history.get() : context.sight(candidate).runId();
-        promote(promotion(outcome.offset(), meant, context.sight(former).runId()));
+        String expectedId =
+                outcome.offset() > 0 ? history.get() : context.observed(candidate).runId();
+        promote(promoteCommand(outcome.offset(), expectedId, context.observed(oldPrimary).runId()));
     }
 
-    private void promote(Order promotion) {
-        promised = Optional.empty();
+    private void promote(AgentCommand promotion) {
+        refusedPromote = Optional.empty();
         lastAttemptNanos = context.now().nanos();
-        order(candidate, promotion, lastMomentNanos(), timeoutMillis, outcome -> {
+        sendCommand(candidate, promotion, promoteDeadlineNanos(), timeoutMillis, outcome -> {
             if (outcome.kind() == CommandOutcome.Kind.LATER
-                    && context.now().nanosAfter(PROMISED_AGAIN_MILLIS) - lastMomentNanos() < 0) {
-                promised = Optional.of(promotion);
+                    && context.now().nanosAfter(PEER_LEASE_RETRY_MILLIS) - promoteDeadlineNanos() < 0) {
+                refusedPromote = Optional.of(promotion);
             } else {
-                promotionEnded(outcome, context.now().nanos());
+                onPromoteOutcome(outcome, context.now().nanos());
             }
         });
     }
 
-    private long lastMomentNanos() {
+    private long promoteDeadlineNanos() {
         return pauseSentNanos + (timeoutMillis - MARGIN_MILLIS) * 1_000_000;
     }
 
@@ -201,17 +201,17 @@ final class SwitchoverRun extends PromotionRun {
      * Returns the paused primary's replication ID. A primary that has restarted has a new ID and unrelated offsets,
      * which its replica may not have noticed yet.
      */
-    private static Optional<String> historyOf(CommandOutcome pauseOutcome) {
-        return pauseOutcome.report().flatMap(AgentReport::view).map(NodeView::replicationId);
+    private static Optional<String> replicationIdOf(CommandOutcome pauseOutcome) {
+        return pauseOutcome.report().flatMap(AgentReport::nodeState).map(ReportedNodeState::replicationId);
     }
 
-    private void promotionEnded(CommandOutcome outcome, long nanos) {
+    private void onPromoteOutcome(CommandOutcome outcome, long nanos) {
         switch (outcome.kind()) {
             case DONE -> {
-                figure("promoteMicros", (nanos - pauseSentNanos) / 1000);
+                recordStat("promoteMicros", (nanos - pauseSentNanos) / 1000);
                 resumeWrites();
             }
-            case NOT_DONE, LATER -> notPromoted(outcome.text());
+            case NOT_DONE, LATER -> onNotPromoted(outcome.text());
             case STALE, UNKNOWN -> check();
         }
     }
@@ -220,22 +220,22 @@ final class SwitchoverRun extends PromotionRun {
      * Handles a promotion that did not succeed. A candidate that is down may have been a primary for a moment, and may
      * have accepted writes.
      */
-    private void notPromoted(String why) {
-        if (context.sight(candidate).isGone()) {
-            returnToFormer();
+    private void onNotPromoted(String reason) {
+        if (context.observed(candidate).isDown()) {
+            returnToOldPrimary();
         } else {
-            undo(AbortCode.SWITCHOVER_TIMED_OUT, why);
+            rollBack(AbortCode.SWITCHOVER_TIMED_OUT, reason);
         }
     }
 
     private void resumeWrites() {
-        ordering = true;
-        order(former, driver.demote(candidate), Long.MAX_VALUE, RESUME_TIMEOUT_MILLIS, outcome -> {
-            figure("blockedMicros", context.now().microsSince(pauseSentNanos));
+        commandPending = true;
+        sendCommand(oldPrimary, driver.demote(candidate), Long.MAX_VALUE, RESUME_TIMEOUT_MILLIS, outcome -> {
+            recordStat("blockedMicros", context.now().microsSince(pauseSentNanos));
             checking = true;
-            ordering = false;
-            if (!outcome.done() && diedUnheard()) {
-                returnToFormer();
+            commandPending = false;
+            if (!outcome.done() && candidateDiedUnnoticed()) {
+                returnToOldPrimary();
             } else {
                 activate();
             }
@@ -246,58 +246,58 @@ final class SwitchoverRun extends PromotionRun {
      * Returns whether the candidate went down before the old primary learned of the promotion. No node follows the
      * candidate then, and its disk may hold almost nothing. The old primary still has all data and its slots.
      */
-    private boolean diedUnheard() {
-        NodeSight old = context.sight(former);
-        return context.sight(candidate).isGone()
+    private boolean candidateDiedUnnoticed() {
+        ObservedNode old = context.observed(oldPrimary);
+        return context.observed(candidate).isDown()
                 && old.isUpAs(NodeRole.PRIMARY)
-                && old.view().filter(v -> driver.ownsShard(shard, v)).isPresent()
+                && old.reportedState().filter(v -> driver.ownsShard(shard, v)).isPresent()
                 && !hasLostItsData(old);
     }
 
     private void check() {
         checking = true;
-        ordering = true;
+        commandPending = true;
         lastAttemptNanos = context.now().nanos();
         long nextEpoch = election.epoch() + 1;
         context.send(
-                candidate, shard.id(), nextEpoch, new Order.Report(), Long.MAX_VALUE, timeoutMillis, this::checked);
+                candidate, shard.id(), nextEpoch, new AgentCommand.Report(), Long.MAX_VALUE, timeoutMillis, this::onCheckOutcome);
     }
 
-    private void checked(CommandOutcome outcome) {
-        ordering = false;
+    private void onCheckOutcome(CommandOutcome outcome) {
+        commandPending = false;
         if (isEnding()) {
             return;
         }
-        NodeSight successor = context.sight(candidate);
+        ObservedNode successor = context.observed(candidate);
         if (candidateIsPrimary() || candidateDiedAsPrimary()) {
             resumeWrites();
-        } else if (outcome.done() && (successor.isUpAs(NodeRole.REPLICA) || successor.isGone())) {
-            notPromoted("the replica was not promoted");
-        } else if (isDemoted(context.sight(former))) {
+        } else if (outcome.done() && (successor.isUpAs(NodeRole.REPLICA) || successor.isDown())) {
+            onNotPromoted("the replica was not promoted");
+        } else if (isDemoted(context.observed(oldPrimary))) {
             resumeWrites();
-        } else if (stillServes(context.sight(former))) {
-            returnToFormer();
-        } else if (!context.sight(former).isUpAs(NodeRole.PRIMARY) || hasLostItsData(context.sight(former))) {
-            endsBySilence(lastMomentNanos());
+        } else if (stillServes(context.observed(oldPrimary))) {
+            returnToOldPrimary();
+        } else if (!context.observed(oldPrimary).isUpAs(NodeRole.PRIMARY) || hasLostItsData(context.observed(oldPrimary))) {
+            tryEndForSilentCandidate(promoteDeadlineNanos());
         }
     }
 
-    private void returnToFormer() {
-        ordering = false;
+    private void returnToOldPrimary() {
+        commandPending = false;
         checking = true;
-        abortOnceIsolated(AbortCode.CANDIDATE_CUT_OFF, "");
+        isolateAndAbort(AbortCode.CANDIDATE_CUT_OFF, "");
     }
 
     @Override
-    void aborted() {
+    void onAborted() {
         if (!resumed) {
-            order(former, new Order.ResumeWrites(false), Long.MAX_VALUE, RESUME_TIMEOUT_MILLIS, outcome -> {});
+            sendCommand(oldPrimary, new AgentCommand.ResumeWrites(false), Long.MAX_VALUE, RESUME_TIMEOUT_MILLIS, outcome -> {});
         }
     }
 
-    private boolean isDemoted(NodeSight old) {
+    private boolean isDemoted(ObservedNode old) {
         return old.isUpAs(NodeRole.REPLICA)
-                && old.view()
+                && old.reportedState()
                         .filter(v -> v.primary().equals(Optional.of(candidate.id())))
                         .isPresent();
     }
@@ -307,28 +307,28 @@ final class SwitchoverRun extends PromotionRun {
      * have demoted the old primary if the two nodes were connected. A candidate that was promoted and cut off at once
      * is fenced by then, because its only lease was the one from its promotion.
      */
-    private boolean stillServes(NodeSight old) {
-        long settledMillis = context.leaseOf(shard.id()).harmlessAfterNanos() / 1_000_000 + 1;
+    private boolean stillServes(ObservedNode old) {
+        long settledMillis = context.leaseOf(shard.id()).fencedAfterNanos() / 1_000_000 + 1;
         return context.now().millisSince(pauseSentNanos) > timeoutMillis + settledMillis
                 && old.isUpAs(NodeRole.PRIMARY)
-                && old.view().filter(v -> driver.ownsShard(shard, v)).isPresent()
+                && old.reportedState().filter(v -> driver.ownsShard(shard, v)).isPresent()
                 && !(hasLostItsData(old)
                         && context.now().millisSince(pauseSentNanos) < SilentCandidate.WAIT_FOR_DATA_MILLIS);
     }
 
     /** Returns whether the old primary has restarted empty, while the candidate still has keys. */
-    private boolean hasLostItsData(NodeSight old) {
-        return old.view().filter(v -> v.syncHeld() && v.keys() == 0).isPresent()
-                && context.sight(candidate).view().filter(v -> v.keys() > 0).isPresent();
+    private boolean hasLostItsData(ObservedNode old) {
+        return old.reportedState().filter(v -> v.fullSyncBlocked() && v.keys() == 0).isPresent()
+                && context.observed(candidate).reportedState().filter(v -> v.keys() > 0).isPresent();
     }
 
-    private void undo(AbortCode code, String why) {
-        ordering = true;
+    private void rollBack(AbortCode code, String reason) {
+        commandPending = true;
         resumed = true;
-        order(former, new Order.ResumeWrites(false), Long.MAX_VALUE, RESUME_TIMEOUT_MILLIS, outcome -> {
+        sendCommand(oldPrimary, new AgentCommand.ResumeWrites(false), Long.MAX_VALUE, RESUME_TIMEOUT_MILLIS, outcome -> {
             checking = true;
-            ordering = false;
-            abort(code, why);
+            commandPending = false;
+            abort(code, reason);
         });
     }
 }

@@ -23,12 +23,12 @@ import java.util.Deque;
 public final class CpuShare {
     private static final int SAMPLES = 3;
     private static final int UNCONTENDED_THREADS = 4;
-    private static final long HIGHEST_MILLIS = 100;
-    private static final long LOWEST_MILLIS = 25;
-    private static final long COUNTS_NANOS = 30_000_000_000L;
+    private static final long MAX_MILLICORES = 100;
+    private static final long MIN_MILLICORES = 25;
+    private static final long HOLD_NANOS = 30_000_000_000L;
 
     private final Deque<Double> recent = new ArrayDeque<>();
-    private long millis = Long.MAX_VALUE;
+    private long millicores = Long.MAX_VALUE;
     private long seenNanos;
 
     /** Adds a sample. Returns the share in millicores, or 0 if the CPUs are not contended. */
@@ -38,24 +38,24 @@ public final class CpuShare {
             recent.removeFirst();
         }
         long current = recent.size() < SAMPLES ? Long.MAX_VALUE : shareOf(Collections.min(recent));
-        if (current <= millis || now - seenNanos >= COUNTS_NANOS) {
-            millis = current;
+        if (current <= millicores || now - seenNanos >= HOLD_NANOS) {
+            millicores = current;
             seenNanos = now;
         }
-        return millis == Long.MAX_VALUE ? 0 : millis;
+        return millicores == Long.MAX_VALUE ? 0 : millicores;
     }
 
     /** Returns whether the next sample should be taken soon, because the estimate may be about to fall. */
     public boolean isUnsettled() {
-        return recent.size() < SAMPLES || shareOf(recent.getLast()) < millis;
+        return recent.size() < SAMPLES || shareOf(recent.getLast()) < millicores;
     }
 
     private static long shareOf(double runnablePerCore) {
         if (runnablePerCore <= UNCONTENDED_THREADS) {
             return Long.MAX_VALUE;
         }
-        long share = HIGHEST_MILLIS;
-        for (int threads = 2 * UNCONTENDED_THREADS; runnablePerCore > threads && share > LOWEST_MILLIS; threads *= 2) {
+        long share = MAX_MILLICORES;
+        for (int threads = 2 * UNCONTENDED_THREADS; runnablePerCore > threads && share > MIN_MILLICORES; threads *= 2) {
             share /= 2;
         }
         return share;

@@ -4,7 +4,7 @@ import io.slotkeeper.core.context.Effect;
 import io.slotkeeper.core.context.LoopContext;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.Shard;
-import io.slotkeeper.core.protocol.AgentNote;
+import io.slotkeeper.core.protocol.AgentLeaseStatus;
 import io.slotkeeper.core.protocol.FenceReport;
 import java.util.HashMap;
 import java.util.Map;
@@ -21,7 +21,7 @@ final class FenceHistory {
         this.context = context;
     }
 
-    void onNote(AgentNote note) {
+    void onLeaseStatus(AgentLeaseStatus note) {
         if (note.fence().isEmpty()) {
             return;
         }
@@ -37,16 +37,16 @@ final class FenceHistory {
 
     private void record(Node node, FenceReport report) {
         boolean restart = report.cause() == FenceReport.Cause.RESTART;
-        String why =
+        String reason =
                 switch (report.cause()) {
                     case RESTART -> "after a restart";
                     case LEASE_EXPIRED -> "because its lease expired";
                     case OTHER -> "because it was fenced";
                 };
-        context.note(
-                restart ? Effect.Note.Level.INFO : Effect.Note.Level.WARNING,
+        context.recordEvent(
+                restart ? Effect.ReportEvent.Level.INFO : Effect.ReportEvent.Level.WARNING,
                 context.state().map().shardOf(node.id()).map(Shard::id).orElse(""),
                 restart ? "BOOT_FENCE_LIFTED" : "FENCED_IN_VAIN",
-                node.label() + " rejected writes for " + report.millis() + " ms " + why + ". Writes have resumed.");
+                node.label() + " rejected writes for " + report.millis() + " ms " + reason + ". Writes have resumed.");
     }
 }

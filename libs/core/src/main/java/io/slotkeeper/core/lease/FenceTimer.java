@@ -2,7 +2,7 @@ package io.slotkeeper.core.lease;
 
 import io.slotkeeper.core.protocol.FenceReport;
 import io.slotkeeper.core.protocol.NodeRole;
-import io.slotkeeper.core.protocol.NodeView;
+import io.slotkeeper.core.protocol.ReportedNodeState;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Optional;
@@ -13,7 +13,7 @@ import java.util.Optional;
  * reads no clock.
  */
 public final class FenceTimer {
-    private static final int MOST_REPORTS = 8;
+    private static final int MAX_REPORTS = 8;
     /**
      * How many heartbeats carry each report, because a heartbeat can be lost. Only heartbeats that follow a lease grant
      * count.
@@ -23,7 +23,7 @@ public final class FenceTimer {
     private final Deque<FenceReport> reports = new ArrayDeque<>();
     private Optional<Fence> fence = Optional.empty();
     private boolean leaseExpired;
-    private boolean leaderHeard;
+    private boolean leaseGranted;
     private long count;
     private int sent;
 
@@ -35,42 +35,42 @@ public final class FenceTimer {
     }
 
     public void onLeaseGranted() {
-        leaderHeard = true;
+        leaseGranted = true;
     }
 
     /**
      * Processes the node's latest state. A fence that ends with a demotion or a restart is part of a failover, and is
      * not reported.
      */
-    public void onView(NodeView view, long now) {
+    public void onView(ReportedNodeState view, long now) {
         boolean serves = view.role() == NodeRole.PRIMARY && !view.slots().isEmpty();
         fence = fence.filter(open -> serves && open.runId.equals(view.runId()));
         if (fence.isEmpty() && serves && view.fenced()) {
             fence = Optional.of(new Fence(view.runId(), cause(view), now));
             leaseExpired = false;
         } else if (fence.isPresent() && !view.fenced()) {
-            if (reports.size() < MOST_REPORTS) {
+            if (reports.size() < MAX_REPORTS) {
                 reports.add(new FenceReport(++count, fence.get().cause, (now - fence.get().sinceNanos) / 1_000_000));
             }
             fence = Optional.empty();
         }
     }
 
-    private FenceReport.Cause cause(NodeView view) {
-        if (view.isUnproven()) {
+    private FenceReport.Cause cause(ReportedNodeState view) {
+        if (view.isUnverified()) {
             return FenceReport.Cause.RESTART;
         }
         return leaseExpired ? FenceReport.Cause.LEASE_EXPIRED : FenceReport.Cause.OTHER;
     }
 
     /** Returns the report to include in the heartbeat that is being sent, and counts it as sent. */
-    public Optional<FenceReport> takeForNote() {
+    public Optional<FenceReport> takeForHeartbeat() {
         Optional<FenceReport> oldest = Optional.ofNullable(reports.peek());
-        if (oldest.isPresent() && leaderHeard && ++sent == REPEATS) {
+        if (oldest.isPresent() && leaseGranted && ++sent == REPEATS) {
             reports.remove();
             sent = 0;
         }
-        leaderHeard = false;
+        leaseGranted = false;
         return oldest;
     }
 }

@@ -26,11 +26,11 @@ final class Fencing {
 
     private State state = State.NONE;
     private long sinceNanos;
-    private long standstillBefore;
+    private long stalledAtStart;
     /** The server's total CPU wait time when the fence began; empty until the first measurement. */
-    private OptionalLong waitedBefore = OptionalLong.empty();
+    private OptionalLong cpuWaitAtStart = OptionalLong.empty();
 
-    private long nextLookNanos;
+    private long nextMeasurementNanos;
     private boolean killed;
 
     /** Resets the state: the keeper no longer fences the node, or the node has a new process. */
@@ -39,14 +39,14 @@ final class Fencing {
         killed = false;
     }
 
-    void confirmed() {
+    void onConfirmed() {
         if (state == State.FENCING) {
             state = State.FENCED;
         }
     }
 
     /** Takes over a fence that is already in place. */
-    void standing() {
+    void markFenced() {
         state = State.FENCED;
     }
 
@@ -55,7 +55,7 @@ final class Fencing {
     }
 
     /** Returns whether the fence has been started but not confirmed. */
-    boolean isOpen() {
+    boolean isPending() {
         return state == State.FENCING;
     }
 
@@ -66,16 +66,16 @@ final class Fencing {
     /**
      * Starts the fence and returns the effects to perform.
      *
-     * @param standstill the agent's total stall time so far, in nanoseconds
+     * @param stalledNanos the agent's total stall time so far, in nanoseconds
      */
-    List<LeaseEffect> begin(String runId, long standstill, long now) {
+    List<LeaseEffect> begin(String runId, long stalledNanos, long now) {
         state = State.FENCING;
         sinceNanos = now;
-        standstillBefore = standstill;
-        waitedBefore = OptionalLong.empty();
-        nextLookNanos = now;
+        stalledAtStart = stalledNanos;
+        cpuWaitAtStart = OptionalLong.empty();
+        nextMeasurementNanos = now;
         killed = false;
-        return List.of(new LeaseEffect.Fence(), new LeaseEffect.Examine(runId));
+        return List.of(new LeaseEffect.Fence(), new LeaseEffect.MeasureCpuWait(runId));
     }
 
     /** Returns when the fence was started. */
@@ -87,35 +87,35 @@ final class Fencing {
      * Returns whether the server's CPU wait time must be measured again, because the timeout may have expired. If so,
      * schedules the next measurement.
      */
-    boolean asksForALook(long patience, long standstill, long now) {
-        boolean asks = isOverdue(patience, standstill, now) && now - nextLookNanos >= 0;
-        if (asks) {
-            nextLookNanos = now + patience / 2;
+    boolean pollMeasurementDue(long timeoutNanos, long stalledNanos, long now) {
+        boolean due = isOverdue(timeoutNanos, stalledNanos, now) && now - nextMeasurementNanos >= 0;
+        if (due) {
+            nextMeasurementNanos = now + timeoutNanos / 2;
         }
-        return asks;
+        return due;
     }
 
-    private boolean isOverdue(long patience, long standstill, long now) {
-        return isOpen() && !killed && hadNanos(standstill, now) >= patience;
+    private boolean isOverdue(long timeoutNanos, long stalledNanos, long now) {
+        return isPending() && !killed && activeNanos(stalledNanos, now) >= timeoutNanos;
     }
 
     /**
      * Processes a measurement of the server's CPU wait time.
      *
-     * @param waited the total time for which the process has waited for a CPU since its start, in nanoseconds
+     * @param cpuWaitNanos the total time for which the process has waited for a CPU since its start, in nanoseconds
      * @return whether the process must be killed now
      */
-    boolean examined(long waited, long patience, long standstill, long now) {
-        if (waitedBefore.isEmpty()) {
-            waitedBefore = OptionalLong.of(waited);
+    boolean onCpuWaitMeasured(long cpuWaitNanos, long timeoutNanos, long stalledNanos, long now) {
+        if (cpuWaitAtStart.isEmpty()) {
+            cpuWaitAtStart = OptionalLong.of(cpuWaitNanos);
             return false;
         }
-        long kept = Math.max(0, waited - waitedBefore.getAsLong());
-        killed = isOverdue(patience, standstill, now) && hadNanos(standstill, now) - kept >= patience;
+        long cpuWaitSinceStart = Math.max(0, cpuWaitNanos - cpuWaitAtStart.getAsLong());
+        killed = isOverdue(timeoutNanos, stalledNanos, now) && activeNanos(stalledNanos, now) - cpuWaitSinceStart >= timeoutNanos;
         return killed;
     }
 
-    private long hadNanos(long standstill, long now) {
-        return now - sinceNanos - (standstill - standstillBefore);
+    private long activeNanos(long stalledNanos, long now) {
+        return now - sinceNanos - (stalledNanos - stalledAtStart);
     }
 }

@@ -1,7 +1,7 @@
 package io.slotkeeper.core.lease;
 
-import io.slotkeeper.core.protocol.Lineage;
-import io.slotkeeper.core.protocol.NodeView;
+import io.slotkeeper.core.protocol.ReplicationHistory;
+import io.slotkeeper.core.protocol.ReportedNodeState;
 
 /**
  * Tracks an upper bound for the replication offset of a node's last write. The offset of an idle shard also grows,
@@ -9,32 +9,32 @@ import io.slotkeeper.core.protocol.NodeView;
  * apart.
  */
 final class LastWrite {
-    private String history = "";
+    private String currentReplicationId = "";
     private long latestOffset;
-    private long written;
+    private long lastWriteOffset;
 
     /**
      * Records an offset that the node has reported. Ignores older offsets, because replies on two connections can
      * arrive out of order.
      */
-    void reached(String replicationId, long offset) {
-        boolean sameHistory = history.equals(replicationId);
+    void onOffset(String replicationId, long offset) {
+        boolean sameHistory = currentReplicationId.equals(replicationId);
         if (sameHistory && offset <= latestOffset) {
             return;
         }
-        if (!sameHistory || offset - latestOffset != NodeView.SIGN_OF_LIFE_BYTES) {
-            written = offset;
+        if (!sameHistory || offset - latestOffset != ReportedNodeState.PING_BYTES) {
+            lastWriteOffset = offset;
         }
-        history = replicationId;
+        currentReplicationId = replicationId;
         latestOffset = offset;
     }
 
     /** Returns whether the last write is known to be the marker of the given replication history. */
-    boolean isNoteOf(Lineage lineage) {
-        return lineage.last()
-                .filter(note -> history.startsWith(note.history()))
-                .map(note -> written - note.offset() - LineageNote.bytes(lineage))
-                .filter(more -> more == 0 || more == NodeView.SIGN_OF_LIFE_BYTES)
+    boolean isMarkerOf(ReplicationHistory history) {
+        return history.last()
+                .filter(point -> currentReplicationId.startsWith(point.idPrefix()))
+                .map(point -> lastWriteOffset - point.offset() - HistoryMarker.bytes(history))
+                .filter(extraBytes -> extraBytes == 0 || extraBytes == ReportedNodeState.PING_BYTES)
                 .isPresent();
     }
 }

@@ -1,8 +1,8 @@
 package io.slotkeeper.core.lease;
 
 import io.slotkeeper.core.map.NodeId;
-import io.slotkeeper.core.protocol.EndorseRequest;
-import io.slotkeeper.core.protocol.Endorser;
+import io.slotkeeper.core.protocol.PeerLeaseRequest;
+import io.slotkeeper.core.protocol.LeasePeer;
 import io.slotkeeper.core.protocol.KillReason;
 import io.slotkeeper.core.protocol.LeaseTiming;
 import java.util.List;
@@ -10,35 +10,35 @@ import java.util.Optional;
 
 /** An output of the {@link LeaseKeeper}: an action that the agent must perform to enforce the lease. */
 public sealed interface LeaseEffect {
-    /** Requests a peer lease for this process from all peers. Each reply arrives as a {@link LeaseEvent.Answered}. */
-    record Ask(long round, List<Endorser> endorsers, NodeId primary, String runId, LeaseTiming timing)
+    /** Requests a peer lease for this process from all peers. Each reply arrives as a {@link LeaseEvent.PeerReplied}. */
+    record RequestPeerLease(long round, List<LeasePeer> peers, NodeId primary, String runId, LeaseTiming timing)
             implements LeaseEffect {
         /** Builds the request for one peer. */
-        public EndorseRequest request(Endorser endorser, boolean fenced, DataMemory data) {
+        public PeerLeaseRequest request(LeasePeer peer, boolean fenced, DataTracker data) {
             return fenced
-                    ? new EndorseRequest(
+                    ? new PeerLeaseRequest(
                             round,
-                            endorser.node(),
+                            peer.node(),
                             primary,
                             runId,
                             timing,
                             Optional.of(data.newestElection()),
                             data.restart())
-                    : new EndorseRequest(round, endorser.node(), primary, runId, timing);
+                    : new PeerLeaseRequest(round, peer.node(), primary, runId, timing);
         }
     }
 
-    /** Fences the node, so that it rejects writes. The result arrives as a {@link LeaseEvent.FenceEnded}. */
+    /** Fences the node, so that it rejects writes. The result arrives as a {@link LeaseEvent.FenceCompleted}. */
     record Fence() implements LeaseEffect {}
 
     /**
-     * Restores a fence that was lifted outside Slotkeeper. The next {@link LeaseEvent.NodeSeen} shows whether this
+     * Restores a fence that was lifted outside Slotkeeper. The next {@link LeaseEvent.NodeProbed} shows whether this
      * succeeded.
      */
     record Refence() implements LeaseEffect {}
 
-    /** Measures how long the process has waited for a CPU. The result arrives as a {@link LeaseEvent.Examined}. */
-    record Examine(String runId) implements LeaseEffect {}
+    /** Measures how long the process has waited for a CPU. The result arrives as a {@link LeaseEvent.CpuWaitMeasured}. */
+    record MeasureCpuWait(String runId) implements LeaseEffect {}
 
     /** Kills the process, because it has not confirmed its fence in time. */
     record Kill(String runId, KillReason reason) implements LeaseEffect {}

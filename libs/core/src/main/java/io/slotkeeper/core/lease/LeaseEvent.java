@@ -22,10 +22,10 @@ public sealed interface LeaseEvent {
      * @param fenced whether the node is fenced
      * @param empty whether the node has no keys, or may lack keys that its previous process had
      */
-    record NodeSeen(NodeId id, String runId, boolean primary, boolean fenced, boolean empty) implements LeaseEvent {}
+    record NodeProbed(NodeId id, String runId, boolean primary, boolean fenced, boolean empty) implements LeaseEvent {}
 
     /** The node's process is down. */
-    record NodeGone() implements LeaseEvent {}
+    record NodeDown() implements LeaseEvent {}
 
     /**
      * The leader has sent a command to promote the node.
@@ -39,7 +39,7 @@ public sealed interface LeaseEvent {
      * The leader has sent a command to fence the node, with the given shard epoch. Only a later command from a leader
      * may lift this fence.
      */
-    record FenceOrdered(long epoch) implements LeaseEvent {}
+    record FenceCommanded(long epoch) implements LeaseEvent {}
 
     /**
      * The leader has paused writes on the node. If the leader has not ended the pause by {@code untilNanos}, the node
@@ -58,22 +58,22 @@ public sealed interface LeaseEvent {
     record WritesResumed() implements LeaseEvent {}
 
     /** The leader has sent a command to lift the node's fence. */
-    record UnfenceOrdered() implements LeaseEvent {}
+    record UnfenceCommanded() implements LeaseEvent {}
 
-    /** A peer has replied to a {@link LeaseEffect.Ask}. */
-    record Answered(long round, NodeId by, boolean promised) implements LeaseEvent {}
+    /** A peer has replied to a {@link LeaseEffect.RequestPeerLease}. */
+    record PeerReplied(long round, NodeId peer, boolean granted) implements LeaseEvent {}
 
     /**
      * A {@link LeaseEffect.Fence} has completed. If {@code done} is true, the node rejects writes; otherwise its state
      * is unknown.
      */
-    record FenceEnded(boolean done) implements LeaseEvent {}
+    record FenceCompleted(boolean done) implements LeaseEvent {}
 
     /**
-     * A {@link LeaseEffect.Examine} has completed.
+     * A {@link LeaseEffect.MeasureCpuWait} has completed.
      *
      * @param waitedNanos the total time for which the process was runnable but had no CPU, since its start; 0 if
      *     unknown
      */
-    record Examined(String runId, long waitedNanos) implements LeaseEvent {}
+    record CpuWaitMeasured(String runId, long waitedNanos) implements LeaseEvent {}
 }

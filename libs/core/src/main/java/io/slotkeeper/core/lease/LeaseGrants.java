@@ -15,8 +15,8 @@ import java.util.Map;
  *
  * <ul>
  *   <li>{@link #begin} starts a confirmation round for the heartbeats that have arrived. Only one round runs at a time.
- *   <li>{@link #confirmed} returns these heartbeats, which may now be acknowledged.
- *   <li>{@link #doubted} ends the round without any lease. The next round tries again.
+ *   <li>{@link #onConfirmed} returns these heartbeats, which may now be acknowledged.
+ *   <li>{@link #onUnconfirmed} ends the round without any lease. The next round tries again.
  * </ul>
  *
  * <p>This is in-memory state of one leadership, with times on the leader's clock. The class does no I/O and belongs to
@@ -24,16 +24,16 @@ import java.util.Map;
  */
 public final class LeaseGrants {
     /** The time after which a round without a result is abandoned. */
-    static final long ROUND_LASTS_MILLIS = 2000;
+    static final long ROUND_TIMEOUT_MILLIS = 2000;
 
-    private final Map<String, Long> harmlessFrom = new HashMap<>();
+    private final Map<String, Long> expiryNanos = new HashMap<>();
     private final Map<String, String> confirmedInstances = new HashMap<>();
     private final Map<String, Heartbeat> acknowledged = new HashMap<>();
     private List<AgentSession> waiting = List.of();
     private long round;
     private boolean open;
     private long beganNanos;
-    private final long allHarmlessFromNanos;
+    private final long earlierLeasesExpireNanos;
 
     private record Heartbeat(String instance, long sequence) {
         static Heartbeat of(AgentSession session) {
@@ -48,12 +48,12 @@ public final class LeaseGrants {
      * @param longest the longest lease that an earlier leader may have granted
      */
     public LeaseGrants(LeaseTiming longest, Moment now) {
-        this.allHarmlessFromNanos = now.nanos() + longest.harmlessAfterNanos();
+        this.earlierLeasesExpireNanos = now.nanos() + longest.fencedAfterNanos();
     }
 
     /** Returns whether a new round may begin, because none is in progress. */
     public boolean mayBegin(Moment now) {
-        return !open || now.millisSince(beganNanos) > ROUND_LASTS_MILLIS;
+        return !open || now.millisSince(beganNanos) > ROUND_TIMEOUT_MILLIS;
     }
 
     /**
@@ -62,8 +62,8 @@ public final class LeaseGrants {
      * @param number a number that no round has used, not even in an earlier leadership, so that a late reply to an old
      *     round does not count
      */
-    public long begin(long number, Collection<AgentSession> heard, Moment now) {
-        waiting = List.copyOf(heard);
+    public long begin(long number, Collection<AgentSession> sessions, Moment now) {
+        waiting = List.copyOf(sessions);
         open = true;
         beganNanos = now.nanos();
         round = number;
@@ -74,7 +74,7 @@ public final class LeaseGrants {
      * Ends a round that has confirmed the leadership. Returns the heartbeats that the round covers; none if the round
      * is not the open one.
      */
-    public List<AgentSession> confirmed(long number) {
+    public List<AgentSession> onConfirmed(long number) {
         if (!open || number != round) {
             return List.of();
         }
@@ -89,7 +89,7 @@ public final class LeaseGrants {
      * agent process remembers only the terms that it has seen since its start. The confirmation proves that any later
      * leader contacts the process after its start, so that the process will know that leader's term.
      */
-    public boolean knows(AgentSession session) {
+    public boolean isConfirmedFor(AgentSession session) {
         return session.report()
                 .identity()
                 .instance()
@@ -97,7 +97,7 @@ public final class LeaseGrants {
     }
 
     /** Ends a round that has not confirmed the leadership. */
-    public void doubted(long number) {
+    public void onUnconfirmed(long number) {
         if (number == round) {
             open = false;
         }
@@ -112,31 +112,31 @@ public final class LeaseGrants {
     }
 
     /** Records that a heartbeat is acknowledged. Its agent may now hold a lease that counts from that heartbeat. */
-    public void granted(AgentSession session, LeaseTiming timing) {
+    public void onGranted(AgentSession session, LeaseTiming timing) {
         acknowledged.put(session.report().identity().name(), Heartbeat.of(session));
-        holdsFrom(session.report().identity().name(), session.heardNanos(), timing);
+        recordLease(session.report().identity().name(), session.receivedNanos(), timing);
     }
 
     /** Records that an agent may hold a lease that began at or before the given time on this coordinator's clock. */
-    public void holdsFrom(String agent, long nanos, LeaseTiming timing) {
-        harmlessFrom.merge(agent, nanos + timing.harmlessAfterNanos(), (one, other) -> one - other > 0 ? one : other);
+    public void recordLease(String agent, long nanos, LeaseTiming timing) {
+        expiryNanos.merge(agent, nanos + timing.fencedAfterNanos(), (one, other) -> one - other > 0 ? one : other);
     }
 
     /**
      * Returns whether the agent's node certainly rejects writes, provided that the agent holds no lease from another
      * source, such as a peer lease.
      */
-    public boolean isOver(String agent, Moment now) {
+    public boolean isExpired(String agent, Moment now) {
         return now.nanos() - endNanos(agent) >= 0;
     }
 
-    /** Returns the milliseconds until {@link #isOver} becomes true, rounded up; 0 if it already is. */
+    /** Returns the milliseconds until {@link #isExpired} becomes true, rounded up; 0 if it already is. */
     public long remainingMillis(String agent, Moment now) {
         return Math.max(0, (endNanos(agent) - now.nanos() + 999_999) / 1_000_000);
     }
 
     private long endNanos(String agent) {
-        long own = harmlessFrom.getOrDefault(agent, allHarmlessFromNanos);
-        return own - allHarmlessFromNanos > 0 ? own : allHarmlessFromNanos;
+        long own = expiryNanos.getOrDefault(agent, earlierLeasesExpireNanos);
+        return own - earlierLeasesExpireNanos > 0 ? own : earlierLeasesExpireNanos;
     }
 }

@@ -5,7 +5,7 @@ import io.slotkeeper.core.protocol.Guard;
 import io.slotkeeper.core.protocol.KillReason;
 import io.slotkeeper.core.protocol.LeaseGrant;
 import io.slotkeeper.core.protocol.LeaseTiming;
-import io.slotkeeper.core.protocol.Order;
+import io.slotkeeper.core.protocol.AgentCommand;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -54,7 +54,7 @@ import java.util.Optional;
  */
 public final class LeaseKeeper {
     /** The timeout of a fence that is not urgent. A busy machine may need this long. */
-    private static final long CALM_FENCE_NANOS = 1_000_000_000;
+    private static final long RELAXED_FENCE_TIMEOUT_NANOS = 1_000_000_000;
 
     private final List<LeaseEffect> effects = new ArrayList<>();
     private LeaseTiming timing;
@@ -62,33 +62,33 @@ public final class LeaseKeeper {
     private String runId = "";
     private boolean primary;
     /** Whether this keeper has received a lease, a promote command or a fence command since it started. */
-    private boolean guards;
+    private boolean enforcesLease;
 
-    private final Restarts restarts = new Restarts();
+    private final RestartTracker restarts = new RestartTracker();
     /** Whether the shard has no replicas. */
-    private boolean alone;
+    private boolean hasNoReplicas;
 
     private long term;
     /** The send time of the heartbeat that the latest grant acknowledges. */
     private long grantedSentNanos;
 
-    private boolean holds;
-    private long untilNanos;
-    private final Endorsements endorsements = new Endorsements();
+    private boolean hasLease;
+    private long expiryNanos;
+    private final PeerLeaseRequester peerLeases = new PeerLeaseRequester();
     private final Fencing fencing = new Fencing();
-    private final Standstill standstill = new Standstill();
+    private final StallTracker stalls = new StallTracker();
 
     private Optional<Guard> promotion = Optional.empty();
-    private boolean fencedByOrder;
+    private boolean fencedByLeader;
     /** Whether the node has not confirmed a leader's fence yet, and may still be using its lease. */
-    private boolean orderIsOpen;
+    private boolean leaderFencePending;
 
     private long fenceEpoch;
     private final WritePause pause = new WritePause();
     /** Whether the fence replaces a write pause that has expired. */
     private boolean fencedByPause;
 
-    private final Lateness lateness = new Lateness(standstill);
+    private final LateExpiry lateExpiry = new LateExpiry(stalls);
     private final LiftedFence lifted = new LiftedFence();
 
     /**
@@ -103,53 +103,53 @@ public final class LeaseKeeper {
     /** Processes one event and returns the effects to perform, in order. */
     public List<LeaseEffect> step(LeaseEvent event, long now) {
         effects.clear();
-        standstill.runs(now);
+        stalls.onRun(now);
         if (event instanceof LeaseEvent.Granted grant) {
-            granted(grant.grant());
-        } else if (event instanceof LeaseEvent.NodeSeen probe) {
-            seen(probe, now);
-        } else if (event instanceof LeaseEvent.NodeGone) {
-            gone();
+            onGranted(grant.grant());
+        } else if (event instanceof LeaseEvent.NodeProbed probe) {
+            onNodeProbed(probe, now);
+        } else if (event instanceof LeaseEvent.NodeDown) {
+            onNodeDown();
         } else if (event instanceof LeaseEvent.Promoted promote) {
-            promoted(promote, now);
-        } else if (event instanceof LeaseEvent.FenceOrdered ordered) {
-            orderedFence(ordered.epoch());
-        } else if (event instanceof LeaseEvent.UnfenceOrdered) {
+            onPromoted(promote, now);
+        } else if (event instanceof LeaseEvent.FenceCommanded ordered) {
+            onFenceCommand(ordered.epoch());
+        } else if (event instanceof LeaseEvent.UnfenceCommanded) {
             forgetFence();
-        } else if (event instanceof LeaseEvent.Answered answer) {
-            endorsements.answered(answer).ifPresent(this::holdUntil);
-        } else if (event instanceof LeaseEvent.FenceEnded ended) {
+        } else if (event instanceof LeaseEvent.PeerReplied answer) {
+            peerLeases.onReply(answer).ifPresent(this::extendLease);
+        } else if (event instanceof LeaseEvent.FenceCompleted ended) {
             if (ended.done()) {
-                fencing.confirmed();
-                orderIsOpen = false;
+                fencing.onConfirmed();
+                leaderFencePending = false;
             }
-        } else if (event instanceof LeaseEvent.Examined measurement) {
-            examined(measurement, now);
+        } else if (event instanceof LeaseEvent.CpuWaitMeasured measurement) {
+            onCpuWaitMeasured(measurement, now);
         } else {
-            pauseChanged(event);
+            onPauseEvent(event);
         }
-        keep(now);
+        enforce(now);
         return List.copyOf(effects);
     }
 
-    private void orderedFence(long epoch) {
+    private void onFenceCommand(long epoch) {
         // A leader manages this node, so the node's next process must not serve without a lease.
-        guards = true;
-        orderIsOpen |= holds && !fencedByOrder && !fencing.isConfirmed();
-        fencedByOrder = true;
+        enforcesLease = true;
+        leaderFencePending |= hasLease && !fencedByLeader && !fencing.isConfirmed();
+        fencedByLeader = true;
         fencedByPause = false;
         fenceEpoch = Math.max(fenceEpoch, epoch);
-        lateness.forget();
+        lateExpiry.reset();
     }
 
     private void forgetFence() {
-        fencedByOrder = false;
-        orderIsOpen = false;
+        fencedByLeader = false;
+        leaderFencePending = false;
         fencedByPause = false;
         fencing.end();
     }
 
-    private void pauseChanged(LeaseEvent event) {
+    private void onPauseEvent(LeaseEvent event) {
         if (event instanceof LeaseEvent.WritesPaused ordered) {
             pause.begin(ordered.untilNanos(), ordered.graceNanos());
         } else if (event instanceof LeaseEvent.WritesResumed) {
@@ -158,8 +158,8 @@ public final class LeaseKeeper {
                 // The leader now knows that no other node serves the shard. The fence becomes the keeper's own, which a
                 // lease lifts.
                 fencedByPause = false;
-                fencedByOrder = false;
-                fencing.standing();
+                fencedByLeader = false;
+                fencing.markFenced();
             }
         }
     }
@@ -178,21 +178,21 @@ public final class LeaseKeeper {
      * @param epoch the shard epoch of the command
      */
     public boolean mayUnfence(long epoch, long now) {
-        return !primary || (epoch > fenceEpoch && guards && (alone || isValid(now)));
+        return !primary || (epoch > fenceEpoch && enforcesLease && (hasNoReplicas || isValid(now)));
     }
 
     /**
-     * Returns whether an {@link Order.AllowSync} was issued for the current process. A later process may have started
+     * Returns whether an {@link AgentCommand.AllowSync} was issued for the current process. A later process may have started
      * with older data.
      */
-    public boolean mayFeed(Guard guard) {
+    public boolean mayAllowSync(Guard guard) {
         return guard.notAfterNanos() == Long.MAX_VALUE
-                || !restarts.isAfter(guard.notAfterNanos() - Order.AllowSync.LASTS_NANOS);
+                || !restarts.hasRestartedAfter(guard.notAfterNanos() - AgentCommand.AllowSync.VALIDITY_NANOS);
     }
 
     /** Returns whether the keeper fences the node when its lease expires; see the class comment. */
-    public boolean guards() {
-        return guards;
+    public boolean enforcesLease() {
+        return enforcesLease;
     }
 
     /**
@@ -200,7 +200,7 @@ public final class LeaseKeeper {
      * is not killed for an unconfirmed fence. In return, writes wait that much longer if the agent crashes.
      */
     public long pauseGraceNanos() {
-        return alone ? Order.PauseWrites.GRACE_MILLIS * 1_000_000 : 0;
+        return hasNoReplicas ? AgentCommand.PauseWrites.GRACE_MILLIS * 1_000_000 : 0;
     }
 
     /** Returns the lease timing that the keeper currently uses. */
@@ -215,61 +215,61 @@ public final class LeaseKeeper {
 
     /** Returns whether the node is fenced or is being fenced, by this keeper or by a leader's command. */
     public boolean isFenced() {
-        return !fencing.isNone() || fencedByOrder;
+        return !fencing.isNone() || fencedByLeader;
     }
 
     /** Returns whether the node is being fenced and has not confirmed the fence yet. */
     public boolean isFencing() {
-        return fencing.isOpen();
+        return fencing.isPending();
     }
 
     /** Returns whether the node, in its last known state, may accept writes. */
     public boolean mayServe(long now) {
-        return !pause.isOver(now) && (!isGuarded() || isValid(now));
+        return !pause.isExpired(now) && (!needsLease() || isValid(now));
     }
 
     /**
      * Returns the replicas whose agents are asked for peer leases. Replicas that have joined since the last grant are
      * not included.
      */
-    public List<NodeId> askedReplicas() {
-        return endorsements.replicas();
+    public List<NodeId> peerReplicas() {
+        return peerLeases.replicas();
     }
 
-    private void granted(LeaseGrant grant) {
-        boolean overtaken = grant.term() == term && grant.sentNanos() - grantedSentNanos < 0;
-        if (grant.term() < term || overtaken || !grant.runId().equals(runId)) {
+    private void onGranted(LeaseGrant grant) {
+        boolean outdated = grant.term() == term && grant.sentNanos() - grantedSentNanos < 0;
+        if (grant.term() < term || outdated || !grant.runId().equals(runId)) {
             return;
         }
         term = grant.term();
         grantedSentNanos = grant.sentNanos();
         timing = grant.timing();
-        endorsements.replicas(grant.endorsers());
-        guards = true;
-        restarts.decided();
-        alone = grant.endorsers().isEmpty();
-        holdUntil(grant.sentNanos() + timing.leaseNanos());
+        peerLeases.replicas(grant.peers());
+        enforcesLease = true;
+        restarts.onLeaderApproval();
+        hasNoReplicas = grant.peers().isEmpty();
+        extendLease(grant.sentNanos() + timing.leaseNanos());
     }
 
-    private void seen(LeaseEvent.NodeSeen probe, long now) {
+    private void onNodeProbed(LeaseEvent.NodeProbed probe, long now) {
         if (!probe.runId().equals(runId)) {
             if (!runId.isEmpty()) {
-                restarts.seen(now);
+                restarts.onRestart(now);
             }
-            begin(probe, now);
+            onNewProcess(probe, now);
         }
         if (!probe.empty()) {
-            restarts.holdsAsMuch();
+            restarts.onDataComplete();
         }
-        orderIsOpen &= !probe.fenced();
+        leaderFencePending &= !probe.fenced();
         node = probe.id();
         primary = probe.primary();
         if (!primary) {
             endGrace(now);
-            pause.lapse();
+            pause.clear();
         }
-        if (lifted.seen(probe.fenced(), fencedByOrder || fencing.isConfirmed(), now)) {
-            fenceLifted();
+        if (lifted.onProbe(probe.fenced(), fencedByLeader || fencing.isConfirmed(), now)) {
+            onFenceLifted();
         }
     }
 
@@ -277,8 +277,8 @@ public final class LeaseKeeper {
      * Restores or forgets a fence that was lifted outside Slotkeeper. If the keeper kept relying on that fence, it
      * would never fence this process again.
      */
-    private void fenceLifted() {
-        if (primary && guards) {
+    private void onFenceLifted() {
+        if (primary && enforcesLease) {
             effects.add(new LeaseEffect.Refence());
         } else {
             forgetFence();
@@ -289,92 +289,92 @@ public final class LeaseKeeper {
      * Starts tracking a new server process, which inherits neither the lease nor the fence. If the process is already
      * fenced, the fence is not the keeper's own.
      */
-    private void begin(LeaseEvent.NodeSeen probe, long now) {
+    private void onNewProcess(LeaseEvent.NodeProbed probe, long now) {
         if (fencedByPause) {
-            pause.fenceLost();
+            pause.onFenceLost();
         }
         runId = probe.runId();
-        fencedByOrder = probe.fenced();
+        fencedByLeader = probe.fenced();
         fenceEpoch = 0;
         fencedByPause = false;
-        gone();
-        pause.processBegun(now);
+        onNodeDown();
+        pause.onProcessStarted(now);
     }
 
-    private void gone() {
-        holds = false;
-        orderIsOpen = false;
-        lateness.forget();
-        endorsements.forget();
+    private void onNodeDown() {
+        hasLease = false;
+        leaderFencePending = false;
+        lateExpiry.reset();
+        peerLeases.reset();
         fencing.end();
         primary = false;
-        pause.processGone();
+        pause.onProcessDown();
     }
 
     /**
      * Starts the lease that a promote command grants. Only the newest command counts. The leader considers this lease
      * expired one lease after that command was answered, even if the network still delivers earlier commands.
      */
-    private void promoted(LeaseEvent.Promoted promote, long now) {
+    private void onPromoted(LeaseEvent.Promoted promote, long now) {
         Guard guard = promote.guard();
-        boolean overtaken = promotion
+        boolean outdated = promotion
                 .filter(last -> last.term() == guard.term() && last.notAfterNanos() - guard.notAfterNanos() >= 0)
                 .isPresent();
-        if (promote.runId().equals(runId) && !overtaken) {
+        if (promote.runId().equals(runId) && !outdated) {
             promotion = Optional.of(guard);
             timing = promote.timing();
-            guards = true;
-            restarts.decided();
-            alone = false;
-            endorsements.replicas(List.of());
-            holdUntil(promote.readNanos() + timing.leaseNanos());
-            if (!primary && !fencedByOrder && !pause.isOn() && isValid(now)) {
+            enforcesLease = true;
+            restarts.onLeaderApproval();
+            hasNoReplicas = false;
+            peerLeases.replicas(List.of());
+            extendLease(promote.readNanos() + timing.leaseNanos());
+            if (!primary && !fencedByLeader && !pause.isActive() && isValid(now)) {
                 // This is a former primary that has just come back. Lift its fence before the takeover, not after it.
                 unfence();
             }
         }
     }
 
-    private void holdUntil(long nanos) {
-        untilNanos = holds && untilNanos - nanos > 0 ? untilNanos : nanos;
-        holds = true;
+    private void extendLease(long nanos) {
+        expiryNanos = hasLease && expiryNanos - nanos > 0 ? expiryNanos : nanos;
+        hasLease = true;
     }
 
-    private boolean isGuarded() {
-        return primary && guards && !alone;
+    private boolean needsLease() {
+        return primary && enforcesLease && !hasNoReplicas;
     }
 
     private boolean isValid(long now) {
-        return holds && now - untilNanos < 0;
+        return hasLease && now - expiryNanos < 0;
     }
 
-    private void keep(long now) {
-        if (pause.isOver(now)) {
-            pauseRunsOut(now);
+    private void enforce(long now) {
+        if (pause.isExpired(now)) {
+            onPauseExpired(now);
             return;
         }
-        if (isGuarded() && orderIsOpen) {
+        if (needsLease() && leaderFencePending) {
             if (isValid(now)) {
-                wakeAt(untilNanos);
+                wakeAt(expiryNanos);
             } else {
                 fence(now);
             }
             return;
         }
-        if (!isGuarded() || fencedByOrder) {
+        if (!needsLease() || fencedByLeader) {
             pause.endNanos().ifPresent(this::wakeExactlyAt);
             return;
         }
-        askInTime(now);
+        requestPeerLeaseIfDue(now);
         if (isValid(now)) {
-            lateness.valid();
+            lateExpiry.onValid();
             unfence();
-            wakeAt(nextLook(now));
+            wakeAt(nextCheckNanos(now));
             return;
         }
-        long listening = lateness.over(untilNanos, timing, now);
-        if (listening > 0) {
-            wakeAt(now + listening);
+        long waitNanos = lateExpiry.onExpired(expiryNanos, timing, now);
+        if (waitNanos > 0) {
+            wakeAt(now + waitNanos);
         } else {
             fence(now);
         }
@@ -384,19 +384,19 @@ public final class LeaseKeeper {
      * Fences a node whose write pause has expired. A replica may have been promoted in the meantime, so only the leader
      * may let the node serve again.
      */
-    private void pauseRunsOut(long now) {
-        if (!fencing.isConfirmed() && !fencedByOrder) {
+    private void onPauseExpired(long now) {
+        if (!fencing.isConfirmed() && !fencedByLeader) {
             fence(now);
             return;
         }
         if (fencing.isConfirmed() || fencedByPause) {
             endGrace(now);
         }
-        fencedByPause |= !fencedByOrder;
-        fencedByOrder = true;
+        fencedByPause |= !fencedByLeader;
+        fencedByLeader = true;
         fencing.end();
-        pause.lapse();
-        lateness.forget();
+        pause.clear();
+        lateExpiry.reset();
     }
 
     /** Ends the extended {@code CLIENT PAUSE} of a node that rejects writes anyway. */
@@ -412,24 +412,24 @@ public final class LeaseKeeper {
     }
 
     private void wakeExactlyAt(long nanos) {
-        standstill.expects(nanos);
+        stalls.expectWakeUp(nanos);
         effects.add(new LeaseEffect.WakeAt(nanos));
     }
 
-    private void askInTime(long now) {
-        boolean due = !holds || now - (untilNanos - timing.askBeforeNanos()) >= 0;
+    private void requestPeerLeaseIfDue(long now) {
+        boolean due = !hasLease || now - (expiryNanos - timing.askBeforeNanos()) >= 0;
         if (due && !restarts.mayLackData()) {
-            endorsements.ask(node, runId, timing, now).ifPresent(effects::add);
+            peerLeases.requestIfDue(node, runId, timing, now).ifPresent(effects::add);
         }
     }
 
-    private long nextLook(long now) {
-        long askNanos = untilNanos - timing.askBeforeNanos();
+    private long nextCheckNanos(long now) {
+        long askNanos = expiryNanos - timing.askBeforeNanos();
         if (now - askNanos < 0) {
             return askNanos;
         }
-        long againNanos = endorsements.againNanos(timing).orElse(untilNanos);
-        return againNanos - untilNanos < 0 ? againNanos : untilNanos;
+        long nextRequestNanos = peerLeases.nextRequestNanos(timing).orElse(expiryNanos);
+        return nextRequestNanos - expiryNanos < 0 ? nextRequestNanos : expiryNanos;
     }
 
     private void unfence() {
@@ -440,25 +440,25 @@ public final class LeaseKeeper {
     }
 
     /** Returns how long the node may take to confirm its fence, in nanoseconds. */
-    private long fencePatience() {
-        boolean justStarted = restarts.isAfter(fencing.sinceNanos() - CALM_FENCE_NANOS / 2);
-        return lateness.isLate() || justStarted ? CALM_FENCE_NANOS : timing.fenceWithinNanos() / 2;
+    private long fenceTimeoutNanos() {
+        boolean justStarted = restarts.hasRestartedAfter(fencing.sinceNanos() - RELAXED_FENCE_TIMEOUT_NANOS / 2);
+        return lateExpiry.isLate() || justStarted ? RELAXED_FENCE_TIMEOUT_NANOS : timing.fenceWithinNanos() / 2;
     }
 
     private void fence(long now) {
         if (fencing.isNone()) {
-            effects.addAll(fencing.begin(runId, standstill.nanos(), now));
-        } else if (!pause.hasGrace(now) && fencing.asksForALook(fencePatience(), standstill.nanos(), now)) {
-            effects.add(new LeaseEffect.Examine(runId));
+            effects.addAll(fencing.begin(runId, stalls.stalledNanos(), now));
+        } else if (!pause.hasGrace(now) && fencing.pollMeasurementDue(fenceTimeoutNanos(), stalls.stalledNanos(), now)) {
+            effects.add(new LeaseEffect.MeasureCpuWait(runId));
         }
         wakeExactlyAt(now + timing.fenceWithinNanos() / 2);
     }
 
-    private void examined(LeaseEvent.Examined measurement, long now) {
+    private void onCpuWaitMeasured(LeaseEvent.CpuWaitMeasured measurement, long now) {
         if (measurement.runId().equals(runId)
-                && fencing.isOpen()
-                && fencing.examined(measurement.waitedNanos(), fencePatience(), standstill.nanos(), now)) {
-            effects.add(new LeaseEffect.Kill(runId, pause.isOn() ? KillReason.PAUSE_OVER : KillReason.LEASE_OVER));
+                && fencing.isPending()
+                && fencing.onCpuWaitMeasured(measurement.waitedNanos(), fenceTimeoutNanos(), stalls.stalledNanos(), now)) {
+            effects.add(new LeaseEffect.Kill(runId, pause.isActive() ? KillReason.PAUSE_OVER : KillReason.LEASE_OVER));
         }
     }
 }

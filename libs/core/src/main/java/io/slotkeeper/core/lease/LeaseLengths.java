@@ -4,7 +4,7 @@ import io.slotkeeper.core.context.LoopContext;
 import io.slotkeeper.core.detect.AgentSession;
 import io.slotkeeper.core.detect.Moment;
 import io.slotkeeper.core.map.Shard;
-import io.slotkeeper.core.protocol.AgentNote;
+import io.slotkeeper.core.protocol.AgentLeaseStatus;
 import io.slotkeeper.core.protocol.LeaseTiming;
 import io.slotkeeper.core.record.LeaseChanged;
 import java.util.HashMap;
@@ -35,22 +35,22 @@ final class LeaseLengths {
 
     private final LoopContext context;
     private final Moment elected;
-    private final Map<String, Renewals> renewals = new HashMap<>();
-    private final Map<String, Long> longUntilNanos = new HashMap<>();
-    private final Map<String, Given> given = new HashMap<>();
+    private final Map<String, LeaseLengthEstimator> renewals = new HashMap<>();
+    private final Map<String, Long> longLeaseExpiryNanos = new HashMap<>();
+    private final Map<String, LastGrant> lastGrants = new HashMap<>();
     /**
      * The shorter lengths that were proposed, by shard ID. No longer lease may be granted until a newer length is
      * committed.
      */
     private final Map<String, Long> shortening = new HashMap<>();
 
-    private record Given(AgentSession session, LeaseTiming length) {}
+    private record LastGrant(AgentSession session, LeaseTiming length) {}
 
     /** Creates the state for a new leadership, which does not know what earlier leaders have granted. */
     LeaseLengths(LoopContext context) {
         this.context = context;
         this.elected = context.now();
-        context.state().map().shards().forEach(shard -> mayBeLong(shard.id()));
+        context.state().map().shards().forEach(shard -> recordLongLease(shard.id()));
     }
 
     /** Returns the longest lease that the Raft log allows for any shard. */
@@ -68,10 +68,10 @@ final class LeaseLengths {
      * returns the same lease, because there is no new information.
      */
     LeaseTiming of(Shard shard, AgentSession session) {
-        Given last = given.get(shard.id());
+        LastGrant last = lastGrants.get(shard.id());
         if (last == null || !last.session.equals(session) || isTooShort(shard)) {
-            last = new Given(session, next(shard, session));
-            given.put(shard.id(), last);
+            last = new LastGrant(session, next(shard, session));
+            lastGrants.put(shard.id(), last);
         }
         return last.length;
     }
@@ -81,7 +81,7 @@ final class LeaseLengths {
      * may then come too late.
      */
     boolean isTooShort(Shard shard) {
-        Given last = given.get(shard.id());
+        LastGrant last = lastGrants.get(shard.id());
         return last != null
                 && last.length.leaseMillis()
                         < context.options()
@@ -93,45 +93,45 @@ final class LeaseLengths {
     private LeaseTiming next(Shard shard, AgentSession session) {
         LeaseTiming logged = context.leaseOf(shard.id());
         LeaseTiming allowed = allowed(shard.id());
-        LeaseTiming wanted = wanted(shard, session, logged);
-        LeaseTiming length = wanted.leaseMillis() < allowed.leaseMillis() ? wanted : allowed;
-        Optional<AgentNote> said = context.news().noteOf(shard.primary());
+        LeaseTiming desired = desired(shard, session, logged);
+        LeaseTiming length = desired.leaseMillis() < allowed.leaseMillis() ? desired : allowed;
+        Optional<AgentLeaseStatus> status = context.heartbeats().noteOf(shard.primary());
         if (length.leaseMillis() >= logged.leaseMillis()
-                || said.filter(note -> note.leaseMillis() <= length.leaseMillis())
+                || status.filter(note -> note.leaseMillis() <= length.leaseMillis())
                         .isEmpty()) {
-            mayBeLong(shard.id());
+            recordLongLease(shard.id());
         }
-        if (wanted.leaseMillis() > allowed.leaseMillis() && said.isPresent()) {
-            boolean limited = neededMillis(shard) >= wanted.leaseMillis();
-            change(
+        if (desired.leaseMillis() > allowed.leaseMillis() && status.isPresent()) {
+            boolean limited = neededMillis(shard) >= desired.leaseMillis();
+            proposeChange(
                     shard,
-                    wanted,
+                    desired,
                     "LEASE_LONGER",
                     limited ? "the primary's agent gets little CPU time" : "renewals were late");
-        } else if (wanted.leaseMillis() < logged.leaseMillis()
-                && context.now().nanos() - longUntilNanos.get(shard.id()) >= 0) {
-            shortening.put(shard.id(), wanted.leaseMillis());
-            change(shard, wanted, "LEASE_SHORTER", "renewals have been on time for a while");
+        } else if (desired.leaseMillis() < logged.leaseMillis()
+                && context.now().nanos() - longLeaseExpiryNanos.get(shard.id()) >= 0) {
+            shortening.put(shard.id(), desired.leaseMillis());
+            proposeChange(shard, desired, "LEASE_SHORTER", "renewals have been on time for a while");
         }
         return length;
     }
 
-    private LeaseTiming wanted(Shard shard, AgentSession session, LeaseTiming present) {
-        LeaseTiming usual = context.options().leases();
-        Renewals course = renewals.computeIfAbsent(
-                shard.id(), id -> new Renewals(usual.leaseMillis(), present.leaseMillis(), elected, context.now()));
-        course.renewed(session, context.lagMillis(), context.now());
-        return usual.atLeast(Math.max(course.wantedMillis(), neededMillis(shard)));
+    private LeaseTiming desired(Shard shard, AgentSession session, LeaseTiming current) {
+        LeaseTiming configured = context.options().leases();
+        LeaseLengthEstimator estimator = renewals.computeIfAbsent(
+                shard.id(), id -> new LeaseLengthEstimator(configured.leaseMillis(), current.leaseMillis(), elected, context.now()));
+        estimator.onRenewal(session, context.lagMillis(), context.now());
+        return configured.atLeast(Math.max(estimator.desiredMillis(), neededMillis(shard)));
     }
 
     /** Returns the lease length that the CPU limit of the primary's agent requires, even before any renewal is late. */
     private long neededMillis(Shard shard) {
-        return context.news().noteOf(shard.primary()).map(this::neededMillis).orElse(0L);
+        return context.heartbeats().noteOf(shard.primary()).map(this::neededMillis).orElse(0L);
     }
 
-    long neededMillis(AgentNote note) {
+    long neededMillis(AgentLeaseStatus note) {
         long limit = note.cpuLimitMillis();
-        long longest = Renewals.MOST * context.options().leases().leaseMillis();
+        long longest = LeaseLengthEstimator.MAX_FACTOR * context.options().leases().leaseMillis();
         return limit <= 0 ? 0 : Math.min(longest, CPU_MILLIS_PER_LEASE * 1000 / limit);
     }
 
@@ -146,22 +146,22 @@ final class LeaseLengths {
      * Clears the pending shortening when a lease change is applied or rejected. An earlier proposal that has not been
      * applied by then never will be.
      */
-    void applied(LeaseChanged changed) {
+    void onApplied(LeaseChanged changed) {
         shortening.remove(changed.shard());
     }
 
     /** Records that a lease or peer lease of the longest allowed length may be in use. */
-    private void mayBeLong(String shard) {
-        longUntilNanos.put(shard, context.now().nanos() + context.leaseOf(shard).harmlessAfterNanos());
+    private void recordLongLease(String shard) {
+        longLeaseExpiryNanos.put(shard, context.now().nanos() + context.leaseOf(shard).fencedAfterNanos());
     }
 
-    private void change(Shard shard, LeaseTiming wanted, String code, String why) {
-        boolean usual = wanted.leaseMillis() == context.options().leases().leaseMillis();
-        String text = "The lease of shard " + shard.id() + " is now " + wanted.leaseMillis() + " ms, because " + why + ". A primary whose host becomes unreachable is replaced after " + wanted.harmlessAfterNanos() / 1_000_000 + " ms.";
+    private void proposeChange(Shard shard, LeaseTiming desired, String code, String reason) {
+        boolean configured = desired.leaseMillis() == context.options().leases().leaseMillis();
+        String text = "The lease of shard " + shard.id() + " is now " + desired.leaseMillis() + " ms, because " + reason + ". A primary whose host becomes unreachable is replaced after " + desired.fencedAfterNanos() / 1_000_000 + " ms.";
         context.propose(new LeaseChanged(
                 shard.id(),
                 shard.epoch(),
-                usual ? 0 : wanted.leaseMillis(),
+                configured ? 0 : desired.leaseMillis(),
                 code,
                 text,
                 context.now().epochMillis()));

@@ -1,29 +1,29 @@
 package io.slotkeeper.core.lease;
 
 import io.slotkeeper.core.analysis.AnalysisCode;
-import io.slotkeeper.core.analysis.Coverage;
-import io.slotkeeper.core.analysis.Evidence;
-import io.slotkeeper.core.analysis.NodeSight;
+import io.slotkeeper.core.analysis.DataComparison;
+import io.slotkeeper.core.analysis.ShardConditions;
+import io.slotkeeper.core.analysis.ObservedNode;
 import io.slotkeeper.core.analysis.ShardAnalyzer;
 import io.slotkeeper.core.analysis.ShardView;
 import io.slotkeeper.core.context.Effect;
 import io.slotkeeper.core.context.LoopContext;
 import io.slotkeeper.core.detect.AgentSession;
-import io.slotkeeper.core.detect.ReportRhythm;
+import io.slotkeeper.core.detect.HeartbeatPacer;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.map.ShardState;
-import io.slotkeeper.core.protocol.AgentNote;
+import io.slotkeeper.core.protocol.AgentLeaseStatus;
 import io.slotkeeper.core.protocol.AgentReport;
-import io.slotkeeper.core.protocol.Endorser;
-import io.slotkeeper.core.protocol.Guarding;
+import io.slotkeeper.core.protocol.LeasePeer;
+import io.slotkeeper.core.protocol.GuardStatus;
 import io.slotkeeper.core.protocol.LeaseGrant;
 import io.slotkeeper.core.protocol.LeaseTiming;
 import io.slotkeeper.core.protocol.NodeRole;
-import io.slotkeeper.core.protocol.NodeView;
+import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.slotkeeper.core.protocol.ProcessState;
-import io.slotkeeper.core.record.Charge;
+import io.slotkeeper.core.record.ManagementMode;
 import io.slotkeeper.core.record.LeaseChanged;
 import io.slotkeeper.core.record.PrimaryActivated;
 import io.slotkeeper.core.record.ProposalSubject;
@@ -59,12 +59,12 @@ public final class Leases {
      * A peer that never answers. An empty peer list would not work, because a primary without peers needs no lease. A
      * real replica would not work either, because the agent would try that replica's last known address.
      */
-    private static final Endorser NOBODY = new Endorser(new NodeId("0".repeat(40)), "", 0);
+    private static final LeasePeer UNREACHABLE_PEER = new LeasePeer(new NodeId("0".repeat(40)), "", 0);
     /**
      * The maximum time between two rounds. A leader must find out whether it still leads even if it receives no
      * heartbeats.
      */
-    private static final long LONGEST_REST_MILLIS = ReportRhythm.LONGEST_MILLIS + 50;
+    private static final long MAX_ROUND_INTERVAL_MILLIS = HeartbeatPacer.MAX_INTERVAL_MILLIS + 50;
 
     private final LoopContext context;
     private final LeaseTiming timing;
@@ -95,8 +95,8 @@ public final class Leases {
      * Handles a tick of an idle leader. Idle agents send heartbeats less often than ticks occur, and a round without a
      * new heartbeat would grant nothing.
      */
-    public void tickWhenQuiet() {
-        if (context.now().millisSince(beganNanos) >= LONGEST_REST_MILLIS || isHeartbeatWaiting()) {
+    public void tickWhenIdle() {
+        if (context.now().millisSince(beganNanos) >= MAX_ROUND_INTERVAL_MILLIS || isHeartbeatWaiting()) {
             tick();
         }
     }
@@ -112,14 +112,14 @@ public final class Leases {
         return false;
     }
 
-    public void confirmed(long round) {
-        List<AgentSession> heard = grants.confirmed(round);
-        if (heard.isEmpty()) {
+    public void onConfirmed(long round) {
+        List<AgentSession> sessions = grants.onConfirmed(round);
+        if (sessions.isEmpty()) {
             return;
         }
         everConfirmed = true;
         confirmedNanos = beganNanos;
-        Map<String, AgentSession> byAgent = heard.stream()
+        Map<String, AgentSession> byAgent = sessions.stream()
                 .collect(Collectors.toMap(s -> s.report().identity().name(), Function.identity()));
         for (Shard shard : context.state().map().shards()) {
             AgentSession session = byAgent.get(shard.primary().agent());
@@ -128,8 +128,8 @@ public final class Leases {
                     && mayGrant(shard, session)) {
                 if (!hasLostItsData(shard, session)) {
                     grant(shard, session);
-                } else if (Evidence.restartedEmpty(context.view(shard))) {
-                    withhold(shard, session);
+                } else if (ShardConditions.restartedEmpty(context.view(shard))) {
+                    sendExpiredLease(shard, session);
                 }
             }
         }
@@ -138,8 +138,8 @@ public final class Leases {
     /**
      * Processes the lease section of a heartbeat, which has the agent's CPU limit and possibly a fence that has ended.
      */
-    public void heard(AgentNote note, boolean changed) {
-        fences.onNote(note);
+    public void onLeaseStatus(AgentLeaseStatus note, boolean changed) {
+        fences.onLeaseStatus(note);
         if (changed && note.leaseMillis() < lengths.neededMillis(note)) {
             context.state()
                     .nodeOfAgent(note.agent())
@@ -154,8 +154,8 @@ public final class Leases {
         }
     }
 
-    public void doubted(long round) {
-        grants.doubted(round);
+    public void onUnconfirmed(long round) {
+        grants.onUnconfirmed(round);
     }
 
     /**
@@ -163,9 +163,9 @@ public final class Leases {
      * leases until its agent stops enforcing them.
      */
     private boolean mayGrant(Shard shard, AgentSession session) {
-        boolean guarded = context.custody().charge() == Charge.HANDING_BACK
-                && session.report().guarding().guards();
-        return (context.inCharge() || guarded)
+        boolean guarded = context.management().mode() == ManagementMode.HANDING_BACK
+                && session.report().guardStatus().enforcesLease();
+        return (context.isManaging() || guarded)
                 && shard.state() != ShardState.FORMING
                 && shard.state() != ShardState.FAILING_OVER
                 && shard.state() != ShardState.SWITCHING_OVER
@@ -178,7 +178,7 @@ public final class Leases {
      * about to take over, and until then no client must write to the primary.
      */
     private boolean hasLostItsData(Shard shard, AgentSession session) {
-        return session.report().view().filter(NodeView::syncHeld).isPresent()
+        return session.report().nodeState().filter(ReportedNodeState::fullSyncBlocked).isPresent()
                 && (isDataUnknown(shard, session)
                         || ShardAnalyzer.analyze(context.view(shard)).stream()
                                 .anyMatch(finding -> finding.code() == AnalysisCode.PRIMARY_RESTARTED_EMPTY));
@@ -190,42 +190,42 @@ public final class Leases {
      * sent a heartbeat yet.
      */
     private boolean isDataUnknown(Shard shard, AgentSession session) {
-        return session.report().view().filter(NodeView::isUnproven).isPresent()
-                && (context.news().isDataAwaited(session) || isAwaited(context.view(shard)))
-                && context.now().millisSince(session.processSinceNanos()) < LoopContext.DATA_IS_TOLD_WITHIN_MILLIS;
+        return session.report().nodeState().filter(ReportedNodeState::isUnverified).isPresent()
+                && (context.heartbeats().isDataAwaited(session) || isReplicaDataAwaited(context.view(shard)))
+                && context.now().millisSince(session.processSinceNanos()) < LoopContext.DATA_REPORT_TIMEOUT_MILLIS;
     }
 
-    private static boolean isAwaited(ShardView view) {
+    private static boolean isReplicaDataAwaited(ShardView view) {
         return view.primary().isUp()
-                && view.anyReplica(replica -> replica.isUnheard()
+                && view.anyReplica(replica -> replica.awaitsFirstHeartbeat()
                         || (replica.isUpAs(NodeRole.REPLICA)
-                                && Coverage.of(view.primary(), replica) == Coverage.AWAITED));
+                                && DataComparison.of(view.primary(), replica) == DataComparison.AWAITED));
     }
 
     private void grant(Shard shard, AgentSession session) {
-        Optional<NodeView> view = session.report().view().filter(v -> v.id().equals(
+        Optional<ReportedNodeState> view = session.report().nodeState().filter(v -> v.id().equals(
                         shard.primary().id()));
         if (view.isEmpty() || session.departed() || session.report().process() == ProcessState.GONE) {
             return;
         }
         LeaseTiming length = lengths.of(shard, session);
-        if (!session.report().guarding().guards()
+        if (!session.report().guardStatus().enforcesLease()
                 && lengths.isTooShort(shard)
                 && context.isProposing(ProposalSubject.lease(shard.id()))) {
             // A first lease that is too short would end in a fence. Wait for the longer lease, which is about to be
             // committed.
             return;
         }
-        grants.granted(session, length);
+        grants.onGranted(session, length);
         context.emit(new Effect.Grant(
                 session.report().identity().leaseAddress(),
                 new LeaseGrant(
-                        context.rank(),
+                        context.fencingToken(),
                         shard.id(),
                         session.report().sentNanos(),
                         view.get().runId(),
                         length,
-                        shard.replicas().stream().map(this::endorser).toList())));
+                        shard.replicas().stream().map(this::peerOf).toList())));
     }
 
     /**
@@ -234,41 +234,41 @@ public final class Leases {
      * could get peer leases. The agent therefore gets an expired lease with no reachable peer. It fences the node, and
      * lifts the fence with the first valid lease.
      */
-    private void withhold(Shard shard, AgentSession session) {
+    private void sendExpiredLease(Shard shard, AgentSession session) {
         session.report()
-                .view()
+                .nodeState()
                 .ifPresent(view -> context.emit(new Effect.Grant(
                         session.report().identity().leaseAddress(),
                         new LeaseGrant(
-                                context.rank(),
+                                context.fencingToken(),
                                 shard.id(),
                                 session.report().sentNanos() - timing.leaseNanos(),
                                 view.runId(),
                                 timing,
-                                List.of(NOBODY)))));
+                                List.of(UNREACHABLE_PEER)))));
     }
 
-    private Endorser endorser(Node replica) {
+    private LeasePeer peerOf(Node replica) {
         NodeId id = replica.id();
-        Guarding guarding = Optional.of(context.sight(replica))
-                .flatMap(NodeSight::report)
-                .map(AgentReport::guarding)
-                .orElse(Guarding.NONE);
-        return new Endorser(id, guarding.host(), guarding.port());
+        GuardStatus guarding = Optional.of(context.observed(replica))
+                .flatMap(ObservedNode::report)
+                .map(AgentReport::guardStatus)
+                .orElse(GuardStatus.NONE);
+        return new LeasePeer(id, guarding.host(), guarding.port());
     }
 
-    /** Returns whether a Promote may be sent to the node's agent; see {@link LeaseGrants#knows}. */
-    public boolean mayOrder(Node candidate) {
-        return context.sessionOf(candidate).filter(grants::knows).isPresent();
+    /** Returns whether a Promote may be sent to the node's agent; see {@link LeaseGrants#isConfirmedFor}. */
+    public boolean maySendCommand(Node candidate) {
+        return context.sessionOf(candidate).filter(grants::isConfirmedFor).isPresent();
     }
 
     /** Returns whether the old primary's lease from the leader has certainly expired. */
-    public boolean isOver(Node former) {
-        return grants.isOver(former.agent(), context.now());
+    public boolean isExpired(Node oldPrimary) {
+        return grants.isExpired(oldPrimary.agent(), context.now());
     }
 
-    public long leftMillis(Node former) {
-        return grants.remainingMillis(former.agent(), context.now());
+    public long leftMillis(Node oldPrimary) {
+        return grants.remainingMillis(oldPrimary.agent(), context.now());
     }
 
     /** Returns whether a quorum has confirmed the leadership within the last lease. */
@@ -280,15 +280,15 @@ public final class Leases {
      * Processes lease changes and activations. A newly promoted primary serves without a grant at first, for as long as
      * a lease would last.
      */
-    public void applied(SlotMapRecord record) {
+    public void onApplied(SlotMapRecord record) {
         if (record instanceof LeaseChanged changed) {
-            lengths.applied(changed);
+            lengths.onApplied(changed);
             context.state().map().shard(changed.shard()).ifPresent(this::renewIfTooShort);
         }
         if (record instanceof PrimaryActivated activated) {
             context.state().map().shard(activated.shard()).ifPresent(shard -> {
-                grants.holdsFrom(shard.primary().agent(), context.now().nanos(), context.leaseOf(shard.id()));
-                sendEndorsers(shard);
+                grants.recordLease(shard.primary().agent(), context.now().nanos(), context.leaseOf(shard.id()));
+                sendPeers(shard);
             });
         }
     }
@@ -298,25 +298,25 @@ public final class Leases {
      * If the quorum were lost just now, the primary would have no peer to ask and would fence itself. The grant that
      * carries the addresses has already expired, so it needs no confirmation.
      */
-    private void sendEndorsers(Shard shard) {
+    private void sendPeers(Shard shard) {
         LeaseTiming length = context.leaseOf(shard.id());
         Optional<AgentSession> session = context.sessionOf(shard.primary());
-        Optional<NodeView> promoted = session.flatMap(heard -> heard.report().view())
-                .filter(view -> view.role() == NodeRole.PRIMARY && !view.isUnproven());
+        Optional<ReportedNodeState> promoted = session.flatMap(latest -> latest.report().nodeState())
+                .filter(view -> view.role() == NodeRole.PRIMARY && !view.isUnverified());
         if (promoted.isPresent()
-                && context.inCharge()
+                && context.isManaging()
                 && shard.state() == ShardState.ACTIVE
                 && !shard.replicas().isEmpty()) {
             AgentReport report = session.orElseThrow().report();
             context.emit(new Effect.Grant(
                     report.identity().leaseAddress(),
                     new LeaseGrant(
-                            context.rank(),
+                            context.fencingToken(),
                             shard.id(),
                             report.sentNanos() - length.leaseNanos(),
                             promoted.get().runId(),
                             length,
-                            shard.replicas().stream().map(this::endorser).toList())));
+                            shard.replicas().stream().map(this::peerOf).toList())));
         }
     }
 }

@@ -10,7 +10,7 @@ final class LiftedFence {
      * The minimum interval between attempts to restore the fence. Each attempt causes another probe, even if the node
      * rejects it.
      */
-    private static final long AGAIN_NANOS = 500_000_000;
+    private static final long RETRY_INTERVAL_NANOS = 500_000_000;
 
     private boolean wasFenced;
     private boolean lifted;
@@ -21,12 +21,12 @@ final class LiftedFence {
      *
      * @param reliedOn whether the keeper considers the node fenced
      */
-    boolean seen(boolean fenced, boolean reliedOn, long now) {
+    boolean onProbe(boolean fenced, boolean reliedOn, long now) {
         lifted = reliedOn && !fenced && (wasFenced || lifted);
         boolean due = lifted && (wasFenced || now - dueNanos >= 0);
         wasFenced = fenced;
         if (due) {
-            dueNanos = now + AGAIN_NANOS;
+            dueNanos = now + RETRY_INTERVAL_NANOS;
         }
         return due;
     }

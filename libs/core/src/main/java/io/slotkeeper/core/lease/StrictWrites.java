@@ -1,13 +1,13 @@
 package io.slotkeeper.core.lease;
 
-import io.slotkeeper.core.analysis.NodeSight;
+import io.slotkeeper.core.analysis.ObservedNode;
 import io.slotkeeper.core.analysis.ShardView;
 import io.slotkeeper.core.context.LoopContext;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.map.ShardState;
 import io.slotkeeper.core.options.WriteSafety;
 import io.slotkeeper.core.protocol.NodeRole;
-import io.slotkeeper.core.protocol.NodeView;
+import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.slotkeeper.core.protocol.ProcessState;
 import io.slotkeeper.core.record.ReplicasRequired;
 import java.util.HashMap;
@@ -40,44 +40,44 @@ public final class StrictWrites {
     static final long STEADY_MILLIS = 2000;
 
     private final LoopContext context;
-    private final Map<String, Long> inTimeSince = new HashMap<>();
+    private final Map<String, Long> inSyncSince = new HashMap<>();
 
     public StrictWrites(LoopContext context) {
         this.context = context;
     }
 
-    public void attendTo(Shard shard) {
+    public void reconcile(Shard shard) {
         if (shard.state() != ShardState.ACTIVE) {
-            inTimeSince.remove(shard.id());
+            inSyncSince.remove(shard.id());
             return;
         }
-        OptionalLong decided = context.state().maintenance().requiredReplicas(shard.id());
+        OptionalLong current = context.state().maintenance().requiredReplicas(shard.id());
         ShardView view = context.view(shard);
         if (context.options().policies().writeSafety() == WriteSafety.STRICT) {
-            keepStrict(view, decided);
-        } else if (decided.isPresent()) {
-            letGo(view, decided.getAsLong());
+            enforceStrict(view, current);
+        } else if (current.isPresent()) {
+            relax(view, current.getAsLong());
         }
     }
 
-    private void keepStrict(ShardView view, OptionalLong decided) {
-        NodeSight primary = view.primary();
+    private void enforceStrict(ShardView view, OptionalLong current) {
+        ObservedNode primary = view.primary();
         if (!primary.isUpAs(NodeRole.PRIMARY)) {
             // The failover logic decides whether to replace this primary. Until then, the requirement is not relaxed.
-            inTimeSince.remove(view.shard().id());
+            inSyncSince.remove(view.shard().id());
             return;
         }
-        boolean inTime = hasReplicaInTime(view);
-        if (!inTime) {
-            inTimeSince.remove(view.shard().id());
-            if (decided.orElse(0) > 0) {
+        boolean inSync = hasReplicaInSync(view);
+        if (!inSync) {
+            inSyncSince.remove(view.shard().id());
+            if (current.orElse(0) > 0) {
                 decide(
                         view.shard(),
                         0,
                         "WRITES_NEED_NO_REPLICA",
                         "Primary " + primary.name() + " has no replica in sync. It accepts writes without a replica until one has caught up.");
             }
-        } else if (decided.isEmpty() || (decided.getAsLong() == 0 && isSteady(view.shard()))) {
+        } else if (current.isEmpty() || (current.getAsLong() == 0 && checkSteady(view.shard()))) {
             decide(
                     view.shard(),
                     1,
@@ -86,8 +86,8 @@ public final class StrictWrites {
         }
     }
 
-    private boolean isSteady(Shard shard) {
-        long since = inTimeSince.computeIfAbsent(shard.id(), id -> context.now().nanos());
+    private boolean checkSteady(Shard shard) {
+        long since = inSyncSince.computeIfAbsent(shard.id(), id -> context.now().nanos());
         return context.now().millisSince(since) >= STEADY_MILLIS;
     }
 
@@ -95,21 +95,21 @@ public final class StrictWrites {
      * Returns whether a replica is in sync. The primary's own count is slow to notice a replica that is down or hung,
      * so the replicas' agents are consulted too.
      */
-    private static boolean hasReplicaInTime(ShardView view) {
+    private static boolean hasReplicaInSync(ShardView view) {
         boolean counted =
-                view.primary().view().filter(v -> v.redundancy().inTime() > 0).isPresent();
+                view.primary().reportedState().filter(v -> v.replicaRequirement().goodReplicas() > 0).isPresent();
         return counted
                 && !view.replicas().stream().allMatch(replica -> replica.isIn(ProcessState.GONE, ProcessState.HUNG));
     }
 
-    private void letGo(ShardView view, long decided) {
-        if (decided > 0) {
+    private void relax(ShardView view, long current) {
+        if (current > 0) {
             decide(
                     view.shard(),
                     0,
                     "WRITES_NEED_NO_REPLICA",
                     "The write-safety setting is now lease, so writes to shard " + view.shard().id() + " no longer require a replica.");
-        } else if (view.nodes().filter(NodeSight::isUp).noneMatch(StrictWrites::needsReplica)) {
+        } else if (view.nodes().filter(ObservedNode::isUp).noneMatch(StrictWrites::needsReplica)) {
             decide(
                     view.shard(),
                     ReplicasRequired.UNMANAGED,
@@ -118,9 +118,9 @@ public final class StrictWrites {
         }
     }
 
-    private static boolean needsReplica(NodeSight node) {
-        return node.view()
-                .map(NodeView::redundancy)
+    private static boolean needsReplica(ObservedNode node) {
+        return node.reportedState()
+                .map(ReportedNodeState::replicaRequirement)
                 .filter(r -> r.required() > 0)
                 .isPresent();
     }

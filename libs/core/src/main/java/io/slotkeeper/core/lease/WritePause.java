@@ -7,53 +7,53 @@ import java.util.OptionalLong;
  * deadline. A restarted process is no longer paused, so its pause counts as expired at once.
  */
 final class WritePause {
-    private boolean on;
+    private boolean active;
     private long untilNanos;
     private long graceNanos;
     /** Whether the node's previous process exited while its writes were paused. */
-    private boolean forgotten;
+    private boolean lostInRestart;
 
     void begin(long until, long grace) {
         graceNanos = grace;
-        on = true;
+        active = true;
         untilNanos = until;
     }
 
     /** Records that a leader has ended the pause. */
     void end() {
-        on = false;
-        forgotten = false;
+        active = false;
+        lostInRestart = false;
     }
 
     /** Clears the pause because it has expired and the node was fenced, or because the node is no longer a primary. */
-    void lapse() {
-        on = false;
+    void clear() {
+        active = false;
     }
 
     /** Records that the fence that replaced the pause has ended with its process. */
-    void fenceLost() {
-        forgotten = true;
+    void onFenceLost() {
+        lostInRestart = true;
     }
 
-    void processGone() {
+    void onProcessDown() {
         graceNanos = 0;
-        forgotten |= on;
-        on = false;
+        lostInRestart |= active;
+        active = false;
     }
 
-    void processBegun(long now) {
-        on = forgotten;
+    void onProcessStarted(long now) {
+        active = lostInRestart;
         untilNanos = now;
-        forgotten = false;
+        lostInRestart = false;
     }
 
     /** Returns whether the pause has not been ended or cleared, even if it has expired. */
-    boolean isOn() {
-        return on;
+    boolean isActive() {
+        return active;
     }
 
-    boolean isOver(long now) {
-        return on && now - untilNanos >= 0;
+    boolean isExpired(long now) {
+        return active && now - untilNanos >= 0;
     }
 
     /**
@@ -61,11 +61,11 @@ final class WritePause {
      * deadline.
      */
     boolean hasGrace(long now) {
-        return on && graceNanos > 0 && now - untilNanos < graceNanos;
+        return active && graceNanos > 0 && now - untilNanos < graceNanos;
     }
 
     /** Returns when the pause expires; empty if there is no pause. */
     OptionalLong endNanos() {
-        return on ? OptionalLong.of(untilNanos) : OptionalLong.empty();
+        return active ? OptionalLong.of(untilNanos) : OptionalLong.empty();
     }
 }

@@ -1,11 +1,11 @@
 package io.slotkeeper.core.maintenance;
 
-import io.slotkeeper.core.analysis.NodeSight;
+import io.slotkeeper.core.analysis.ObservedNode;
 import io.slotkeeper.core.analysis.ShardView;
 import io.slotkeeper.core.context.LoopContext;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.protocol.NodeRole;
-import io.slotkeeper.core.protocol.NodeView;
+import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.slotkeeper.core.record.DrainEnded;
 
 /**
@@ -19,7 +19,7 @@ public final class Drains {
         this.context = context;
     }
 
-    public void attendTo(Shard shard) {
+    public void reconcile(Shard shard) {
         if (context.state().maintenance().drained().isEmpty()) {
             return;
         }
@@ -34,16 +34,16 @@ public final class Drains {
                         context.now().epochMillis())));
     }
 
-    private boolean hasRestarted(NodeSight node) {
+    private boolean hasRestarted(ObservedNode node) {
         String before = context.state().maintenance().drained().get(node.id());
         return before != null && node.isUp() && !node.runId().equals(before);
     }
 
-    private static boolean isBack(ShardView view, NodeSight node) {
+    private static boolean isBack(ShardView view, ObservedNode node) {
         if (node.id().equals(view.primary().id())) {
             return node.isUpAs(NodeRole.PRIMARY);
         }
         return node.follows(view.primary().id())
-                && node.view().filter(NodeView::synced).isPresent();
+                && node.reportedState().filter(ReportedNodeState::synced).isPresent();
     }
 }

@@ -2,7 +2,7 @@ package io.slotkeeper.core.maintenance;
 
 import io.slotkeeper.core.analysis.AnalysisCode;
 import io.slotkeeper.core.analysis.Finding;
-import io.slotkeeper.core.analysis.NodeSight;
+import io.slotkeeper.core.analysis.ObservedNode;
 import io.slotkeeper.core.analysis.ShardAnalyzer;
 import io.slotkeeper.core.analysis.ShardView;
 import io.slotkeeper.core.context.Effect;
@@ -61,7 +61,7 @@ public final class MaintenanceRequests {
         this.promotions = promotions;
     }
 
-    public void requested(long id, MaintenanceRequest request) {
+    public void onRequest(long id, MaintenanceRequest request) {
         if (request instanceof MaintenanceRequest.Pause pause) {
             pause(id, pause);
         } else if (request instanceof MaintenanceRequest.Resume resume) {
@@ -78,10 +78,10 @@ public final class MaintenanceRequests {
     private void reassign(long id, MaintenanceRequest.Reassign request) {
         Optional<Shard> shard = context.state().map().shard(request.shard());
         if (shard.isEmpty()) {
-            context.refuse(id, RefusalCode.UNKNOWN_SHARD, context.state().map().noShard(request.shard()));
+            context.refuse(id, RefusalCode.UNKNOWN_SHARD, context.state().map().unknownShardMessage(request.shard()));
             return;
         }
-        if (!context.inCharge()) {
+        if (!context.isManaging()) {
             context.refuse(id, RefusalCode.NOT_IN_CHARGE, "Slotkeeper does not manage this cluster; adopt it first");
             return;
         }
@@ -90,12 +90,12 @@ public final class MaintenanceRequests {
             String slots = shard.get().slots().size() + " slots of shard " + request.shard() + " go to "
                     + String.join(", ", record.targets().keySet()) + ", without their keys";
             if (request.dryRun()) {
-                done(id, request.shard(), Optional.empty(), 0, "The " + slots + ". Nothing was changed.");
+                answerDone(id, request.shard(), Optional.empty(), 0, "The " + slots + ". Nothing was changed.");
             } else {
                 commit(
                         id,
                         record,
-                        () -> done(
+                        () -> answerDone(
                                 id,
                                 request.shard(),
                                 Optional.empty(),
@@ -108,7 +108,7 @@ public final class MaintenanceRequests {
     }
 
     private void pause(long id, MaintenanceRequest.Pause pause) {
-        if (isKnown(id, pause.shard())) {
+        if (checkShardExists(id, pause.shard())) {
             String text = "Automatic failovers and repairs of " + name(pause.shard()) + " are paused.";
             commit(
                     id,
@@ -117,31 +117,31 @@ public final class MaintenanceRequests {
                             pause.forMillis(),
                             pause.reason(),
                             context.now().epochMillis()),
-                    () -> done(id, pause.shard(), Optional.empty(), pause.forMillis(), text));
+                    () -> answerDone(id, pause.shard(), Optional.empty(), pause.forMillis(), text));
         }
     }
 
     private void resume(long id, String shard) {
-        if (!isKnown(id, shard)) {
+        if (!checkShardExists(id, shard)) {
             return;
         }
         if (!context.state().maintenance().pauses().containsKey(shard)) {
             String other =
                     context.state().maintenance().isPaused(shard) ? " alone; the cluster-wide pause is still in effect" : "";
-            done(id, shard, Optional.empty(), 0, "There was no pause of " + name(shard) + other + ".");
+            answerDone(id, shard, Optional.empty(), 0, "There was no pause of " + name(shard) + other + ".");
             return;
         }
         commit(
                 id,
                 new MaintenanceEnded(shard, "RESUMED", context.now().epochMillis()),
-                () -> done(id, shard, Optional.empty(), 0, "The maintenance pause of " + name(shard) + " has ended."));
+                () -> answerDone(id, shard, Optional.empty(), 0, "The maintenance pause of " + name(shard) + " has ended."));
     }
 
-    private boolean isKnown(long id, String shard) {
+    private boolean checkShardExists(long id, String shard) {
         boolean known = shard.equals(Maintenance.CLUSTER)
                 || context.state().map().shard(shard).isPresent();
         if (!known) {
-            context.refuse(id, RefusalCode.UNKNOWN_SHARD, context.state().map().noShard(shard));
+            context.refuse(id, RefusalCode.UNKNOWN_SHARD, context.state().map().unknownShardMessage(shard));
         }
         return known;
     }
@@ -152,9 +152,9 @@ public final class MaintenanceRequests {
 
     private Optional<Node> find(long id, String name) {
         NodeNames names = new NodeNames(context);
-        Optional<Node> node = names.present(name);
+        Optional<Node> node = names.resolve(name);
         if (node.isEmpty()) {
-            RefusedException unknown = names.unknown(name);
+            RefusedException unknown = names.unknownNode(name);
             context.refuse(id, unknown.code(), unknown.getMessage());
         }
         return node;
@@ -162,9 +162,9 @@ public final class MaintenanceRequests {
 
     private void drain(long id, Node node, MaintenanceRequest.Drain request) {
         Optional<Shard> shard = context.state().map().shardOf(node.id());
-        String runId = context.sight(node).runId();
+        String runId = context.observed(node).runId();
         if (shard.isEmpty()) {
-            done(id, "", Optional.of(node), 0, name(node) + " is in no shard: it is safe to stop.");
+            answerDone(id, "", Optional.of(node), 0, name(node) + " is in no shard: it is safe to stop.");
         } else if (shard.get().state() != ShardState.ACTIVE) {
             context.refuse(
                     id,
@@ -185,33 +185,33 @@ public final class MaintenanceRequests {
     }
 
     private void drainReplica(long id, ShardView view, Node node, String runId, boolean dryRun) {
-        Optional<RefusedException> objection = objection(node);
-        if (objection.isPresent()) {
-            context.refuse(id, objection.get().code(), objection.get().getMessage());
+        Optional<RefusedException> stopRefusal = stopRefusal(node);
+        if (stopRefusal.isPresent()) {
+            context.refuse(id, stopRefusal.get().code(), stopRefusal.get().getMessage());
             return;
         }
         String shard = view.shard().id();
         boolean last = view.replicas().stream()
                 .filter(other -> !other.id().equals(node.id()))
-                .noneMatch(NodeSight::isUp);
+                .noneMatch(ObservedNode::isUp);
         String text = name(node) + " is a replica of " + shard + ": it is safe to stop."
                 + (last ? " Until it is back, the shard has no replica to fail over to." : "");
         if (dryRun || context.state().maintenance().drained().containsKey(node.id())) {
-            done(id, shard, Optional.of(node), 0, text);
+            answerDone(id, shard, Optional.of(node), 0, text);
             return;
         }
         // Check again after the commit: until the record is applied, the node can still be elected as the next primary.
-        commit(id, drained(node, runId), () -> objection(node)
+        commit(id, drained(node, runId), () -> stopRefusal(node)
                 .ifPresentOrElse(
-                        late -> {
-                            undo(node, "The drain was cancelled: " + late.getMessage());
-                            context.refuse(id, late.code(), late.getMessage());
+                        lateRefusal -> {
+                            undo(node, "The drain was cancelled: " + lateRefusal.getMessage());
+                            context.refuse(id, lateRefusal.code(), lateRefusal.getMessage());
                         },
-                        () -> done(id, shard, Optional.of(node), 0, text)));
+                        () -> answerDone(id, shard, Optional.of(node), 0, text)));
     }
 
     /** Returns why the replica is not safe to stop now; empty if it is. */
-    private Optional<RefusedException> objection(Node replica) {
+    private Optional<RefusedException> stopRefusal(Node replica) {
         return context.state().map().shardOf(replica.id()).flatMap(shard -> {
             ShardView view = context.view(shard);
             if (shard.state() != ShardState.ACTIVE
@@ -243,22 +243,22 @@ public final class MaintenanceRequests {
         if (request.dryRun()) {
             String text = name(node) + " is the primary of " + shard.id()
                     + ". A replica would take over, and the node would then be safe to stop.";
-            done(id, shard.id(), Optional.of(node), 0, text);
+            answerDone(id, shard.id(), Optional.of(node), 0, text);
             return;
         }
         commit(
                 id,
                 drained(node, runId),
-                () -> promotions.requested(switchover, result -> switched(id, shard, node, result)));
+                () -> promotions.onRequest(switchover, result -> onSwitchoverResult(id, shard, node, result)));
     }
 
     private NodeDrained drained(Node node, String runId) {
         return new NodeDrained(node.id(), runId, context.now().epochMillis());
     }
 
-    private void switched(long id, Shard shard, Node node, PromotionResult result) {
+    private void onSwitchoverResult(long id, Shard shard, Node node, PromotionResult result) {
         if (result instanceof PromotionResult.Promoted promoted) {
-            done(
+            answerDone(
                     id,
                     shard.id(),
                     Optional.of(node),
@@ -273,34 +273,34 @@ public final class MaintenanceRequests {
         context.refuse(id, refused.code(), name(node) + " is not safe to stop: " + refused.text());
     }
 
-    private void undo(Node drained, String why) {
+    private void undo(Node drained, String reason) {
         context.propose(
-                new DrainEnded(drained.id(), "DRAIN_FAILED", why, context.now().epochMillis()));
+                new DrainEnded(drained.id(), "DRAIN_FAILED", reason, context.now().epochMillis()));
     }
 
     private void undrain(long id, Node node) {
         String shard = context.state().map().shardOf(node.id()).map(Shard::id).orElse("");
         if (!context.state().maintenance().drained().containsKey(node.id())) {
-            done(id, shard, Optional.of(node), 0, name(node) + " was not drained.");
+            answerDone(id, shard, Optional.of(node), 0, name(node) + " was not drained.");
             return;
         }
         String text = name(node) + " can be promoted again.";
         commit(
                 id,
                 new DrainEnded(node.id(), "DRAIN_UNDONE", text, context.now().epochMillis()),
-                () -> done(id, shard, Optional.of(node), 0, text));
+                () -> answerDone(id, shard, Optional.of(node), 0, text));
     }
 
     private static String name(Node node) {
         return node.label();
     }
 
-    private void commit(long id, SlotMapRecord record, Runnable then) {
+    private void commit(long id, SlotMapRecord record, Runnable callback) {
         context.proposeFor(id, record, outcome -> outcome.rejection()
-                .ifPresentOrElse(why -> context.refuse(id, RefusalCode.OPERATION_IN_PROGRESS, why.text()), then));
+                .ifPresentOrElse(reason -> context.refuse(id, RefusalCode.OPERATION_IN_PROGRESS, reason.text()), callback));
     }
 
-    private void done(long id, String shard, Optional<Node> node, long leftMillis, String text) {
+    private void answerDone(long id, String shard, Optional<Node> node, long leftMillis, String text) {
         context.emit(new Effect.Answer(id, new MaintenanceResult.Done(shard, node.map(Node::id), leftMillis, text)));
     }
 }

@@ -25,8 +25,8 @@ public final class SlotMap {
     private final NavigableMap<String, Shard> shards;
     private final List<SlotMove> migrations;
     private final String[] owners;
-    private final SortedMap<String, Address> outside;
-    private final List<Shard> inOrder;
+    private final SortedMap<String, Address> externalAddresses;
+    private final List<Shard> sortedShards;
     private final Map<NodeId, Shard> shardsOfNodes = new HashMap<>();
     private final int lostNodes;
 
@@ -35,15 +35,15 @@ public final class SlotMap {
             NavigableMap<String, Shard> shards,
             List<SlotMove> migrations,
             String[] owners,
-            SortedMap<String, Address> outside) {
+            SortedMap<String, Address> externalAddresses) {
         this.version = version;
         this.shards = shards;
         this.migrations = migrations;
         this.owners = owners;
-        this.outside = outside;
-        this.inOrder = List.copyOf(shards.values());
+        this.externalAddresses = externalAddresses;
+        this.sortedShards = List.copyOf(shards.values());
         int lost = 0;
-        for (Shard shard : inOrder) {
+        for (Shard shard : sortedShards) {
             shardsOfNodes.put(shard.primary().id(), shard);
             shard.replicas().forEach(replica -> shardsOfNodes.put(replica.id(), shard));
             lost += shard.state() == ShardState.LOST ? 1 + shard.replicas().size() : 0;
@@ -93,7 +93,7 @@ public final class SlotMap {
                 next,
                 delta.migrations().orElse(migrations),
                 sameSlots ? owners : ownersOf(next),
-                outside);
+                externalAddresses);
     }
 
     /**
@@ -101,18 +101,18 @@ public final class SlotMap {
      *
      * @param addresses the addresses by agent name. A node that is not listed has only its own address
      */
-    public SlotMap withOutside(SortedMap<String, Address> addresses) {
+    public SlotMap withExternalAddresses(SortedMap<String, Address> addresses) {
         return new SlotMap(version, shards, migrations, owners, new TreeMap<>(addresses));
     }
 
     /** Returns the external addresses by agent name. Nodes without an external address are not listed. */
-    public SortedMap<String, Address> outside() {
-        return Collections.unmodifiableSortedMap(outside);
+    public SortedMap<String, Address> externalAddresses() {
+        return Collections.unmodifiableSortedMap(externalAddresses);
     }
 
     /** Returns the external address of a node, or empty if the node has only its own address. */
-    public Optional<Address> outsideOf(Node node) {
-        return Optional.ofNullable(outside.get(node.agent()));
+    public Optional<Address> externalAddressOf(Node node) {
+        return Optional.ofNullable(externalAddresses.get(node.agent()));
     }
 
     private static String[] ownersOf(Map<String, Shard> shards) {
@@ -138,7 +138,7 @@ public final class SlotMap {
 
     /** Returns all shards, sorted by id (s2 before s10). */
     public Collection<Shard> shards() {
-        return inOrder;
+        return sortedShards;
     }
 
     public Optional<Shard> shard(String id) {
@@ -146,7 +146,7 @@ public final class SlotMap {
     }
 
     /** Returns the error text for an unknown shard id. The text lists the shards that exist. */
-    public String noShard(String id) {
+    public String unknownShardMessage(String id) {
         String others =
                 shards.isEmpty() ? "the cluster is not formed yet" : "shards are " + String.join(", ", shards.keySet());
         return "there is no shard '" + id + "'; " + others;
@@ -184,7 +184,7 @@ public final class SlotMap {
 
     /** Returns whether each of the 16384 slots has an owner. */
     public boolean coversAllSlots() {
-        return inOrder.stream().mapToInt(shard -> shard.slots().size()).sum() == KeySlot.SLOTS;
+        return sortedShards.stream().mapToInt(shard -> shard.slots().size()).sum() == KeySlot.SLOTS;
     }
 
     @Override
@@ -193,12 +193,12 @@ public final class SlotMap {
                 && version == that.version
                 && shards.equals(that.shards)
                 && migrations.equals(that.migrations)
-                && outside.equals(that.outside);
+                && externalAddresses.equals(that.externalAddresses);
     }
 
     @Override
     public int hashCode() {
-        return Objects.hash(version, shards, migrations, outside);
+        return Objects.hash(version, shards, migrations, externalAddresses);
     }
 
     @Override

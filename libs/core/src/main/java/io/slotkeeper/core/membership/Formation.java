@@ -1,6 +1,6 @@
 package io.slotkeeper.core.membership;
 
-import io.slotkeeper.core.analysis.NodeSight;
+import io.slotkeeper.core.analysis.ObservedNode;
 import io.slotkeeper.core.analysis.ShardView;
 import io.slotkeeper.core.context.ClusterModel;
 import io.slotkeeper.core.context.LoopContext;
@@ -9,7 +9,7 @@ import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.map.ShardState;
 import io.slotkeeper.core.plan.ClusterSettings;
 import io.slotkeeper.core.protocol.NodeRole;
-import io.slotkeeper.core.protocol.NodeView;
+import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.slotkeeper.core.record.RecordType;
 import io.slotkeeper.core.record.ShardFormed;
 import io.slotkeeper.core.record.ShardsPlanned;
@@ -27,41 +27,41 @@ import java.util.Map;
 public final class Formation {
     private final LoopContext context;
     private final Map<String, Long> plannedNanos = new HashMap<>();
-    private boolean lookedAtState;
+    private boolean stateChecked;
 
     public Formation(LoopContext context) {
         this.context = context;
     }
 
     /** Makes the next report trigger planning, because an applied record has changed the state. */
-    public void applied() {
-        lookedAtState = false;
+    public void onApplied() {
+        stateChecked = false;
     }
 
     /**
      * Tries to plan the shards after a report. Planning examines every node, so a report that changes nothing leaves it
      * to the next tick.
      */
-    public void heard(boolean news) {
-        if (news || !lookedAtState) {
-            planWhenGathered();
+    public void onReport(boolean changed) {
+        if (changed || !stateChecked) {
+            planIfEnoughNodes();
         }
     }
 
-    public void planWhenGathered() {
-        lookedAtState = true;
-        if (context.options().adopt() || !context.state().map().shards().isEmpty() || isClusterThere(context)) {
+    public void planIfEnoughNodes() {
+        stateChecked = true;
+        if (context.options().adopt() || !context.state().map().shards().isEmpty() || hasExistingCluster(context)) {
             return;
         }
         ClusterSettings settings = context.state().settings().orElseThrow();
-        if (!settings.equals(context.options().wanted()) && context.isReadable(RecordType.SIZE_CHANGED)) {
+        if (!settings.equals(context.options().desiredSize()) && context.isReadable(RecordType.SIZE_CHANGED)) {
             context.propose(
-                    new SizeChanged(context.options().wanted(), context.now().epochMillis()));
+                    new SizeChanged(context.options().desiredSize(), context.now().epochMillis()));
             return;
         }
         context.options().policies().grouping().plan(settings, usableNodes()).ifPresent(shards -> {
-            if (context.isOutranked()) {
-                context.beginEra();
+            if (context.isSuperseded()) {
+                context.beginGeneration();
             } else {
                 context.propose(new ShardsPlanned(shards, context.now().epochMillis()));
             }
@@ -73,12 +73,12 @@ public final class Formation {
      * cluster runs without Slotkeeper, or the coordinators have lost their disks. Slotkeeper must not form a second,
      * empty cluster in its place.
      */
-    public static boolean isClusterThere(ClusterModel context) {
+    public static boolean hasExistingCluster(ClusterModel context) {
         return context.state().map().shards().isEmpty()
                 && context.state().nodes().values().stream()
-                        .flatMap(node -> context.sight(node).view().stream())
+                        .flatMap(node -> context.observed(node).reportedState().stream())
                         .filter(view -> view.role() == NodeRole.PRIMARY)
-                        .map(NodeView::slots)
+                        .map(ReportedNodeState::slots)
                         .reduce(SlotSet.empty(), SlotSet::union)
                         .equals(SlotSet.all());
     }
@@ -86,24 +86,24 @@ public final class Formation {
     /** Returns the registered nodes that can form a new cluster; see {@link #isFresh}. */
     private List<Node> usableNodes() {
         return context.state().nodes().values().stream()
-                .filter(node -> isFresh(context.sight(node)))
+                .filter(node -> isFresh(context.observed(node)))
                 .toList();
     }
 
     /** Returns whether the node is up, and is a primary with no slots, no keys and no other known nodes. */
-    public static boolean isFresh(NodeSight sight) {
-        return sight.isUp() && wasFresh(sight);
+    public static boolean isFresh(ObservedNode observed) {
+        return observed.isUp() && wasFresh(observed);
     }
 
     /** Returns whether the node's last report showed a primary with no slots, no keys and no other known nodes. */
-    public static boolean wasFresh(NodeSight sight) {
-        return sight.view()
+    public static boolean wasFresh(ObservedNode observed) {
+        return observed.reportedState()
                 .filter(v -> v.role() == NodeRole.PRIMARY)
                 .filter(v -> v.keys() == 0 && v.slots().isEmpty() && v.knownNodes() <= 1)
                 .isPresent();
     }
 
-    public void attendTo(Shard shard) {
+    public void reconcile(Shard shard) {
         if (shard.state() != ShardState.FORMING) {
             return;
         }
@@ -119,7 +119,7 @@ public final class Formation {
     static boolean areOwnersUp(ClusterModel context) {
         return context.state().map().shards().stream()
                 .filter(shard -> !shard.slots().isEmpty())
-                .allMatch(shard -> context.sight(shard.primary()).isUp());
+                .allMatch(shard -> context.observed(shard.primary()).isUp());
     }
 
     /**
@@ -131,13 +131,13 @@ public final class Formation {
         long digest = MapDigest.of(context.state().map());
         return view.nodes()
                         .allMatch(node -> node.isUp()
-                                && node.view()
-                                        .filter(NodeView::configured)
+                                && node.reportedState()
+                                        .filter(ReportedNodeState::configured)
                                         .filter(v -> !ownersAreUp || (v.clusterOk() && v.viewDigest() == digest))
                                         .isPresent())
                 && view.primary().isUpAs(NodeRole.PRIMARY)
                 && view.replicas().stream()
                         .allMatch(r -> r.follows(view.primary().id())
-                                && r.view().map(NodeView::synced).orElse(false));
+                                && r.reportedState().map(ReportedNodeState::synced).orElse(false));
     }
 }

@@ -1,9 +1,9 @@
 package io.slotkeeper.core.membership;
 
 import io.slotkeeper.core.context.Effect;
-import io.slotkeeper.core.context.Effect.Note.Level;
+import io.slotkeeper.core.context.Effect.ReportEvent.Level;
 import io.slotkeeper.core.context.LoopContext;
-import io.slotkeeper.core.detect.FailureDetector.Hearing;
+import io.slotkeeper.core.detect.FailureDetector.Verdict;
 import io.slotkeeper.core.map.Address;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.NodeId;
@@ -11,13 +11,13 @@ import io.slotkeeper.core.plan.ClusterSettings;
 import io.slotkeeper.core.protocol.AgentIdentity;
 import io.slotkeeper.core.protocol.AgentReport;
 import io.slotkeeper.core.protocol.Guard;
-import io.slotkeeper.core.protocol.GuardedOrder;
+import io.slotkeeper.core.protocol.GuardedCommand;
 import io.slotkeeper.core.protocol.NodeProblem;
-import io.slotkeeper.core.protocol.Order;
-import io.slotkeeper.core.protocol.OutsideReport;
+import io.slotkeeper.core.protocol.AgentCommand;
+import io.slotkeeper.core.protocol.ExternalAddressReport;
 import io.slotkeeper.core.protocol.ProcessState;
 import io.slotkeeper.core.record.NodeRegistered;
-import io.slotkeeper.core.record.OutsideAddressChanged;
+import io.slotkeeper.core.record.ExternalAddressChanged;
 import io.slotkeeper.core.record.RecordType;
 import java.util.HashMap;
 import java.util.List;
@@ -30,10 +30,10 @@ import java.util.Optional;
  */
 public final class Registration {
     private static final long DISMISS_TIMEOUT_MILLIS = 1000;
-    private static final long SURVEY_AGAIN_MILLIS = 5000;
+    private static final long SURVEY_INTERVAL_MILLIS = 5000;
 
     private final LoopContext context;
-    private final Map<String, NodeProblem> noted = new HashMap<>();
+    private final Map<String, NodeProblem> recordedProblems = new HashMap<>();
     private final Map<String, Long> dismissed = new HashMap<>();
     /** When the node of each agent was last checked for membership in another cluster, by agent name. */
     private final Map<String, Long> surveyedNanos = new HashMap<>();
@@ -48,19 +48,19 @@ public final class Registration {
      */
     public void compareSettings() {
         ClusterSettings inLog = context.state().settings().orElseThrow();
-        ClusterSettings wanted = context.options().wanted();
-        if (!context.options().adopt() && !context.state().map().shards().isEmpty() && !inLog.equals(wanted)) {
-            context.emit(new Effect.Note(
+        ClusterSettings configured = context.options().desiredSize();
+        if (!context.options().adopt() && !context.state().map().shards().isEmpty() && !inLog.equals(configured)) {
+            context.emit(new Effect.ReportEvent(
                     Level.WARNING,
                     "",
                     "SETTINGS_IGNORED",
                     "This cluster was initialised with " + inLog.shards() + " shards and " + inLog.replicas()
-                            + " replicas per shard. The configured " + wanted.shards() + " shards and " + wanted.replicas() + " replicas are ignored. To create a new cluster, use a different data-dir."));
+                            + " replicas per shard. The configured " + configured.shards() + " shards and " + configured.replicas() + " replicas are ignored. To create a new cluster, use a different data-dir."));
         }
     }
 
-    public void refused(AgentReport report, Hearing hearing) {
-        if (hearing == Hearing.IMPOSTOR) {
+    public void onReportRejected(AgentReport report, Verdict verdict) {
+        if (verdict == Verdict.IMPOSTOR) {
             AgentIdentity self = report.identity();
             dismiss(
                     self,
@@ -81,23 +81,23 @@ public final class Registration {
                         + "Upgrade the agent. For a rolling upgrade from 0.1.0, upgrade all coordinators and agents to 0.2.0 first.");
     }
 
-    public void heard(AgentReport report) {
-        noteProblem(report);
+    public void onReport(AgentReport report) {
+        recordProblem(report);
         if (report.process() == ProcessState.UP
                 && report.problem() == NodeProblem.NONE
-                && report.view().isPresent()) {
+                && report.nodeState().isPresent()) {
             register(report);
         }
     }
 
     /** Proposes the agent's external address if it has changed, once the agent's node is registered. */
-    public void heard(OutsideReport report) {
-        Address known = context.state().map().outside().get(report.agent());
+    public void onReport(ExternalAddressReport report) {
+        Address known = context.state().map().externalAddresses().get(report.agent());
         if (context.leader()
                 && !report.address().equals(Optional.ofNullable(known))
                 && context.isReadable(RecordType.OUTSIDE_ADDRESS_CHANGED)
                 && context.state().nodeOfAgent(report.agent()).isPresent()) {
-            context.propose(new OutsideAddressChanged(
+            context.propose(new ExternalAddressChanged(
                     report.agent(), report.address(), context.now().epochMillis()));
         }
     }
@@ -105,16 +105,16 @@ public final class Registration {
     private void register(AgentReport report) {
         AgentIdentity self = report.identity();
         Node node = new Node(
-                report.view().orElseThrow().id(), self.host(), self.port(), self.busPort(), self.zone(), self.name());
+                report.nodeState().orElseThrow().id(), self.host(), self.port(), self.busPort(), self.zone(), self.name());
         Node known = context.state().nodes().get(node.id());
         if (node.equals(known)) {
             return;
         }
-        boolean guardedByAnother = known != null
+        boolean managedByAnother = known != null
                 && !known.agent().equals(node.agent())
                 && context.detector().isAlive(known.agent(), context.now())
-                && context.sight(known).view().isPresent();
-        if (guardedByAnother) {
+                && context.observed(known).reportedState().isPresent();
+        if (managedByAnother) {
             context.forgetAgent(self.name());
             dismiss(
                     self,
@@ -134,9 +134,9 @@ public final class Registration {
      * this cluster is either alone, or knows some of its members.
      */
     private boolean mayBeForeign(AgentReport report) {
-        return context.inCharge()
+        return context.isManaging()
                 && !context.state().map().shards().isEmpty()
-                && report.view().filter(view -> view.knownNodes() > 1).isPresent();
+                && report.nodeState().filter(view -> view.knownNodes() > 1).isPresent();
     }
 
     /**
@@ -146,20 +146,20 @@ public final class Registration {
     private void survey(AgentReport report, Node node) {
         String agent = report.identity().name();
         Long last = surveyedNanos.get(agent);
-        if (last != null && context.now().millisSince(last) < SURVEY_AGAIN_MILLIS) {
+        if (last != null && context.now().millisSince(last) < SURVEY_INTERVAL_MILLIS) {
             return;
         }
         surveyedNanos.put(agent, context.now().nanos());
         List<NodeId> members = List.copyOf(context.state().nodes().keySet());
-        context.send(node, "", 0, new Order.Survey(members), Long.MAX_VALUE, DISMISS_TIMEOUT_MILLIS, outcome -> {
+        context.send(node, "", 0, new AgentCommand.CheckMembers(members), Long.MAX_VALUE, DISMISS_TIMEOUT_MILLIS, outcome -> {
             if (outcome.report().isEmpty()) {
                 return;
             }
-            boolean foreign = outcome.figures().getOrDefault(Order.Survey.KNOWN, 1L) == 0;
+            boolean foreign = outcome.stats().getOrDefault(AgentCommand.CheckMembers.KNOWN, 1L) == 0;
             if (!foreign) {
                 context.propose(new NodeRegistered(node, context.now().epochMillis()));
-            } else if (context.foreign(agent, node.id())) {
-                context.note(
+            } else if (context.markForeign(agent, node.id())) {
+                context.recordEvent(
                         Level.ERROR,
                         "",
                         "NODE_" + NodeProblem.FOREIGN_CLUSTER.name(),
@@ -169,13 +169,13 @@ public final class Registration {
         });
     }
 
-    private void noteProblem(AgentReport report) {
+    private void recordProblem(AgentReport report) {
         String agent = report.identity().name();
-        NodeProblem before = noted.getOrDefault(agent, NodeProblem.NONE);
+        NodeProblem before = recordedProblems.getOrDefault(agent, NodeProblem.NONE);
         if (report.problem() != before) {
-            noted.put(agent, report.problem());
+            recordedProblems.put(agent, report.problem());
             if (report.problem() != NodeProblem.NONE) {
-                context.note(
+                context.recordEvent(
                         Level.ERROR,
                         "",
                         "NODE_" + report.problem().name(),
@@ -192,14 +192,14 @@ public final class Registration {
             return;
         }
         if (last == null) {
-            context.note(Level.ERROR, "", code, text);
+            context.recordEvent(Level.ERROR, "", code, text);
         }
         dismissed.put(agent.instance(), context.now().nanos());
-        Guard guard = new Guard(context.rank(), "", 0, Long.MAX_VALUE);
+        Guard guard = new Guard(context.fencingToken(), "", 0, Long.MAX_VALUE);
         context.emit(new Effect.Send(
                 agent.name(),
                 agent.commandAddress(),
-                new GuardedOrder(0, guard, new Order.Dismiss(code, text)),
+                new GuardedCommand(0, guard, new AgentCommand.Dismiss(code, text)),
                 DISMISS_TIMEOUT_MILLIS));
     }
 }

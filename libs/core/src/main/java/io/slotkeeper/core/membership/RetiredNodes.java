@@ -1,6 +1,6 @@
 package io.slotkeeper.core.membership;
 
-import io.slotkeeper.core.analysis.NodeSight;
+import io.slotkeeper.core.analysis.ObservedNode;
 import io.slotkeeper.core.context.Effect;
 import io.slotkeeper.core.context.LoopContext;
 import io.slotkeeper.core.lease.Leases;
@@ -8,8 +8,8 @@ import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.protocol.NodeRole;
-import io.slotkeeper.core.protocol.NodeView;
-import io.slotkeeper.core.protocol.Order;
+import io.slotkeeper.core.protocol.ReportedNodeState;
+import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.record.NodeDropped;
 import io.slotkeeper.core.slot.SlotSet;
 import java.util.HashMap;
@@ -31,11 +31,11 @@ import java.util.stream.Stream;
  */
 public final class RetiredNodes {
     private static final long TIMEOUT_MILLIS = 5000;
-    private static final long AGAIN_AFTER_MILLIS = 2000;
+    private static final long RETRY_INTERVAL_MILLIS = 2000;
 
     private final LoopContext context;
     private final Leases leases;
-    private final Map<NodeId, Long> orderedNanos = new HashMap<>();
+    private final Map<NodeId, Long> commandSentNanos = new HashMap<>();
 
     /** The last error for each node, so that each error is recorded only once. */
     private final Map<NodeId, String> refusals = new HashMap<>();
@@ -49,30 +49,30 @@ public final class RetiredNodes {
         context.state()
                 .maintenance()
                 .membership()
-                .outside()
+                .departed()
                 .filter(id -> context.state().map().shardOf(id).isEmpty())
                 .flatMap(id -> Stream.ofNullable(context.state().nodes().get(id)))
-                .forEach(this::attendTo);
+                .forEach(this::reconcile);
     }
 
-    private void attendTo(Node node) {
-        NodeSight sight = context.sight(node);
-        if (sight.agentLost() || sight.isSupplanted()) {
+    private void reconcile(Node node) {
+        ObservedNode observed = context.observed(node);
+        if (observed.agentLost() || observed.isReplacedAtAddress()) {
             context.propose(new NodeDropped(node.id(), context.now().epochMillis()));
-        } else if (sight.isUp() && !Formation.isFresh(sight) && leases.mayOrder(node) && isDue(node)) {
-            orderedNanos.put(node.id(), context.now().nanos());
-            if (sight.view().filter(this::wouldWin).isPresent()) {
+        } else if (observed.isUp() && !Formation.isFresh(observed) && leases.maySendCommand(node) && isDue(node)) {
+            commandSentNanos.put(node.id(), context.now().nanos());
+            if (observed.reportedState().filter(this::wouldWin).isPresent()) {
                 List<NodeId> members = context.state().map().shards().stream()
                         .flatMap(Shard::nodes)
                         .map(Node::id)
                         .toList();
-                order(
+                sendCommand(
                         node,
-                        new Order.Disclaim(members),
+                        new AgentCommand.DropSlotClaims(members),
                         "SPLIT_CLAIM",
                         "it came back with a claim to other nodes' slots, and has given up that claim");
             } else {
-                order(node, new Order.Retire(), "NODE_RETIRED", "it is now empty and knows no other node");
+                sendCommand(node, new AgentCommand.Retire(), "NODE_RETIRED", "it is now empty and knows no other node");
             }
         }
     }
@@ -82,11 +82,11 @@ public final class RetiredNodes {
      * a Valkey node introduces itself again, and a primary that loses slots to it deletes their keys. If a shard has
      * already lost such slots, the operator may have migrated them to this node, so the node keeps them.
      */
-    private boolean wouldWin(NodeView retired) {
+    private boolean wouldWin(ReportedNodeState retired) {
         boolean wins = false;
         for (Shard shard : context.state().map().shards()) {
             SlotSet contested = shard.slots().intersect(retired.slots());
-            Optional<NodeView> owner = context.sight(shard.primary()).view();
+            Optional<ReportedNodeState> owner = context.observed(shard.primary()).reportedState();
             if (!contested.isEmpty() && owner.isPresent()) {
                 if (!owner.get().slots().containsAll(contested)) {
                     return false;
@@ -97,16 +97,16 @@ public final class RetiredNodes {
         return wins;
     }
 
-    private void order(Node node, Order order, String code, String result) {
+    private void sendCommand(Node node, AgentCommand command, String code, String result) {
         long deadline = context.onAgentClock(node, context.now().nanosAfter(TIMEOUT_MILLIS));
         String subject = node.agent() + " (" + node.address() + ") was removed from the cluster";
-        context.send(node, "", 0, order, deadline, TIMEOUT_MILLIS, outcome -> {
+        context.send(node, "", 0, command, deadline, TIMEOUT_MILLIS, outcome -> {
             if (outcome.done()) {
                 refusals.remove(node.id());
-                context.note(Effect.Note.Level.INFO, "", code, subject + "; " + result + ".");
+                context.recordEvent(Effect.ReportEvent.Level.INFO, "", code, subject + "; " + result + ".");
             } else if (!outcome.text().isEmpty() && !outcome.text().equals(refusals.put(node.id(), outcome.text()))) {
-                context.note(
-                        Effect.Note.Level.WARNING,
+                context.recordEvent(
+                        Effect.ReportEvent.Level.WARNING,
                         "",
                         "NODE_NOT_RETIRED",
                         subject + " but could not be emptied: " + outcome.text() + ".");
@@ -118,15 +118,15 @@ public final class RetiredNodes {
      * Returns whether the node is a primary with keys but no slots. These keys may be the only copy, so the node is
      * left unchanged until the operator has examined them.
      */
-    public static boolean keepsItsKeys(NodeSight sight) {
-        return sight.isUpAs(NodeRole.PRIMARY)
-                && sight.view()
+    public static boolean keepsItsKeys(ObservedNode observed) {
+        return observed.isUpAs(NodeRole.PRIMARY)
+                && observed.reportedState()
                         .filter(view -> view.slots().isEmpty() && view.keys() > 0)
                         .isPresent();
     }
 
     private boolean isDue(Node node) {
-        Long last = orderedNanos.get(node.id());
-        return last == null || context.now().millisSince(last) >= AGAIN_AFTER_MILLIS;
+        Long last = commandSentNanos.get(node.id());
+        return last == null || context.now().millisSince(last) >= RETRY_INTERVAL_MILLIS;
     }
 }

@@ -6,8 +6,8 @@ import io.slotkeeper.core.operation.MoveObstacle;
 import io.slotkeeper.core.operation.MoveSettings;
 import io.slotkeeper.core.protocol.MigrationTraits;
 import io.slotkeeper.core.protocol.MoveProblem;
-import io.slotkeeper.core.protocol.ScanFigures;
-import io.slotkeeper.core.protocol.SlotOrder;
+import io.slotkeeper.core.protocol.ScanStats;
+import io.slotkeeper.core.protocol.SlotCommand;
 import io.slotkeeper.core.slot.SlotSet;
 import java.util.List;
 import java.util.Map;
@@ -29,7 +29,7 @@ final class DryRunChecks {
     /**
      * Creates the checks for one dry run.
      *
-     * @param reports by shard, its primary's reply to {@link SlotOrder.CountKeys} without slots
+     * @param reports by shard, its primary's reply to {@link SlotCommand.CountKeys} without slots
      */
     DryRunChecks(
             MigrationPort port, MoveSettings settings, boolean mayBeAtomic, Map<String, MigrationPort.Result> reports) {
@@ -42,14 +42,14 @@ final class DryRunChecks {
     /**
      * Returns the predicted obstacles, without duplicates.
      *
-     * @param held the key stats of each migration's slots
+     * @param slotStats the key stats of each migration's slots
      */
-    List<MoveObstacle> obstacles(List<SlotMove> moves, List<Optional<ScanFigures>> held) {
+    List<MoveObstacle> obstacles(List<SlotMove> moves, List<Optional<ScanStats>> slotStats) {
         return IntStream.range(0, moves.size())
                 // A request that only estimates slot sizes has no target.
                 .filter(i -> !moves.get(i).to().isEmpty())
                 .boxed()
-                .flatMap(i -> Stream.of(pauses(moves.get(i)), bigKeys(moves.get(i), held.get(i)), byHand(moves.get(i))))
+                .flatMap(i -> Stream.of(pauses(moves.get(i)), bigKeys(moves.get(i), slotStats.get(i)), manualMigrations(moves.get(i))))
                 .flatMap(Function.identity())
                 .distinct()
                 .toList();
@@ -60,39 +60,39 @@ final class DryRunChecks {
         Optional<MigrationTraits> target = traits(move.to());
         boolean atomic = mayBeAtomic
                 && !settings.isThrottled()
-                && MoveChecks.isAtomic(reports.get(move.from()))
-                && MoveChecks.isAtomic(reports.get(move.to()));
-        Stream<MoveObstacle> ofCopy = atomic
+                && MoveChecks.supportsServerSide(reports.get(move.from()))
+                && MoveChecks.supportsServerSide(reports.get(move.to()));
+        Stream<MoveObstacle> copyObstacles = atomic
                 ? Stream.empty()
-                : Stream.concat(MoveChecks.ofCommands(move, source, target), MoveChecks.whileCopying(move, source));
-        return Stream.concat(MoveChecks.ofIndexes(move, source, target), ofCopy)
-                .map(found -> would("pause", found.code(), found.shard(), found.text()));
+                : Stream.concat(MoveChecks.commandObstacles(move, source, target), MoveChecks.copyObstacles(move, source));
+        return Stream.concat(MoveChecks.indexObstacles(move, source, target), copyObstacles)
+                .map(found -> prediction("pause", found.code(), found.shard(), found.text()));
     }
 
-    private Stream<MoveObstacle> bigKeys(SlotMove move, Optional<ScanFigures> held) {
-        return held.stream()
-                .map(ScanFigures::bigSlots)
+    private Stream<MoveObstacle> bigKeys(SlotMove move, Optional<ScanStats> slotStats) {
+        return slotStats.stream()
+                .map(ScanStats::bigSlots)
                 .filter(big -> !big.isEmpty() && settings.bigKeys() == BigKeyPolicy.ABORT)
-                .map(big -> would(
+                .map(big -> prediction(
                         "abort",
                         "BIG_KEY",
                         move.from(),
                         "slots " + big + " of shard " + move.from() + " hold big keys"));
     }
 
-    private Stream<MoveObstacle> byHand(SlotMove move) {
-        SlotSet open = ManualMoves.elsewhere(port, move);
+    private Stream<MoveObstacle> manualMigrations(SlotMove move) {
+        SlotSet open = ManualMigrations.toThirdShard(port, move);
         return open.isEmpty()
                 ? Stream.empty()
                 : Stream.of(
-                        would("wait", MoveProblem.MOVED_BY_HAND.name(), move.from(), ManualMoves.reason(move, open)));
+                        prediction("wait", MoveProblem.MOVED_BY_HAND.name(), move.from(), ManualMigrations.reason(move, open)));
     }
 
-    private static MoveObstacle would(String verb, String code, String shard, String cause) {
+    private static MoveObstacle prediction(String verb, String code, String shard, String cause) {
         return new MoveObstacle(code, shard, "The operation would " + verb + " (" + code + "): " + cause + ".");
     }
 
     private Optional<MigrationTraits> traits(String shard) {
-        return MigrationTraits.of(reports.get(shard).figures());
+        return MigrationTraits.of(reports.get(shard).stats());
     }
 }

@@ -1,7 +1,7 @@
 package io.slotkeeper.core.migrate;
 
 import io.slotkeeper.core.protocol.NodeRole;
-import io.slotkeeper.core.protocol.NodeView;
+import io.slotkeeper.core.protocol.ReportedNodeState;
 import java.util.Optional;
 
 /**
@@ -17,7 +17,7 @@ public final class ImportExpiry {
      * Longer than the delay of a lease on a busy machine, and well below {@code cluster-node-timeout}, after which a
      * forgotten node introduces itself again.
      */
-    private static final long PATIENCE_NANOS = 3_000_000_000L;
+    private static final long TIMEOUT_NANOS = 3_000_000_000L;
 
     private long waitingSince;
 
@@ -29,16 +29,16 @@ public final class ImportExpiry {
      * Returns whether the imports must be cleared now. Call it with every probe result. It returns true periodically
      * while the node stays fenced, because an attempt may fail.
      */
-    public boolean isDue(Optional<NodeView> view, long now) {
-        boolean exposed = view.filter(ImportExpiry::mayBeReplaced).isPresent();
-        boolean due = exposed && now - waitingSince >= PATIENCE_NANOS;
-        if (due || !exposed) {
+    public boolean pollDue(Optional<ReportedNodeState> view, long now) {
+        boolean atRisk = view.filter(ImportExpiry::mayBeReplaced).isPresent();
+        boolean due = atRisk && now - waitingSince >= TIMEOUT_NANOS;
+        if (due || !atRisk) {
             waitingSince = now;
         }
         return due;
     }
 
-    private static boolean mayBeReplaced(NodeView view) {
+    private static boolean mayBeReplaced(ReportedNodeState view) {
         return view.fenced() && view.role() == NodeRole.PRIMARY && view.mayBeValkey();
     }
 }

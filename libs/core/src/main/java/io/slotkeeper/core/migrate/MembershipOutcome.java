@@ -1,18 +1,18 @@
 package io.slotkeeper.core.migrate;
 
-import io.slotkeeper.core.analysis.NodeSight;
+import io.slotkeeper.core.analysis.ObservedNode;
 import io.slotkeeper.core.context.ClusterModel;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.map.ShardState;
-import io.slotkeeper.core.membership.NodesAwaited;
+import io.slotkeeper.core.membership.MembershipProgress;
 import io.slotkeeper.core.operation.Operation;
 import io.slotkeeper.core.operation.OperationKind;
 import io.slotkeeper.core.operation.OperationState;
 import io.slotkeeper.core.operation.OperationStatus;
 import io.slotkeeper.core.operation.Shortfall;
 import io.slotkeeper.core.protocol.NodeRole;
-import io.slotkeeper.core.protocol.NodeView;
+import io.slotkeeper.core.protocol.ReportedNodeState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -39,38 +39,38 @@ final class MembershipOutcome {
 
     private final ClusterModel cluster;
     private final MigrationPort port;
-    private final NodesAwaited awaited;
+    private final MembershipProgress awaited;
 
     /** The ID of the operation that the fields below belong to. */
-    private long current;
+    private long operationId;
 
     private boolean running;
     private RemovalCheck removals;
-    private List<Node> ofRemovedShard = List.of();
+    private List<Node> removedShardNodes = List.of();
     private long waitingSinceNanos;
     private long stuckSinceNanos;
 
     MembershipOutcome(ClusterModel cluster, MigrationPort port) {
         this.cluster = cluster;
         this.port = port;
-        this.awaited = new NodesAwaited(cluster);
+        this.awaited = new MembershipProgress(cluster);
         this.removals = new RemovalCheck(cluster, port);
     }
 
     /** Updates the timers. Call it before any other method. */
     void observe(Operation operation) {
         long now = cluster.now().nanos();
-        if (operation.id() != current) {
-            current = operation.id();
+        if (operation.id() != operationId) {
+            operationId = operation.id();
             running = false;
             removals = new RemovalCheck(cluster, port);
-            ofRemovedShard = List.of();
+            removedShardNodes = List.of();
         }
         Optional<Shard> leaving = cluster.state()
                 .map()
                 .shard(operation.plan().shard())
                 .filter(shard -> operation.plan().kind() == OperationKind.REMOVE_SHARD);
-        leaving.ifPresent(shard -> ofRemovedShard = shard.nodes().toList());
+        leaving.ifPresent(shard -> removedShardNodes = shard.nodes().toList());
         if (!running || leaving.isPresent() || !operation.journal().isFinished() || isJoining(operation)) {
             waitingSinceNanos = now;
         }
@@ -83,8 +83,8 @@ final class MembershipOutcome {
     /** Returns the final status of an operation that has no slots left to migrate, or empty while it has to wait. */
     Optional<OperationStatus> outcome(Operation operation) {
         List<Node> removed = removed(operation);
-        removals.ask(removed);
-        Optional<String> waiting = awaited.of(operation);
+        removals.sendRetire(removed);
+        Optional<String> waiting = awaited.waitingFor(operation);
         boolean pending = removed.stream().anyMatch(removals::isPending);
         boolean failed = removed.stream().anyMatch(removals::hasFailed);
         boolean adds = !newNodes(operation).isEmpty();
@@ -118,16 +118,16 @@ final class MembershipOutcome {
                     case REMOVE_REPLICA -> operation.plan().nodes().stream();
                     // A new leader that has never seen the shard checks all removed nodes.
                     case REMOVE_SHARD ->
-                        ofRemovedShard.isEmpty()
+                        removedShardNodes.isEmpty()
                                 ? cluster.state().maintenance().membership().retired().stream()
                                         .flatMap(id -> Stream.ofNullable(
                                                 cluster.state().nodes().get(id)))
-                                : ofRemovedShard.stream();
+                                : removedShardNodes.stream();
                     case MOVE, REBALANCE, ADD_SHARD, DRAIN_SHARD, ADD_REPLICA, FORGET_NODE, REVERT -> Stream.empty();
                 };
         return nodes.filter(node -> cluster.state().map().shardOf(node.id()).isEmpty())
                 // Skip a node whose address another node has taken: nothing is left of it.
-                .filter(node -> !cluster.sight(node).isSupplanted())
+                .filter(node -> !cluster.observed(node).isReplacedAtAddress())
                 .toList();
     }
 
@@ -147,10 +147,10 @@ final class MembershipOutcome {
     }
 
     private boolean isInSync(Node node, Shard shard) {
-        NodeSight sight = cluster.sight(node);
+        ObservedNode observed = cluster.observed(node);
         return shard.primary().id().equals(node.id())
-                || (sight.follows(shard.primary().id())
-                        && sight.view().filter(NodeView::synced).isPresent()
+                || (observed.follows(shard.primary().id())
+                        && observed.reportedState().filter(ReportedNodeState::synced).isPresent()
                         && !cluster.state().maintenance().membership().joining().contains(node.id()));
     }
 
@@ -165,19 +165,19 @@ final class MembershipOutcome {
                         .map()
                         .shardOf(node.id())
                         .filter(shard -> addsReplicas || shard.state() == ShardState.FORMING)
-                        .filter(shard -> cluster.sight(shard.primary()).isUp() && isStuck(node, shard))
+                        .filter(shard -> cluster.observed(shard.primary()).isUp() && isStuck(node, shard))
                         .isPresent())
                 .findFirst();
     }
 
     private boolean isStuck(Node node, Shard shard) {
-        NodeSight sight = cluster.sight(node);
+        ObservedNode observed = cluster.observed(node);
         boolean primary = shard.primary().id().equals(node.id());
-        return sight.isUpAs(NodeRole.PRIMARY)
-                && !cluster.isBanned(node)
+        return observed.isUpAs(NodeRole.PRIMARY)
+                && !cluster.isBlacklisted(node)
                 && (!primary
                         || (shard.state() == ShardState.FORMING
-                                && sight.view().orElseThrow().knownNodes()
+                                && observed.reportedState().orElseThrow().knownNodes()
                                         <= shard.nodes().count()));
     }
 }

@@ -1,6 +1,6 @@
 package io.slotkeeper.core.migrate;
 
-import io.slotkeeper.core.operation.MoveWindow;
+import io.slotkeeper.core.operation.SlotBatch;
 import java.util.Optional;
 
 /**
@@ -8,21 +8,21 @@ import java.util.Optional;
  *
  * <pre>
  * engine          states of the batch               implementation
- * bulk transfer   COPYING, DISCARDING; SWITCHED     {@link CopyRun}; {@link CutoverRun}
- * key by key      OPEN, HANDED_OVER, TAKING_BACK    {@link MigrateRun}
- * server-side     ATOMIC                            {@link AtomicRun}
+ * bulk transfer   COPYING, DISCARDING; SWITCHED     {@link BulkCopyEngine}; {@link CutoverEngine}
+ * key by key      OPEN, HANDED_OVER, TAKING_BACK    {@link KeyByKeyEngine}
+ * server-side     ATOMIC                            {@link ServerSideEngine}
  * </pre>
  *
  * <p>An engine holds only soft state. A new leader starts at the first step of the batch's state, so every command must be repeatable.
  */
 interface MigrationEngine {
-    MoveWindow window();
+    SlotBatch batch();
 
     /** Returns whether this engine handles batches in the given state. */
-    boolean handles(MoveWindow.State state);
+    boolean handles(SlotBatch.State state);
 
     /** Updates the batch from the journal. Returns the engine that continues with it. */
-    MigrationEngine follow(MoveWindow current);
+    MigrationEngine update(SlotBatch current);
 
     /** Sends the next command or proposes the next record, if one is due. Moves keys only if {@code mayMove}. */
     void advance(boolean mayMove);
@@ -35,14 +35,14 @@ interface MigrationEngine {
     }
 
     /** Returns whether a record can roll the batch back now, because no client has been redirected to the target. */
-    default boolean isUntouched() {
+    default boolean canRollBack() {
         return false;
     }
 
     /**
      * Returns whether no key has been migrated key by key, although the batch's state in the journal allows for that.
      */
-    default boolean isUnmarked() {
+    default boolean hasNoKeysMoved() {
         return false;
     }
 
@@ -57,13 +57,13 @@ interface MigrationEngine {
     }
 
     /** Returns the number of keys that this leader has seen arrive. */
-    long moved();
+    long movedKeys();
 
     /** Returns the size of those keys in bytes. */
-    long bytes();
+    long movedBytes();
 
     /** Returns what the batch is waiting for, as a clause; empty if nothing blocks it. */
-    String trouble();
+    String waitReason();
 
     /** Returns and clears the last problem that a retry cannot solve. */
     Optional<MigrationFailure> takeFailure();

@@ -13,6 +13,6 @@ record MigrationFailure(MoveProblem problem, String text) {
                 .map(problem -> new MigrationFailure(problem, error))
                 .or(() -> Optional.of(isSource ? MoveProblem.SOURCE_REFUSES : MoveProblem.TARGET_REFUSES)
                         .filter(problem -> CommandRefusal.isIn(error))
-                        .map(problem -> new MigrationFailure(problem, problem.say(node.label() + ": " + error))));
+                        .map(problem -> new MigrationFailure(problem, problem.message(node.label() + ": " + error))));
     }
 }

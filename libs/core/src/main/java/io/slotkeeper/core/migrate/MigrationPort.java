@@ -9,7 +9,7 @@ import io.slotkeeper.core.operation.OperationStatus;
 import io.slotkeeper.core.protocol.DataReport;
 import io.slotkeeper.core.protocol.Endpoint;
 import io.slotkeeper.core.protocol.OpenSlotGroup;
-import io.slotkeeper.core.protocol.Order;
+import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.record.ClusterState;
 import io.slotkeeper.core.record.RecordType;
 import io.slotkeeper.core.record.SlotMapRecord;
@@ -38,16 +38,16 @@ public interface MigrationPort {
      * Returns whether the shard's primary has restarted from disk, and it is not yet known whether another node has
      * more data.
      */
-    boolean isUnproven(Shard shard);
+    boolean isUnverified(Shard shard);
 
     /**
      * Returns whether a manual migration of any of the slots has begun, even if the nodes have lost their slot states
      * since.
      */
-    boolean wasBegunByHand(SlotMove move);
+    boolean wasStartedManually(SlotMove move);
 
     /** Returns the slots that the node claims in its latest report. */
-    SlotSet owned(Node node);
+    SlotSet ownedSlots(Node node);
 
     /**
      * Returns whether the node's takeover may have deleted the keys of slots that it did not own, even IMPORTING ones.
@@ -67,7 +67,7 @@ public interface MigrationPort {
     List<OpenSlotGroup> openSlots(Node node);
 
     /** Returns whether a replica has acknowledged this primary's stream within the last second or two. */
-    boolean hasReplicaInTime(Node node);
+    boolean hasReplicaKeepingUp(Node node);
 
     /** Returns whether the node responds to its agent. */
     boolean isUp(Node node);
@@ -79,19 +79,19 @@ public interface MigrationPort {
     boolean isBusy(Node node);
 
     /** Returns whether the node's agent reports that the process is down. */
-    boolean isGone(Node node);
+    boolean isDown(Node node);
 
     /**
      * Returns the endpoint that receives migrated keys: the import gate of the node's agent, or the node itself if
      * there is no gate.
      */
-    Endpoint importing(Node node);
+    Endpoint importEndpoint(Node node);
 
     /**
      * Returns whether the shard is changing its primary, or such a decision is pending. Its nodes receive no migration
      * commands then.
      */
-    boolean isChanging(String shard);
+    boolean isChangingPrimary(String shard);
 
     /**
      * Returns the final status of an operation without open work, or empty while nodes have yet to join or leave. May
@@ -103,7 +103,7 @@ public interface MigrationPort {
     Optional<String> joinFailure(Operation operation);
 
     /** Returns why one of these nodes may not leave its shard now; empty if all may. */
-    Optional<String> lastCopy(List<Node> leaving);
+    Optional<String> lastCopyRisk(List<Node> leaving);
 
     /** Adds a warning to the history, for an event that has no record of its own. */
     void warn(String shard, String code, String text);
@@ -112,7 +112,7 @@ public interface MigrationPort {
      * Sends a command on behalf of a shard, which need not be in the slot map. The callback runs exactly once, unless
      * leadership is lost first.
      */
-    void order(Node node, String shard, Order command, long timeoutMillis, Consumer<Result> then);
+    void sendCommand(Node node, String shard, AgentCommand command, long timeoutMillis, Consumer<Result> callback);
 
     /** Proposes a record, unless a record with the same subject is pending. */
     boolean propose(SlotMapRecord record);
@@ -121,7 +121,7 @@ public interface MigrationPort {
     boolean isReadable(RecordType type);
 
     /** Returns whether a record about the batch is pending. */
-    boolean isProposing(long operation, int window);
+    boolean isProposing(long operation, int batch);
 
     /** Schedules another step of the migrator, after this delay at the latest. */
     void wakeUp(long afterMillis);
@@ -131,8 +131,8 @@ public interface MigrationPort {
      *
      * @param done whether the command succeeded
      * @param text the error, or empty on success
-     * @param figures the agent's stats, see {@link io.slotkeeper.core.protocol.MoveFigures}; empty if the agent did not
+     * @param stats the agent's stats, see {@link io.slotkeeper.core.protocol.MoveStats}; empty if the agent did not
      *     reply
      */
-    record Result(boolean done, String text, Map<String, Long> figures) {}
+    record Result(boolean done, String text, Map<String, Long> stats) {}
 }

@@ -1,6 +1,6 @@
 package io.slotkeeper.core.migrate;
 
-import io.slotkeeper.core.analysis.NodeSight;
+import io.slotkeeper.core.analysis.ObservedNode;
 import io.slotkeeper.core.context.ClaimTable;
 import io.slotkeeper.core.context.Effect;
 import io.slotkeeper.core.context.LoopContext;
@@ -10,7 +10,7 @@ import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.map.ShardState;
 import io.slotkeeper.core.map.SlotMove;
-import io.slotkeeper.core.membership.LastCopies;
+import io.slotkeeper.core.membership.LastCopyCheck;
 import io.slotkeeper.core.operation.Operation;
 import io.slotkeeper.core.operation.OperationStatus;
 import io.slotkeeper.core.protocol.AgentReport;
@@ -18,9 +18,9 @@ import io.slotkeeper.core.protocol.Capability;
 import io.slotkeeper.core.protocol.DataReport;
 import io.slotkeeper.core.protocol.Endpoint;
 import io.slotkeeper.core.protocol.NodeRole;
-import io.slotkeeper.core.protocol.NodeView;
+import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.slotkeeper.core.protocol.OpenSlotGroup;
-import io.slotkeeper.core.protocol.Order;
+import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.ProcessState;
 import io.slotkeeper.core.record.ClusterState;
 import io.slotkeeper.core.record.ProposalSubject;
@@ -45,27 +45,27 @@ public final class Migrations implements MigrationPort {
         this.leases = leases;
         this.membership = new MembershipOutcome(context, this);
         this.migrator = new Migrator(this, context.options().migration());
-        context.follow(migrator);
+        context.setActiveMigrations(migrator);
     }
 
-    public void attend() {
+    public void reconcile() {
         if (context.state().initialized()) {
             context.state().operations().current().ifPresent(membership::observe);
-            migrator.attend();
+            migrator.reconcile();
         }
     }
 
-    public long keysInOpenWindows() {
-        return migrator.movedInOpenWindows();
+    public long keysInOpenBatches() {
+        return migrator.keysInOpenBatches();
     }
 
-    public long bytesInOpenWindows() {
-        return migrator.bytesInOpenWindows();
+    public long bytesInOpenBatches() {
+        return migrator.bytesInOpenBatches();
     }
 
     /** Returns what the current operation is waiting for. Only the leader knows this. */
-    public Optional<String> trouble() {
-        return migrator.trouble();
+    public Optional<String> waitReason() {
+        return migrator.waitReason();
     }
 
     @Override
@@ -80,105 +80,105 @@ public final class Migrations implements MigrationPort {
 
     @Override
     public boolean servesAsPrimary(Node node) {
-        return context.sight(node).isUpAs(NodeRole.PRIMARY);
+        return context.observed(node).isUpAs(NodeRole.PRIMARY);
     }
 
     @Override
-    public SlotSet owned(Node node) {
-        return context.sight(node).view().map(NodeView::slots).orElse(SlotSet.empty());
+    public SlotSet ownedSlots(Node node) {
+        return context.observed(node).reportedState().map(ReportedNodeState::slots).orElse(SlotSet.empty());
     }
 
     @Override
     public boolean mayTrimAtTakeover(Node node) {
-        return context.news().has(node, Capability.MAY_HIDE_KEYS);
+        return context.heartbeats().hasCapability(node, Capability.MAY_HIDE_KEYS);
     }
 
     @Override
     public String runId(Node node) {
-        return context.sight(node).runId();
+        return context.observed(node).runId();
     }
 
     @Override
     public Optional<DataReport> data(Node node) {
-        return context.sight(node).data();
+        return context.observed(node).data();
     }
 
     @Override
     public long configEpoch(Node node) {
-        return ClaimTable.epochOf(context.sight(node));
+        return ClaimTable.epochOf(context.observed(node));
     }
 
     @Override
     public List<OpenSlotGroup> openSlots(Node node) {
-        return context.sight(node)
-                .view()
-                .map(view -> view.looseEnds().openSlots())
+        return context.observed(node)
+                .reportedState()
+                .map(view -> view.anomalies().openSlots())
                 .orElse(List.of());
     }
 
     @Override
-    public boolean hasReplicaInTime(Node node) {
-        return context.sight(node)
-                .view()
-                .filter(view -> view.redundancy().inTime() > 0)
+    public boolean hasReplicaKeepingUp(Node node) {
+        return context.observed(node)
+                .reportedState()
+                .filter(view -> view.replicaRequirement().goodReplicas() > 0)
                 .isPresent();
     }
 
     @Override
-    public Endpoint importing(Node node) {
-        Endpoint itself = Endpoint.of(node);
+    public Endpoint importEndpoint(Node node) {
+        Endpoint direct = Endpoint.of(node);
         return context.sessionOf(node)
-                .map(session -> session.report().guarding())
+                .map(session -> session.report().guardStatus())
                 .filter(guarding -> guarding.importPort() > 0)
                 .map(guarding -> new Endpoint(node.id(), guarding.host(), guarding.importPort(), node.busPort()))
-                .orElse(itself);
+                .orElse(direct);
     }
 
     @Override
     public Optional<String> ownerChangeObstacle(SlotMove move, Shard from, Shard to) {
-        return new OwnerChange(context).obstacle(move, from, to);
+        return new OwnerChangeCheck(context).obstacle(move, from, to);
     }
 
     @Override
-    public boolean wasBegunByHand(SlotMove move) {
-        return context.openedByHandTo(move.to()).intersects(move.slots());
+    public boolean wasStartedManually(SlotMove move) {
+        return context.manualMigrationsTo(move.to()).intersects(move.slots());
     }
 
     @Override
-    public boolean isUnproven(Shard shard) {
-        return context.sight(shard.primary())
-                .view()
-                .filter(NodeView::isUnproven)
+    public boolean isUnverified(Shard shard) {
+        return context.observed(shard.primary())
+                .reportedState()
+                .filter(ReportedNodeState::isUnverified)
                 .isPresent();
     }
 
     @Override
     public boolean isUp(Node node) {
-        return context.sight(node).isUp();
+        return context.observed(node).isUp();
     }
 
     @Override
     public boolean follows(Node replica, Node primary) {
-        return context.sight(replica).isUp() && context.sight(replica).follows(primary.id());
+        return context.observed(replica).isUp() && context.observed(replica).follows(primary.id());
     }
 
     @Override
     public boolean isBusy(Node node) {
-        NodeSight sight = context.sight(node);
-        return sight.agentAlive()
-                && sight.report()
+        ObservedNode observed = context.observed(node);
+        return observed.agentAlive()
+                && observed.report()
                         .map(AgentReport::process)
                         .filter(state -> state == ProcessState.BUSY || state == ProcessState.SILENT)
                         .isPresent();
     }
 
     @Override
-    public boolean isGone(Node node) {
-        return context.sight(node).isGone();
+    public boolean isDown(Node node) {
+        return context.observed(node).isDown();
     }
 
     @Override
-    public boolean isChanging(String shard) {
+    public boolean isChangingPrimary(String shard) {
         return context.state().election(shard).isPresent()
                 || context.isProposing(ProposalSubject.shard(shard))
                 || context.state()
@@ -193,17 +193,17 @@ public final class Migrations implements MigrationPort {
      * not change the owner of a slot that has moved on since.
      */
     @Override
-    public void order(Node node, String shard, Order order, long timeoutMillis, Consumer<Result> then) {
-        if (!leases.mayOrder(node)) {
-            then.accept(new Result(false, "its agent has just started", Map.of()));
+    public void sendCommand(Node node, String shard, AgentCommand command, long timeoutMillis, Consumer<Result> callback) {
+        if (!leases.maySendCommand(node)) {
+            callback.accept(new Result(false, "its agent has just started", Map.of()));
             return;
         }
         Optional<Shard> owner = context.state().map().shard(shard);
         long epoch = owner.map(context.state()::nextElectionEpoch).orElse(0L);
         long deadline = context.onAgentClock(node, context.now().nanosAfter(timeoutMillis));
-        context.send(node, owner.map(Shard::id).orElse(""), epoch, order, deadline, timeoutMillis, outcome -> {
-            then.accept(new Result(outcome.done(), outcome.text(), outcome.figures()));
-            attend();
+        context.send(node, owner.map(Shard::id).orElse(""), epoch, command, deadline, timeoutMillis, outcome -> {
+            callback.accept(new Result(outcome.done(), outcome.text(), outcome.stats()));
+            reconcile();
         });
     }
 
@@ -218,8 +218,8 @@ public final class Migrations implements MigrationPort {
     }
 
     @Override
-    public boolean isProposing(long operation, int window) {
-        return context.isProposing(ProposalSubject.window(operation, window));
+    public boolean isProposing(long operation, int batch) {
+        return context.isProposing(ProposalSubject.batch(operation, batch));
     }
 
     @Override
@@ -233,13 +233,13 @@ public final class Migrations implements MigrationPort {
     }
 
     @Override
-    public Optional<String> lastCopy(List<Node> leaving) {
-        return LastCopies.among(context, leaving);
+    public Optional<String> lastCopyRisk(List<Node> leaving) {
+        return LastCopyCheck.refusalFor(context, leaving);
     }
 
     @Override
     public void warn(String shard, String code, String text) {
-        context.note(Effect.Note.Level.WARNING, shard, code, text);
+        context.recordEvent(Effect.ReportEvent.Level.WARNING, shard, code, text);
     }
 
     @Override

@@ -1,14 +1,14 @@
 package io.slotkeeper.core.migrate;
 
-import io.slotkeeper.core.context.MovesUnderWay;
+import io.slotkeeper.core.context.ActiveMigrations;
 import io.slotkeeper.core.map.SlotMove;
-import io.slotkeeper.core.operation.MoveWindow;
+import io.slotkeeper.core.operation.SlotBatch;
 import io.slotkeeper.core.operation.Operation;
 import io.slotkeeper.core.operation.OperationState;
 import io.slotkeeper.core.options.MigrationOptions;
 import io.slotkeeper.core.protocol.MoveProblem;
-import io.slotkeeper.core.record.WindowTurned;
-import io.slotkeeper.core.record.WindowsClosed;
+import io.slotkeeper.core.record.BatchDirectionChanged;
+import io.slotkeeper.core.record.BatchesClosed;
 import io.slotkeeper.core.slot.SlotSet;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,86 +31,86 @@ import java.util.stream.Stream;
  *
  * <p>Not thread-safe: each control loop has its own instance.
  */
-public final class Migrator implements MovesUnderWay {
+public final class Migrator implements ActiveMigrations {
     private final MigrationPort port;
     private final MigrationOptions options;
-    private final Lifecycle lifecycle;
-    private final Map<Integer, MigrationEngine> runs = new TreeMap<>();
+    private final OperationLifecycle lifecycle;
+    private final Map<Integer, MigrationEngine> engines = new TreeMap<>();
     /** The engines of ended batches that still have a pending command. */
-    private final List<MigrationEngine> ending = new ArrayList<>();
+    private final List<MigrationEngine> endedEngines = new ArrayList<>();
 
-    private Budget budget;
-    private Pace pace;
-    private Scout scout;
-    private WindowOpener opener;
-    private AtomicTrials trials;
-    private long current;
-    private boolean attending;
-    private boolean again;
+    private MigrationLimiter limiter;
+    private MigrationRates rates;
+    private SlotSizeEstimator estimator;
+    private BatchOpener opener;
+    private ServerSideBackoff backoff;
+    private long operationId;
+    private boolean reconciling;
+    private boolean reconcileAgain;
 
     public Migrator(MigrationPort port, MigrationOptions options) {
         this.port = port;
         this.options = options;
-        this.lifecycle = new Lifecycle(port);
-        forget();
+        this.lifecycle = new OperationLifecycle(port);
+        reset();
     }
 
     /** Drops all soft state. Another leader may have advanced the operation, so only the journal is reliable. */
-    private void forget() {
-        runs.clear();
-        ending.clear();
-        budget = new Budget(port, options);
-        pace = new Pace();
-        scout = new Scout(port, options, pace);
-        opener = new WindowOpener(port, options, scout, lifecycle);
-        trials = new AtomicTrials(port, options);
-        current = 0;
+    private void reset() {
+        engines.clear();
+        endedEngines.clear();
+        limiter = new MigrationLimiter(port, options);
+        rates = new MigrationRates();
+        estimator = new SlotSizeEstimator(port, options, rates);
+        opener = new BatchOpener(port, options, estimator, lifecycle);
+        backoff = new ServerSideBackoff(port, options);
+        operationId = 0;
     }
 
     /**
      * Advances the current operation. Call it on each tick, after a record is applied and after a command completes.
      */
-    public void attend() {
-        if (attending) {
+    public void reconcile() {
+        if (reconciling) {
             // Reentrant call: a command that cannot be sent completes before the sending method returns.
-            again = true;
+            reconcileAgain = true;
             return;
         }
-        attending = true;
+        reconciling = true;
         try {
-            again = false;
-            goOn();
+            reconcileAgain = false;
+            advance();
         } finally {
-            attending = false;
+            reconciling = false;
         }
-        if (again) {
+        if (reconcileAgain) {
             port.wakeUp(1);
         }
     }
 
-    private void goOn() {
+    private void advance() {
         Optional<Operation> live = port.state().operations().current();
         if (live.isEmpty()) {
-            runs.clear();
-            current = 0;
+            engines.clear();
+            operationId = 0;
             port.state().operations().nextQueued().ifPresent(lifecycle::begin);
             return;
         }
         Operation operation = live.get();
-        boolean inherited = operation.id() != current;
+        boolean inherited = operation.id() != operationId;
         if (inherited) {
-            forget();
-            current = operation.id();
+            reset();
+            operationId = operation.id();
         }
-        budget.tune(operation);
-        followJournal(operation, inherited);
-        runs.values().forEach(run -> run.advance(mayMove(operation, run)));
+        limiter.applySettings(operation);
+        syncWithJournal(operation, inherited);
+        engines.values().forEach(engine -> engine.advance(mayMove(operation, engine)));
         reportProblem(operation);
         closeSettled(operation);
         switch (operation.state()) {
             case RUNNING -> {
                 if (!operation.journal().isUpToDate(port.state().map())) {
-                    lifecycle.planAnew(operation);
+                    lifecycle.replan(operation);
                     return;
                 }
                 if (lifecycle.abortIfJoinFailed(operation)) {
@@ -120,41 +120,41 @@ public final class Migrator implements MovesUnderWay {
                 lifecycle.endWhenFinished(operation, OperationState.DONE, "OPERATION_DONE");
             }
             case ABORTING -> {
-                opener.rest();
-                takeBackUntouched(operation);
+                opener.resetWait();
+                rollBackWherePossible(operation);
                 lifecycle.endWhenFinished(operation, OperationState.ABORTED, "OPERATION_ABORTED");
             }
             case PAUSED -> {
-                opener.rest();
-                if (budget.isThrottled() || hasProblem(operation)) {
+                opener.resetWait();
+                if (limiter.isThrottled() || hasProblem(operation)) {
                     // Otherwise the batches could run for minutes, or wait for days while their copied keys go stale.
-                    takeBackUntouched(operation);
+                    rollBackWherePossible(operation);
                 }
             }
             case QUEUED, DONE, ABORTED -> {}
         }
     }
 
-    private void followJournal(Operation operation, boolean inherited) {
-        List<MigrationEngine> ended = runs.values().stream()
-                .filter(run -> operation
+    private void syncWithJournal(Operation operation, boolean inherited) {
+        List<MigrationEngine> ended = engines.values().stream()
+                .filter(engine -> operation
                         .journal()
-                        .window(run.window().number())
-                        .filter(window -> run.handles(window.state()))
+                        .batch(engine.batch().number())
+                        .filter(batch -> engine.handles(batch.state()))
                         .isEmpty())
                 .toList();
-        for (MigrationEngine run : ended) {
-            runs.remove(run.window().number());
-            budget.leave(run.window().number());
-            ending.add(run);
+        for (MigrationEngine engine : ended) {
+            engines.remove(engine.batch().number());
+            limiter.release(engine.batch().number());
+            endedEngines.add(engine);
         }
-        ending.removeIf(run -> !run.hasPendingCommand());
-        for (MoveWindow window : operation.journal().windows()) {
-            if (runs.containsKey(window.number())
-                    || !isStillOrdered(window.move().slots())) {
-                MigrationEngine run =
-                        runs.computeIfAbsent(window.number(), n -> newEngine(operation, window, inherited));
-                runs.put(window.number(), run.follow(window));
+        endedEngines.removeIf(engine -> !engine.hasPendingCommand());
+        for (SlotBatch batch : operation.journal().batches()) {
+            if (engines.containsKey(batch.number())
+                    || !hasPendingCommandFor(batch.move().slots())) {
+                MigrationEngine engine =
+                        engines.computeIfAbsent(batch.number(), n -> newEngine(operation, batch, inherited));
+                engines.put(batch.number(), engine.update(batch));
             }
         }
     }
@@ -163,25 +163,25 @@ public final class Migrator implements MovesUnderWay {
      * Returns whether an ended batch with some of these slots still has a pending command. A restarted copy gets a new
      * batch number, and a command for the old batch could delete the new batch's keys.
      */
-    private boolean isStillOrdered(SlotSet slots) {
-        return ending.stream().anyMatch(run -> run.window().move().slots().intersects(slots));
+    private boolean hasPendingCommandFor(SlotSet slots) {
+        return endedEngines.stream().anyMatch(engine -> engine.batch().move().slots().intersects(slots));
     }
 
-    private MigrationEngine newEngine(Operation operation, MoveWindow window, boolean inherited) {
-        return switch (window.state()) {
-            case ATOMIC -> new AtomicRun(port, budget, pace, trials, operation.id(), window);
-            case COPYING, DISCARDING -> new CopyRun(port, budget, pace, operation.id(), window);
-            case SWITCHED -> new CutoverRun(port, budget, pace, operation.id(), window);
+    private MigrationEngine newEngine(Operation operation, SlotBatch batch, boolean inherited) {
+        return switch (batch.state()) {
+            case ATOMIC -> new ServerSideEngine(port, limiter, rates, backoff, operation.id(), batch);
+            case COPYING, DISCARDING -> new BulkCopyEngine(port, limiter, rates, operation.id(), batch);
+            case SWITCHED -> new CutoverEngine(port, limiter, rates, operation.id(), batch);
             case OPEN, HANDED_OVER, TAKING_BACK ->
-                new MigrateRun(
+                new KeyByKeyEngine(
                         port,
-                        budget,
-                        pace,
-                        trials,
+                        limiter,
+                        rates,
+                        backoff,
                         operation.id(),
-                        window,
-                        bigKeyBytes(operation, window, inherited),
-                        scout.bytesOf(window.move()),
+                        batch,
+                        bigKeyBytes(operation, batch, inherited),
+                        estimator.estimateBytes(batch.move()),
                         inherited);
         };
     }
@@ -190,10 +190,10 @@ public final class Migrator implements MovesUnderWay {
      * Returns whether the engine may move keys. An abort stops a copy at once, but has to complete a key-by-key
      * migration.
      */
-    private static boolean mayMove(Operation operation, MigrationEngine run) {
+    private static boolean mayMove(Operation operation, MigrationEngine engine) {
         return switch (operation.state()) {
             case PAUSED -> !hasProblem(operation);
-            case ABORTING -> run.finishesOnAbort();
+            case ABORTING -> engine.finishesOnAbort();
             case QUEUED, RUNNING, DONE, ABORTED -> true;
         };
     }
@@ -203,29 +203,29 @@ public final class Migrator implements MovesUnderWay {
     }
 
     private void reportProblem(Operation operation) {
-        boolean goesOn = operation.state() == OperationState.RUNNING
+        boolean active = operation.state() == OperationState.RUNNING
                 || (operation.state() == OperationState.PAUSED && !hasProblem(operation));
-        if (!goesOn) {
+        if (!active) {
             // Discard these failures: they may be resolved by the time the operation resumes.
-            runs.values().forEach(MigrationEngine::takeFailure);
+            engines.values().forEach(MigrationEngine::takeFailure);
             return;
         }
-        for (MigrationEngine run : runs.values()) {
-            Optional<MigrationFailure> failure = run.takeFailure();
+        for (MigrationEngine engine : engines.values()) {
+            Optional<MigrationFailure> failure = engine.takeFailure();
             if (failure.isPresent()) {
                 MoveProblem problem = failure.get().problem();
                 lifecycle.change(
                         operation,
                         OperationState.PAUSED,
                         problem.name(),
-                        problem.sentence(
-                                failure.get().text() + " (" + way(run.window().move()) + ")"));
+                        problem.withRemedy(
+                                failure.get().text() + " (" + routeText(engine.batch().move()) + ")"));
                 return;
             }
         }
     }
 
-    private String way(SlotMove move) {
+    private String routeText(SlotMove move) {
         return "while migrating from " + address(move.from()) + " to " + address(move.to());
     }
 
@@ -234,82 +234,82 @@ public final class Migrator implements MovesUnderWay {
     }
 
     private void closeSettled(Operation operation) {
-        List<Integer> settled = runs.values().stream()
+        List<Integer> settled = engines.values().stream()
                 .filter(MigrationEngine::isSettled)
-                .map(run -> run.window().number())
+                .map(engine -> engine.batch().number())
                 .filter(number -> !port.isProposing(operation.id(), number))
                 .toList();
         if (!settled.isEmpty()) {
-            port.propose(new WindowsClosed(operation.id(), settled));
+            port.propose(new BatchesClosed(operation.id(), settled));
         }
     }
 
-    private void takeBackUntouched(Operation operation) {
-        runs.values().stream()
-                .filter(MigrationEngine::isUntouched)
-                .forEach(run -> port.propose(
-                        new WindowTurned(operation.id(), run.window().number(), true)));
+    private void rollBackWherePossible(Operation operation) {
+        engines.values().stream()
+                .filter(MigrationEngine::canRollBack)
+                .forEach(engine -> port.propose(
+                        new BatchDirectionChanged(operation.id(), engine.batch().number(), true)));
     }
 
     /**
      * Returns the big-key threshold if the batch may hold big keys, else 0. That is unknown for a batch that a previous
      * leader opened.
      */
-    private long bigKeyBytes(Operation operation, MoveWindow window, boolean inherited) {
-        boolean big = inherited || window.move().slots().intersects(scout.bigSlots());
+    private long bigKeyBytes(Operation operation, SlotBatch batch, boolean inherited) {
+        boolean big = inherited || batch.move().slots().intersects(estimator.bigSlots());
         return big ? operation.settings().bigKeyBytes() : 0;
     }
 
     @Override
-    public SlotSet unmarkedSlots() {
+    public SlotSet slotsWithNoKeysMoved() {
         SlotSet slots = SlotSet.empty();
-        for (MigrationEngine run : runs.values()) {
-            slots = run.isUnmarked() ? slots.union(run.window().move().slots()) : slots;
+        for (MigrationEngine engine : engines.values()) {
+            slots = engine.hasNoKeysMoved() ? slots.union(engine.batch().move().slots()) : slots;
         }
         return slots;
     }
 
     @Override
-    public boolean isHandingOver(String shard) {
-        return runs.values().stream()
+    public boolean isInCutover(String shard) {
+        return engines.values().stream()
                 .filter(MigrationEngine::isHandingOver)
-                .map(run -> run.window().move())
+                .map(engine -> engine.batch().move())
                 .anyMatch(move -> move.from().equals(shard) || move.to().equals(shard));
     }
 
     /** Returns the number of keys that this leader has seen migrate in batches that are still open. */
-    public long movedInOpenWindows() {
-        return runs.values().stream()
-                .filter(run -> run.window().isOpen())
-                .mapToLong(MigrationEngine::moved)
+    public long keysInOpenBatches() {
+        return engines.values().stream()
+                .filter(engine -> engine.batch().isOpen())
+                .mapToLong(MigrationEngine::movedKeys)
                 .sum();
     }
 
-    /** Returns the memory use in bytes of the keys that {@link #movedInOpenWindows()} counts. */
-    public long bytesInOpenWindows() {
-        return runs.values().stream()
-                .filter(run -> run.window().isOpen())
-                .mapToLong(MigrationEngine::bytes)
+    /** Returns the memory use in bytes of the keys that {@link #keysInOpenBatches()} counts. */
+    public long bytesInOpenBatches() {
+        return engines.values().stream()
+                .filter(engine -> engine.batch().isOpen())
+                .mapToLong(MigrationEngine::movedBytes)
                 .sum();
     }
 
     /** Returns what the current operation is waiting for, as one clause; empty if nothing blocks it. */
-    public Optional<String> trouble() {
+    public Optional<String> waitReason() {
         return Stream.concat(
-                        runs.values().stream().map(MigrationEngine::trouble),
-                        Stream.of(scout.trouble(), opener.trouble()))
+                        engines.values().stream().map(MigrationEngine::waitReason),
+                        Stream.of(estimator.waitReason(), opener.waitReason()))
                 .filter(text -> !text.isEmpty())
                 .findFirst()
-                .or(() -> port.state().operations().current().flatMap(this::movedByOthers));
+                .or(() -> port.state().operations().current().flatMap(this::movedExternally));
     }
 
-    private Optional<String> movedByOthers(Operation operation) {
-        return operation.journal().waiting().stream()
+    private Optional<String> movedExternally(Operation operation) {
+        return operation.journal().pending().stream()
                 .filter(move -> port.state()
                         .map()
                         .shard(move.from())
                         .filter(from -> port.servesAsPrimary(from.primary())
-                                && !port.owned(from.primary()).containsAll(move.slots()))
+                                && !port.ownedSlots(from.primary()).containsAll(move.slots()))
                         .isPresent())
                 .findFirst()
                 .map(move -> "shard " + move.from() + " no longer owns all of slots " + move.slots() + ": some were moved outside Slotkeeper");

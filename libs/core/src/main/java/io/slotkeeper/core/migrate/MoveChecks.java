@@ -4,7 +4,7 @@ import io.slotkeeper.core.map.SlotMove;
 import io.slotkeeper.core.operation.MoveObstacle;
 import io.slotkeeper.core.protocol.MigrationTraits;
 import io.slotkeeper.core.protocol.MoveProblem;
-import io.slotkeeper.core.protocol.SlotOrder;
+import io.slotkeeper.core.protocol.SlotCommand;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -15,7 +15,7 @@ import java.util.stream.Stream;
  * rules.
  */
 final class MoveChecks {
-    private static final int MOST_NAMES = 20;
+    private static final int MAX_NAMES = 20;
 
     private MoveChecks() {}
 
@@ -23,7 +23,7 @@ final class MoveChecks {
      * Checks that the target has the source's search indexes. This applies to every engine. A node's traits are empty
      * if its agent does not report them.
      */
-    static Stream<MoveObstacle> ofIndexes(
+    static Stream<MoveObstacle> indexObstacles(
             SlotMove move, Optional<MigrationTraits> source, Optional<MigrationTraits> target) {
         return source.flatMap(from -> target.flatMap(to -> indexes(move, from, to))).stream();
     }
@@ -32,7 +32,7 @@ final class MoveChecks {
      * Checks that both nodes allow the commands of a bulk transfer. A command that is refused after the handover is
      * committed would leave the slots unserved.
      */
-    static Stream<MoveObstacle> ofCommands(
+    static Stream<MoveObstacle> commandObstacles(
             SlotMove move, Optional<MigrationTraits> source, Optional<MigrationTraits> target) {
         List<String> sourceCommands = MigrationTraits.SOURCE_COMMANDS.stream()
                 .filter(command -> !command.equals(MigrationTraits.CLEANUP_COMMAND))
@@ -43,12 +43,12 @@ final class MoveChecks {
     }
 
     /** Returns whether a primary's reply says that it supports server-side migration. */
-    static boolean isAtomic(MigrationPort.Result report) {
-        return report.figures().getOrDefault(SlotOrder.CountKeys.ATOMIC, 0L) == 1;
+    static boolean supportsServerSide(MigrationPort.Result report) {
+        return report.stats().getOrDefault(SlotCommand.CountKeys.ATOMIC, 0L) == 1;
     }
 
     /** Returns the obstacles that the agents would hit while they copy keys or delete leftover keys. */
-    static Stream<MoveObstacle> whileCopying(SlotMove move, Optional<MigrationTraits> source) {
+    static Stream<MoveObstacle> copyObstacles(SlotMove move, Optional<MigrationTraits> source) {
         Optional<MoveObstacle> databases = source.filter(MigrationTraits::otherDatabases)
                 .flatMap(traits -> obstacle(
                         MoveProblem.OTHER_DATABASES,
@@ -83,8 +83,8 @@ final class MoveChecks {
         if (target.indexesHidden()) {
             return obstacle(MoveProblem.TARGET_REFUSES, move.to(), hidden);
         }
-        String names = missing.stream().limit(MOST_NAMES).collect(Collectors.joining(", "))
-                + (missing.size() > MOST_NAMES ? " and " + (missing.size() - MOST_NAMES) + " more" : "");
+        String names = missing.stream().limit(MAX_NAMES).collect(Collectors.joining(", "))
+                + (missing.size() > MAX_NAMES ? " and " + (missing.size() - MAX_NAMES) + " more" : "");
         return obstacle(
                 MoveProblem.INDEXES_MISSING, move.to(), "lacks search indexes of shard " + move.from() + ": " + names);
     }

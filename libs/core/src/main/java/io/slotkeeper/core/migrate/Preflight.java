@@ -6,8 +6,8 @@ import io.slotkeeper.core.operation.MoveObstacle;
 import io.slotkeeper.core.operation.OperationState;
 import io.slotkeeper.core.protocol.MigrationTraits;
 import io.slotkeeper.core.protocol.MoveProblem;
-import io.slotkeeper.core.protocol.Order;
-import io.slotkeeper.core.protocol.SlotOrder;
+import io.slotkeeper.core.protocol.AgentCommand;
+import io.slotkeeper.core.protocol.SlotCommand;
 import io.slotkeeper.core.slot.SlotSet;
 import java.util.List;
 import java.util.Optional;
@@ -23,14 +23,14 @@ final class Preflight {
     /** Some search modules send index definitions to a node shortly after it has joined. */
     private static final long GRACE_MILLIS = 2000;
 
-    private static final Order QUESTION = new SlotOrder.CountKeys(SlotSet.empty());
+    private static final AgentCommand QUERY = new SlotCommand.CountKeys(SlotSet.empty());
 
-    private final WindowRun<?> run;
+    private final AbstractMigrationEngine<?> engine;
     private boolean passed;
     private OptionalLong failingSinceNanos = OptionalLong.empty();
 
-    Preflight(WindowRun<?> run) {
-        this.run = run;
+    Preflight(AbstractMigrationEngine<?> engine) {
+        this.engine = engine;
     }
 
     /**
@@ -39,10 +39,10 @@ final class Preflight {
      */
     boolean isPassed() {
         return passed
-                || run.port
+                || engine.port
                         .state()
                         .operations()
-                        .find(run.operation())
+                        .find(engine.operation())
                         .filter(operation -> operation.state() == OperationState.ABORTING)
                         .isPresent();
     }
@@ -56,7 +56,7 @@ final class Preflight {
         check(
                 from,
                 to,
-                (source, target) -> !(mayBeAtomic && MoveChecks.isAtomic(source) && MoveChecks.isAtomic(target)));
+                (source, target) -> !(mayBeAtomic && MoveChecks.supportsServerSide(source) && MoveChecks.supportsServerSide(target)));
     }
 
     /** Queries both primaries before a key-by-key migration. */
@@ -68,58 +68,58 @@ final class Preflight {
      * Returns whether the target has enough free memory for the batch. Without it, the target would evict keys or
      * reject writes.
      */
-    boolean checkMemory(MigrationPort.Result counted, Shard to, long expectedBytes) {
-        OptionalLong left = PlanWeighing.memoryLeft(counted);
+    boolean checkMemory(MigrationPort.Result reply, Shard to, long expectedBytes) {
+        OptionalLong left = PlanEstimator.memoryLeft(reply);
         if (left.isEmpty() || left.getAsLong() >= expectedBytes) {
             return true;
         }
         MoveProblem problem = MoveProblem.TARGET_OUT_OF_MEMORY;
-        String text = "the next " + run.window().move().slots().size() + " slots need about " + expectedBytes + " bytes, but shard " + to.id() + " has only " + left.getAsLong() + " bytes free";
-        run.failure = Optional.of(new MigrationFailure(problem, problem.say(text)));
-        run.retryAfter(WindowRun.PROBLEM_MILLIS);
+        String text = "the next " + engine.batch().move().slots().size() + " slots need about " + expectedBytes + " bytes, but shard " + to.id() + " has only " + left.getAsLong() + " bytes free";
+        engine.failure = Optional.of(new MigrationFailure(problem, problem.message(text)));
+        engine.retryAfter(AbstractMigrationEngine.PROBLEM_RETRY_MILLIS);
         return false;
     }
 
     private void check(Shard from, Shard to, BiPredicate<MigrationPort.Result, MigrationPort.Result> isCopied) {
-        SlotMove move = run.window().move();
-        ask(
+        SlotMove move = engine.batch().move();
+        query(
                 from,
-                first -> ask(to, second -> {
-                    Optional<MigrationTraits> source = MigrationTraits.of(first.figures());
-                    Optional<MigrationTraits> target = MigrationTraits.of(second.figures());
-                    judge(Stream.concat(
-                                    MoveChecks.ofIndexes(move, source, target),
+                first -> query(to, second -> {
+                    Optional<MigrationTraits> source = MigrationTraits.of(first.stats());
+                    Optional<MigrationTraits> target = MigrationTraits.of(second.stats());
+                    evaluate(Stream.concat(
+                                    MoveChecks.indexObstacles(move, source, target),
                                     isCopied.test(first, second)
-                                            ? MoveChecks.ofCommands(move, source, target)
+                                            ? MoveChecks.commandObstacles(move, source, target)
                                             : Stream.empty())
                             .toList());
                 }));
     }
 
-    private void ask(Shard shard, Consumer<MigrationPort.Result> then) {
-        if (run.serves(shard)) {
-            run.order(shard.primary(), shard.id(), QUESTION, WindowRun.ORDER_MILLIS, result -> {
+    private void query(Shard shard, Consumer<MigrationPort.Result> callback) {
+        if (engine.checkServing(shard)) {
+            engine.sendCommand(shard.primary(), shard.id(), QUERY, AbstractMigrationEngine.COMMAND_TIMEOUT_MILLIS, result -> {
                 if (result.done()) {
-                    then.accept(result);
+                    callback.accept(result);
                 }
             });
         }
     }
 
-    private void judge(List<MoveObstacle> obstacles) {
+    private void evaluate(List<MoveObstacle> obstacles) {
         passed = obstacles.isEmpty();
         if (passed) {
             failingSinceNanos = OptionalLong.empty();
             return;
         }
-        long since = failingSinceNanos.orElse(run.port.now().nanos());
+        long since = failingSinceNanos.orElse(engine.port.now().nanos());
         failingSinceNanos = OptionalLong.of(since);
         MoveObstacle first = obstacles.get(0);
         MoveProblem problem = MoveProblem.valueOf(first.code());
-        if (problem != MoveProblem.INDEXES_MISSING || run.port.now().millisSince(since) >= GRACE_MILLIS) {
-            run.failure = Optional.of(new MigrationFailure(problem, problem.say(first.text())));
+        if (problem != MoveProblem.INDEXES_MISSING || engine.port.now().millisSince(since) >= GRACE_MILLIS) {
+            engine.failure = Optional.of(new MigrationFailure(problem, problem.message(first.text())));
         }
-        run.trouble = first.text();
-        run.retryAfter(WindowRun.PROBLEM_MILLIS);
+        engine.waitReason = first.text();
+        engine.retryAfter(AbstractMigrationEngine.PROBLEM_RETRY_MILLIS);
     }
 }

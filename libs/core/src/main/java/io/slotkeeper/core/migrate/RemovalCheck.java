@@ -1,20 +1,20 @@
 package io.slotkeeper.core.migrate;
 
-import io.slotkeeper.core.analysis.NodeSight;
+import io.slotkeeper.core.analysis.ObservedNode;
 import io.slotkeeper.core.context.ClusterModel;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.membership.Formation;
 import io.slotkeeper.core.membership.RetiredNodes;
 import io.slotkeeper.core.protocol.CommandRefusal;
-import io.slotkeeper.core.protocol.Order;
+import io.slotkeeper.core.protocol.AgentCommand;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
 /**
  * Confirms that the nodes which an operation has removed are empty. Heartbeats do not show what is left in a node's
- * files, so this check repeats the idempotent {@link Order.Retire} command and relies on its reply. A new leader
+ * files, so this check repeats the idempotent {@link AgentCommand.Retire} command and relies on its reply. A new leader
  * repeats the check.
  */
 final class RemovalCheck {
@@ -36,36 +36,36 @@ final class RemovalCheck {
     }
 
     /** Sends the command to each removed node that is due. */
-    void ask(List<Node> removed) {
+    void sendRetire(List<Node> removed) {
         for (Node node : removed) {
-            NodeSight sight = cluster.sight(node);
-            if (sight.isUnusable()) {
+            ObservedNode observed = cluster.observed(node);
+            if (observed.isUnusable()) {
                 // The node runs but gets no commands: it has keys and is in no cluster, or it rejects its agent.
                 verdicts.putIfAbsent(
-                        node.id(), sight.report().orElseThrow().problem().text());
-            } else if (sight.isUp() && isPending(node)) {
-                ask(node);
+                        node.id(), observed.report().orElseThrow().problem().text());
+            } else if (observed.isUp() && isPending(node)) {
+                sendRetire(node);
             }
         }
     }
 
     boolean isPending(Node node) {
-        NodeSight sight = cluster.sight(node);
+        ObservedNode observed = cluster.observed(node);
         // A new leader may not know yet whether the node is up.
-        return !verdicts.containsKey(node.id()) && (sight.isUp() || sight.isUnheard());
+        return !verdicts.containsKey(node.id()) && (observed.isUp() || observed.awaitsFirstHeartbeat());
     }
 
-    private void ask(Node node) {
+    private void sendRetire(Node node) {
         // Give the regular command time to reset the node first.
         long now = cluster.now().nanos();
         long due = dueNanos.computeIfAbsent(node.id(), id -> cluster.now().nanosAfter(RETRY_MILLIS));
         boolean first = !lastFailures.containsKey(node.id());
-        if (now < due && !(first && Formation.isFresh(cluster.sight(node)))) {
+        if (now < due && !(first && Formation.isFresh(cluster.observed(node)))) {
             return;
         }
         lastFailures.putIfAbsent(node.id(), "its agent has not replied");
         dueNanos.put(node.id(), Long.MAX_VALUE);
-        port.order(node, "", new Order.Retire(), TIMEOUT_MILLIS, result -> {
+        port.sendCommand(node, "", new AgentCommand.Retire(), TIMEOUT_MILLIS, result -> {
             dueNanos.put(node.id(), cluster.now().nanosAfter(RETRY_MILLIS));
             if (result.done()) {
                 verdicts.put(node.id(), "");
@@ -82,7 +82,7 @@ final class RemovalCheck {
      * while the server is still deleting the keys of migrated slots.
      */
     private boolean keepsItsKeys(Node node, String refusal) {
-        return RetiredNodes.keepsItsKeys(cluster.sight(node)) && refusal.equals(lastFailures.get(node.id()));
+        return RetiredNodes.keepsItsKeys(cluster.observed(node)) && refusal.equals(lastFailures.get(node.id()));
     }
 
     /** Returns whether the node's refusal is final. The other nodes may then never reach agreement. */

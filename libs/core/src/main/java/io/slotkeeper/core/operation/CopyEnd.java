@@ -1,6 +1,6 @@
 package io.slotkeeper.core.operation;
 
-import io.slotkeeper.core.protocol.HistoryPoint;
+import io.slotkeeper.core.protocol.ReplicationPosition;
 
 /**
  * The target's replication position at the moment when it had all keys of a batch that was then cut over. Until the
@@ -8,18 +8,18 @@ import io.slotkeeper.core.protocol.HistoryPoint;
  * client has deleted there.
  *
  * @param operation the id of the operation
- * @param window the batch number
+ * @param batch the batch number
  * @param epoch the epoch of the target shard at the handover
- * @param place the position under the target's newest replication id that is known to contain it;
- *     {@link HistoryPoint#NOWHERE} once keys have been lost
+ * @param position the position under the target's newest replication id that is known to contain it;
+ *     {@link ReplicationPosition#NOWHERE} once keys have been lost
  */
-public record CopyEnd(long operation, int window, long epoch, HistoryPoint place) {
+public record CopyEnd(long operation, int batch, long epoch, ReplicationPosition position) {
     /** Returns a copy with another position for the same moment. A recorded loss is final, and is never replaced. */
-    public CopyEnd at(HistoryPoint next) {
-        return place.equals(HistoryPoint.NOWHERE) ? this : new CopyEnd(operation, window, epoch, next);
+    public CopyEnd withPosition(ReplicationPosition next) {
+        return position.equals(ReplicationPosition.NOWHERE) ? this : new CopyEnd(operation, batch, epoch, next);
     }
 
     boolean isOf(long id, int number) {
-        return operation == id && window == number;
+        return operation == id && batch == number;
     }
 }

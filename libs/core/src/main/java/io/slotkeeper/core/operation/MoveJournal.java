@@ -16,35 +16,35 @@ import java.util.function.UnaryOperator;
  * The completed, current and pending work of a slot migration. A new leader can resume the migration from this journal
  * alone.
  *
- * @param waiting the pending slots, for which no batch has been opened
- * @param windows the batches that are not closed, sorted by number
- * @param nextWindow the number of the next batch
+ * @param pending the pending slots, for which no batch has been opened
+ * @param batches the batches that are not closed, sorted by number
+ * @param nextBatch the number of the next batch
  * @param progress the completed work
  */
-public record MoveJournal(List<SlotMove> waiting, List<MoveWindow> windows, int nextWindow, Progress progress) {
+public record MoveJournal(List<SlotMove> pending, List<SlotBatch> batches, int nextBatch, Progress progress) {
     public MoveJournal {
-        waiting = List.copyOf(waiting);
-        windows = List.copyOf(windows);
+        pending = List.copyOf(pending);
+        batches = List.copyOf(batches);
         Objects.requireNonNull(progress);
     }
 
     /** Returns the initial journal, in which every slot is pending from its current owner to the target in the plan. */
     public static MoveJournal of(OperationPlan plan, SlotMap map) {
-        List<SlotMove> waiting = new ArrayList<>();
+        List<SlotMove> pending = new ArrayList<>();
         for (SlotMove move : plan.moves()) {
             for (Shard owner : map.shards()) {
                 SlotSet slots = owner.slots().intersect(move.slots());
                 if (!slots.isEmpty() && !owner.id().equals(move.to())) {
-                    waiting.add(new SlotMove(slots, owner.id(), move.to()));
+                    pending.add(new SlotMove(slots, owner.id(), move.to()));
                 }
             }
         }
-        return new MoveJournal(waiting, List.of(), 1, Progress.NONE);
+        return new MoveJournal(pending, List.of(), 1, Progress.NONE);
     }
 
     /** Replaces the pending work with that of a new plan. No batch may be open. */
-    public MoveJournal renewed(OperationPlan plan, SlotMap map) {
-        return new MoveJournal(of(plan, map).waiting, windows, nextWindow, progress);
+    public MoveJournal replanned(OperationPlan plan, SlotMap map) {
+        return new MoveJournal(of(plan, map).pending, batches, nextBatch, progress);
     }
 
     /**
@@ -52,7 +52,7 @@ public record MoveJournal(List<SlotMove> waiting, List<MoveWindow> windows, int 
      * not lost.
      */
     public boolean isUpToDate(SlotMap map) {
-        return waiting.stream()
+        return pending.stream()
                 .allMatch(move -> map.shard(move.to())
                                 .filter(to -> to.state() != ShardState.LOST)
                                 .isPresent()
@@ -63,15 +63,15 @@ public record MoveJournal(List<SlotMove> waiting, List<MoveWindow> windows, int 
 
     /** Returns whether no batch is open and no slot is pending. */
     public boolean isFinished() {
-        return waiting.isEmpty() && windows.isEmpty();
+        return pending.isEmpty() && batches.isEmpty();
     }
 
-    public int slotsWaiting() {
-        return waiting.stream().mapToInt(m -> m.slots().size()).sum();
+    public int pendingSlotCount() {
+        return pending.stream().mapToInt(m -> m.slots().size()).sum();
     }
 
-    public Optional<MoveWindow> window(int number) {
-        return windows.stream().filter(w -> w.number() == number).findFirst();
+    public Optional<SlotBatch> batch(int number) {
+        return batches.stream().filter(w -> w.number() == number).findFirst();
     }
 
     /**
@@ -80,45 +80,45 @@ public record MoveJournal(List<SlotMove> waiting, List<MoveWindow> windows, int 
      * @throws IllegalArgumentException if a slot is not pending for that source and target
      */
     public MoveJournal open(List<SlotMove> moves) {
-        List<SlotMove> left = new ArrayList<>(waiting);
-        List<MoveWindow> open = new ArrayList<>(windows);
-        int number = nextWindow;
+        List<SlotMove> remaining = new ArrayList<>(pending);
+        List<SlotBatch> open = new ArrayList<>(batches);
+        int number = nextBatch;
         for (SlotMove move : moves) {
-            left = without(left, move);
-            open.add(new MoveWindow(number++, move, MoveWindow.State.OPEN));
+            remaining = without(remaining, move);
+            open.add(new SlotBatch(number++, move, SlotBatch.State.OPEN));
         }
-        return new MoveJournal(left, open, number, progress);
+        return new MoveJournal(remaining, open, number, progress);
     }
 
     /** Removes slots from the pending work, so that they stay on their current shard. */
     public MoveJournal skip(SlotMove move) {
         return new MoveJournal(
-                without(waiting, move),
-                windows,
-                nextWindow,
+                without(pending, move),
+                batches,
+                nextBatch,
                 progress.plusSkipped(move.slots().size()));
     }
 
     /** Drops all pending work. */
-    public MoveJournal withoutWaiting() {
-        return new MoveJournal(List.of(), windows, nextWindow, progress);
+    public MoveJournal withoutPending() {
+        return new MoveJournal(List.of(), batches, nextBatch, progress);
     }
 
     public MoveJournal handOver(int number, long keys, long bytes) {
-        int slots = window(number).orElseThrow().move().slots().size();
+        int slots = batch(number).orElseThrow().move().slots().size();
         return replace(
                         number,
-                        w -> w.withState(w.state().isCopy() ? MoveWindow.State.SWITCHED : MoveWindow.State.HANDED_OVER))
+                        w -> w.withState(w.state().isCopy() ? SlotBatch.State.SWITCHED : SlotBatch.State.HANDED_OVER))
                 .withProgress(progress.plus(slots, keys, bytes));
     }
 
-    public MoveJournal takeBack(int number) {
+    public MoveJournal rollBack(int number) {
         return replace(
                 number,
                 w -> w.withState(
-                        w.state() == MoveWindow.State.OPEN
-                                ? MoveWindow.State.TAKING_BACK
-                                : MoveWindow.State.DISCARDING));
+                        w.state() == SlotBatch.State.OPEN
+                                ? SlotBatch.State.TAKING_BACK
+                                : SlotBatch.State.DISCARDING));
     }
 
     /**
@@ -126,42 +126,42 @@ public record MoveJournal(List<SlotMove> waiting, List<MoveWindow> windows, int 
      * copied, or was migrating atomically, restarts under a new number.
      */
     public MoveJournal copy(int number) {
-        MoveWindow window = window(number).orElseThrow();
-        if (window.state() == MoveWindow.State.OPEN) {
-            return replace(number, w -> w.withState(MoveWindow.State.COPYING));
+        SlotBatch batch = batch(number).orElseThrow();
+        if (batch.state() == SlotBatch.State.OPEN) {
+            return replace(number, w -> w.withState(SlotBatch.State.COPYING));
         }
-        List<MoveWindow> others = new ArrayList<>(windows);
-        others.remove(window);
-        others.add(new MoveWindow(nextWindow, window.move(), MoveWindow.State.COPYING));
-        return new MoveJournal(waiting, others, nextWindow + 1, progress);
+        List<SlotBatch> others = new ArrayList<>(batches);
+        others.remove(batch);
+        others.add(new SlotBatch(nextBatch, batch.move(), SlotBatch.State.COPYING));
+        return new MoveJournal(pending, others, nextBatch + 1, progress);
     }
 
     /** Lets the servers move a batch themselves, by atomic slot migration. */
-    public MoveJournal entrust(int number) {
-        return replace(number, w -> w.withState(MoveWindow.State.ATOMIC));
+    public MoveJournal startAtomic(int number) {
+        return replace(number, w -> w.withState(SlotBatch.State.ATOMIC));
     }
 
     /** Cancels the rollback of a batch, because some keys have already reached the target. */
-    public MoveJournal goOn(int number) {
-        return replace(number, w -> w.withState(MoveWindow.State.OPEN));
+    public MoveJournal cancelRollback(int number) {
+        return replace(number, w -> w.withState(SlotBatch.State.OPEN));
     }
 
     /**
      * Closes batches.
      *
-     * @param again whether slots that were rolled back become pending again; otherwise they stay on the source
+     * @param retry whether slots that were rolled back become pending again; otherwise they stay on the source
      */
-    public MoveJournal close(Collection<Integer> numbers, boolean again) {
-        List<SlotMove> left = new ArrayList<>(waiting);
-        if (again) {
-            windows.stream()
-                    .filter(w -> numbers.contains(w.number()) && w.state().isTakenBack())
-                    .forEach(w -> addTo(left, w.move()));
+    public MoveJournal close(Collection<Integer> numbers, boolean retry) {
+        List<SlotMove> remaining = new ArrayList<>(pending);
+        if (retry) {
+            batches.stream()
+                    .filter(w -> numbers.contains(w.number()) && w.state().isRolledBack())
+                    .forEach(w -> addTo(remaining, w.move()));
         }
         return new MoveJournal(
-                left,
-                windows.stream().filter(w -> !numbers.contains(w.number())).toList(),
-                nextWindow,
+                remaining,
+                batches.stream().filter(w -> !numbers.contains(w.number())).toList(),
+                nextBatch,
                 progress);
     }
 
@@ -177,22 +177,22 @@ public record MoveJournal(List<SlotMove> waiting, List<MoveWindow> windows, int 
         moves.add(more);
     }
 
-    private MoveJournal replace(int number, UnaryOperator<MoveWindow> change) {
+    private MoveJournal replace(int number, UnaryOperator<SlotBatch> change) {
         return new MoveJournal(
-                waiting,
-                windows.stream()
+                pending,
+                batches.stream()
                         .map(w -> w.number() == number ? change.apply(w) : w)
                         .toList(),
-                nextWindow,
+                nextBatch,
                 progress);
     }
 
     private MoveJournal withProgress(Progress next) {
-        return new MoveJournal(waiting, windows, nextWindow, next);
+        return new MoveJournal(pending, batches, nextBatch, next);
     }
 
     private static List<SlotMove> without(List<SlotMove> moves, SlotMove taken) {
-        List<SlotMove> left = new ArrayList<>();
+        List<SlotMove> remaining = new ArrayList<>();
         boolean found = false;
         for (SlotMove move : moves) {
             boolean holds = move.from().equals(taken.from())
@@ -201,13 +201,13 @@ public record MoveJournal(List<SlotMove> waiting, List<MoveWindow> windows, int 
             SlotSet rest = holds ? move.slots().minus(taken.slots()) : move.slots();
             found |= holds;
             if (!rest.isEmpty()) {
-                left.add(new SlotMove(rest, move.from(), move.to()));
+                remaining.add(new SlotMove(rest, move.from(), move.to()));
             }
         }
         if (!found) {
             throw new IllegalArgumentException(
                     "slots " + taken.slots() + " are not waiting to move from " + taken.from() + " to " + taken.to());
         }
-        return left;
+        return remaining;
     }
 }

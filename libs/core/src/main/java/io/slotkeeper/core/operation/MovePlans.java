@@ -28,7 +28,7 @@ public final class MovePlans {
      *
      * @throws io.slotkeeper.core.plan.PlanRefusedException if the operation is no longer possible
      */
-    public static OperationPlan renewed(SlotMap map, OperationPlan plan) {
+    public static OperationPlan replan(SlotMap map, OperationPlan plan) {
         return switch (plan.kind()) {
             case MOVE -> plan.moves().isEmpty() ? plan : move(map, plan.slots(), plan.shard());
             case REBALANCE, DRAIN_SHARD, REMOVE_SHARD -> spread(map, plan.kind(), plan.shard(), plan.spread());
@@ -59,18 +59,18 @@ public final class MovePlans {
 
     /** Replans a revert. Slots that have since moved to a third shard stay there. */
     private static OperationPlan revert(SlotMap map, OperationPlan plan) {
-        List<SlotMove> left = new ArrayList<>();
+        List<SlotMove> remaining = new ArrayList<>();
         for (SlotMove move : plan.moves()) {
-            SlotSet there = map.shard(move.from()).map(Shard::slots).orElse(SlotSet.empty());
-            SlotSet slots = move.slots().intersect(there);
-            boolean takes = map.shard(move.to())
+            SlotSet owned = map.shard(move.from()).map(Shard::slots).orElse(SlotSet.empty());
+            SlotSet slots = move.slots().intersect(owned);
+            boolean targetAvailable = map.shard(move.to())
                     .filter(to -> to.state() != ShardState.LOST)
                     .isPresent();
-            if (!slots.isEmpty() && takes) {
-                left.add(new SlotMove(slots, move.from(), move.to()));
+            if (!slots.isEmpty() && targetAvailable) {
+                remaining.add(new SlotMove(slots, move.from(), move.to()));
             }
         }
-        return new OperationPlan(plan.kind(), plan.shard(), plan.text(), left);
+        return new OperationPlan(plan.kind(), plan.shard(), plan.text(), remaining);
     }
 
     private static String slots(MovePlan plan) {

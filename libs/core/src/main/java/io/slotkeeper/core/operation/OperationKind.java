@@ -27,18 +27,18 @@ public enum OperationKind {
     REVERT;
 
     /** Returns whether the operator can request this type. */
-    public boolean isByRequest() {
+    public boolean isRequestable() {
         return this != REVERT;
     }
 
     /** Returns whether this type acts on specific nodes, and migrates no slots. */
-    public boolean isOfNodes() {
+    public boolean isNodeOperation() {
         return this == ADD_REPLICA || this == REMOVE_REPLICA || this == FORGET_NODE;
     }
 
     /** Returns whether nodes join or leave shards. */
     public boolean changesNodes() {
-        return isOfNodes() || this == ADD_SHARD || this == REMOVE_SHARD;
+        return isNodeOperation() || this == ADD_SHARD || this == REMOVE_SHARD;
     }
 
     /** Returns the name used in the APIs, such as {@code remove-shard}. */

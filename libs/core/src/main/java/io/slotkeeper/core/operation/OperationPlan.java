@@ -18,7 +18,7 @@ import java.util.Optional;
  * @param moves the slot migrations, at most one for each pair of shards
  * @param added the shard to form first, still without slots
  * @param nodes the nodes that join the shard as replicas, or that leave their shards; see
- *     {@link OperationKind#isOfNodes}
+ *     {@link OperationKind#isNodeOperation}
  * @param spread the distribution rule, which is used again if the operation has to be replanned
  */
 public record OperationPlan(

@@ -51,17 +51,17 @@ public record Operations(List<Operation> all, long nextId, List<CopyEnd> copyEnd
      * Returns a clause that names what a queued operation waits for: the operation in progress, or else the first one
      * in the queue.
      */
-    public String obstacle(Operation queued) {
+    public String waitReason(Operation queued) {
         return current()
                 .or(() -> nextQueued().filter(first -> first.id() < queued.id()))
-                .map(before -> "operation " + before.id() + " must finish first" + standstill(before))
+                .map(before -> "operation " + before.id() + " must finish first" + pausedClause(before))
                 .orElse("");
     }
 
-    private static String standstill(Operation operation) {
-        String why = operation.status().text().replaceFirst("\\.$", "");
+    private static String pausedClause(Operation operation) {
+        String reason = operation.status().text().replaceFirst("\\.$", "");
         return operation.state() == OperationState.PAUSED
-                ? ", but is paused" + (why.isEmpty() ? "" : ": " + why)
+                ? ", but is paused" + (reason.isEmpty() ? "" : ": " + reason)
                 : "";
     }
 
@@ -76,10 +76,10 @@ public record Operations(List<Operation> all, long nextId, List<CopyEnd> copyEnd
     }
 
     /** Returns the operation if it has that batch, and the state of the batch matches. */
-    public Optional<Operation> find(long id, int window, Predicate<MoveWindow.State> state) {
+    public Optional<Operation> find(long id, int batch, Predicate<SlotBatch.State> state) {
         return find(id).filter(operation -> operation
                 .journal()
-                .window(window)
+                .batch(batch)
                 .filter(found -> state.test(found.state()))
                 .isPresent());
     }
@@ -95,24 +95,24 @@ public record Operations(List<Operation> all, long nextId, List<CopyEnd> copyEnd
     }
 
     /** Returns all batches that are not closed. */
-    public Stream<MoveWindow> windows() {
-        return all.stream().flatMap(o -> o.journal().windows().stream());
+    public Stream<SlotBatch> batches() {
+        return all.stream().flatMap(o -> o.journal().batches().stream());
     }
 
     /**
      * Returns the shards that take part in an atomic slot migration. The owner of those slots is unknown until the
      * nodes report it, so the primaries of these shards are not replaced.
      */
-    public Set<String> undecided() {
-        return windows()
-                .filter(window -> window.state() == MoveWindow.State.ATOMIC)
-                .flatMap(window -> Stream.of(window.move().from(), window.move().to()))
+    public Set<String> shardsInAtomicMigration() {
+        return batches()
+                .filter(batch -> batch.state() == SlotBatch.State.ATOMIC)
+                .flatMap(batch -> Stream.of(batch.move().from(), batch.move().to()))
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 
     /** Returns the migrations that the slot map lists as in progress. */
     public List<SlotMove> openMigrations() {
-        return windows().filter(MoveWindow::isOpen).map(MoveWindow::move).toList();
+        return batches().filter(SlotBatch::isOpen).map(SlotBatch::move).toList();
     }
 
     public Operations plus(Operation operation) {
@@ -129,7 +129,7 @@ public record Operations(List<Operation> all, long nextId, List<CopyEnd> copyEnd
                 nextId,
                 copyEnds.stream()
                         .filter(end -> end.operation() != operation.id()
-                                || operation.journal().window(end.window()).isPresent())
+                                || operation.journal().batch(end.batch()).isPresent())
                         .toList());
     }
 
@@ -137,13 +137,13 @@ public record Operations(List<Operation> all, long nextId, List<CopyEnd> copyEnd
      * Returns the copy end of a batch. It is empty if the batch was handed over while a coordinator could not read that
      * record type.
      */
-    public Optional<CopyEnd> copyEnd(long id, int window) {
-        return copyEnds.stream().filter(end -> end.isOf(id, window)).findFirst();
+    public Optional<CopyEnd> copyEnd(long id, int batch) {
+        return copyEnds.stream().filter(end -> end.isOf(id, batch)).findFirst();
     }
 
     /** Returns a copy in which this copy end replaces the previous one of its batch. */
     public Operations with(CopyEnd end) {
-        Stream<CopyEnd> others = copyEnds.stream().filter(other -> !other.isOf(end.operation(), end.window()));
+        Stream<CopyEnd> others = copyEnds.stream().filter(other -> !other.isOf(end.operation(), end.batch()));
         return new Operations(all, nextId, Stream.concat(others, Stream.of(end)).toList());
     }
 

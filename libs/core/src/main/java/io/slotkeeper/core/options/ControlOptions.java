@@ -8,7 +8,7 @@ import io.slotkeeper.core.protocol.LeaseTiming;
 /**
  * The configuration of the control loop.
  *
- * @param wanted the size of a new cluster. An existing cluster keeps the size in its log
+ * @param desiredSize the size of a new cluster. An existing cluster keeps the size in its log
  * @param detection the timeouts of failure detection
  * @param failover the conditions for automatic failovers
  * @param leases the lease duration and the related timeouts; must be the same on all coordinators
@@ -18,7 +18,7 @@ import io.slotkeeper.core.protocol.LeaseTiming;
  * @param migration the limits for slot migrations
  */
 public record ControlOptions(
-        ClusterSettings wanted,
+        ClusterSettings desiredSize,
         DetectionSettings detection,
         FailoverSettings failover,
         LeaseTiming leases,
@@ -36,9 +36,9 @@ public record ControlOptions(
     }
 
     /** Returns the default options for a cluster of that size. */
-    public static ControlOptions of(ClusterSettings wanted) {
+    public static ControlOptions of(ClusterSettings desiredSize) {
         return new ControlOptions(
-                wanted,
+                desiredSize,
                 DetectionSettings.defaults(),
                 FailoverSettings.defaults(),
                 LeaseTiming.defaults(),
@@ -50,31 +50,31 @@ public record ControlOptions(
 
     /** Returns a copy with other failover settings. */
     public ControlOptions withFailover(FailoverSettings other) {
-        return new ControlOptions(wanted, detection, other, leases, policies, adopt, warmUpRounds, migration);
+        return new ControlOptions(desiredSize, detection, other, leases, policies, adopt, warmUpRounds, migration);
     }
 
     /** Returns a copy with another lease timing. */
     public ControlOptions withLeases(LeaseTiming other) {
-        return new ControlOptions(wanted, detection, failover, other, policies, adopt, warmUpRounds, migration);
+        return new ControlOptions(desiredSize, detection, failover, other, policies, adopt, warmUpRounds, migration);
     }
 
     /** Returns a copy with other policies. */
     public ControlOptions withPolicies(Policies other) {
-        return new ControlOptions(wanted, detection, failover, leases, other, adopt, warmUpRounds, migration);
+        return new ControlOptions(desiredSize, detection, failover, leases, other, adopt, warmUpRounds, migration);
     }
 
     /** Returns a copy that either waits to adopt a running cluster, or forms a new one. */
-    public ControlOptions withAdopt(boolean wish) {
-        return new ControlOptions(wanted, detection, failover, leases, policies, wish, warmUpRounds, migration);
+    public ControlOptions withAdopt(boolean enabled) {
+        return new ControlOptions(desiredSize, detection, failover, leases, policies, enabled, warmUpRounds, migration);
     }
 
     /** Returns a copy with another number of JIT warm-up rounds. */
     public ControlOptions withWarmUpRounds(int rounds) {
-        return new ControlOptions(wanted, detection, failover, leases, policies, adopt, rounds, migration);
+        return new ControlOptions(desiredSize, detection, failover, leases, policies, adopt, rounds, migration);
     }
 
     /** Returns a copy with other limits for slot migrations. */
     public ControlOptions withMigration(MigrationOptions other) {
-        return new ControlOptions(wanted, detection, failover, leases, policies, adopt, warmUpRounds, other);
+        return new ControlOptions(desiredSize, detection, failover, leases, policies, adopt, warmUpRounds, other);
     }
 }

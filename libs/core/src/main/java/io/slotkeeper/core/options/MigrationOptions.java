@@ -5,8 +5,8 @@ import io.slotkeeper.core.protocol.MoveLimits;
 /**
  * The limits for slot migrations.
  *
- * @param windowSlots the maximum number of slots in a batch, 1 to 1024
- * @param windowsPerPair the maximum number of open batches between two shards, 1 to 16. One batch moves keys while the
+ * @param batchSlots the maximum number of slots in a batch, 1 to 1024
+ * @param batchesPerPair the maximum number of open batches between two shards, 1 to 16. One batch moves keys while the
  *     others are being prepared or closed
  * @param sourcesPerTarget the maximum number of sources that send keys to one target at a time, 1 to 1000
  * @param sources the maximum number of sources that send keys at a time in the whole cluster, 1 to 1000
@@ -14,7 +14,7 @@ import io.slotkeeper.core.protocol.MoveLimits;
  * @param atomic whether to use atomic slot migration on servers that support it
  */
 public record MigrationOptions(
-        int windowSlots, int windowsPerPair, int sourcesPerTarget, int sources, long maxBlockMillis, boolean atomic) {
+        int batchSlots, int batchesPerPair, int sourcesPerTarget, int sources, long maxBlockMillis, boolean atomic) {
     /**
      * The defaults: 1024 slots per batch, 3 batches per pair, 1 source per target, 16 sources in total, 20 ms, and no
      * atomic migration.
@@ -22,16 +22,16 @@ public record MigrationOptions(
     public static final MigrationOptions DEFAULTS = new MigrationOptions(1024, 3, 1, 16, 20, false);
 
     public MigrationOptions {
-        check("batchSlots", windowSlots, 1, 1024);
-        check("batchesPerPair", windowsPerPair, 1, 16);
+        check("batchSlots", batchSlots, 1, 1024);
+        check("batchesPerPair", batchesPerPair, 1, 16);
         check("sourcesPerTarget", sourcesPerTarget, 1, 1000);
         check("sources", sources, 1, 1000);
         check("maxBlockMillis", maxBlockMillis, 1, MoveLimits.LONGEST_BLOCK_MILLIS);
     }
 
-    private static void check(String name, long value, long least, long most) {
-        if (value < least || value > most) {
-            throw new IllegalArgumentException(name + " is " + value + "; it must be " + least + " to " + most);
+    private static void check(String name, long value, long min, long max) {
+        if (value < min || value > max) {
+            throw new IllegalArgumentException(name + " is " + value + "; it must be " + min + " to " + max);
         }
     }
 }

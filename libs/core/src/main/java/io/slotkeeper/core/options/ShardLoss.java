@@ -7,11 +7,11 @@ package io.slotkeeper.core.options;
  * @param afterMillis how long the shard must be down without interruption before that, 5000 to 86400000
  */
 public record ShardLoss(boolean reassign, long afterMillis) {
-    private static final long LEAST_MILLIS = 5000;
-    private static final long MOST_MILLIS = 86_400_000;
+    private static final long MIN_MILLIS = 5000;
+    private static final long MAX_MILLIS = 86_400_000;
 
     public ShardLoss {
-        if (afterMillis < LEAST_MILLIS || afterMillis > MOST_MILLIS) {
+        if (afterMillis < MIN_MILLIS || afterMillis > MAX_MILLIS) {
             throw new IllegalArgumentException(
                     "reassign-after is " + afterMillis + " ms; it must be 5000 to 86400000 ms (5 s to 24 h)");
         }

@@ -31,10 +31,10 @@ public record ClusterOverview(
      * A maintenance pause.
      *
      * @param shard the shard id; empty for all shards
-     * @param leftMillis the remaining time
+     * @param remainingMillis the remaining time
      * @param reason the reason that the operator gave; may be empty
      */
-    public record Pause(String shard, long leftMillis, String reason) {}
+    public record Pause(String shard, long remainingMillis, String reason) {}
 
     public ClusterOverview {
         nodes = List.copyOf(nodes);

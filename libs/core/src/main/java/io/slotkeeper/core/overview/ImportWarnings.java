@@ -1,6 +1,6 @@
 package io.slotkeeper.core.overview;
 
-import io.slotkeeper.core.analysis.NodeSight;
+import io.slotkeeper.core.analysis.ObservedNode;
 import io.slotkeeper.core.context.ClusterModel;
 import io.slotkeeper.core.protocol.FenceValue;
 import io.slotkeeper.core.protocol.NodeCondition;
@@ -19,7 +19,7 @@ import java.util.stream.Stream;
  * </pre>
  */
 final class ImportWarnings {
-    private static final int MOST_NAMES = 5;
+    private static final int MAX_NAMES = 5;
 
     private final ClusterModel cluster;
 
@@ -32,11 +32,11 @@ final class ImportWarnings {
     }
 
     private Optional<ShardStatus.Finding> unfinished() {
-        if (!cluster.news().isImportReported()) {
+        if (!cluster.heartbeats().isImportReported()) {
             return Optional.empty();
         }
         return cluster.state().map().shards().stream()
-                .map(shard -> cluster.sight(shard.primary()))
+                .map(shard -> cluster.observed(shard.primary()))
                 .flatMap(primary -> primary.condition().flatMap(NodeCondition::unfinishedImport).stream())
                 .findFirst()
                 .map(ImportWarnings::finding);
@@ -57,16 +57,16 @@ final class ImportWarnings {
     private Optional<ShardStatus.Finding> fenced() {
         // This runs twice a second, and the heartbeats are cheaper to search than the nodes.
         if (cluster.detector().sessions().stream().noneMatch(session -> session.report()
-                .view()
-                .filter(view -> view.redundancy().required() == FenceValue.CUT_OVER)
+                .nodeState()
+                .filter(view -> view.replicaRequirement().required() == FenceValue.CUT_OVER)
                 .isPresent())) {
             return Optional.empty();
         }
         List<String> names = cluster.state().nodes().values().stream()
-                .map(cluster::sight)
-                .filter(NodeSight::isUp)
-                .filter(node -> node.view()
-                        .filter(view -> view.redundancy().required() == FenceValue.CUT_OVER)
+                .map(cluster::observed)
+                .filter(ObservedNode::isUp)
+                .filter(node -> node.reportedState()
+                        .filter(view -> view.replicaRequirement().required() == FenceValue.CUT_OVER)
                         .isPresent())
                 .map(node -> node.node().label())
                 .sorted()
@@ -74,8 +74,8 @@ final class ImportWarnings {
         if (names.isEmpty()) {
             return Optional.empty();
         }
-        String listed = String.join(", ", names.subList(0, Math.min(MOST_NAMES, names.size())))
-                + (names.size() > MOST_NAMES ? " and " + (names.size() - MOST_NAMES) + " more" : "");
+        String listed = String.join(", ", names.subList(0, Math.min(MAX_NAMES, names.size())))
+                + (names.size() > MAX_NAMES ? " and " + (names.size() - MAX_NAMES) + " more" : "");
         return Optional.of(new ShardStatus.Finding(
                 "CUT_OVER_FENCE",
                 "An import has cut over from this cluster and fenced " + listed + " (" + FenceValue.SETTING + " "

@@ -2,7 +2,7 @@ package io.slotkeeper.core.overview;
 
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.protocol.NodeProblem;
-import io.slotkeeper.core.protocol.NodeView;
+import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.slotkeeper.core.protocol.ProcessState;
 import java.util.Optional;
 
@@ -17,7 +17,7 @@ import java.util.Optional;
  * @param agentAlive the agent is sending heartbeats
  * @param reportAgeMillis the age of the latest heartbeat; -1 if none has arrived since this leader was elected
  * @param problem the reason why the node cannot be used
- * @param view the state that the node last reported
+ * @param reportedState the state that the node last reported
  * @param lagBytes for a replica: its replication lag in bytes; -1 if unknown
  * @param drained the operator is about to restart the node, which is not promoted until then
  * @param note a short description of a problem or an action in progress; empty if the node is healthy
@@ -31,7 +31,7 @@ public record NodeStatus(
         boolean agentAlive,
         long reportAgeMillis,
         NodeProblem problem,
-        Optional<NodeView> view,
+        Optional<ReportedNodeState> reportedState,
         long lagBytes,
         boolean drained,
         String note) {
@@ -43,7 +43,7 @@ public record NodeStatus(
         return agentAlive
                 && process == ProcessState.UP
                 && problem == NodeProblem.NONE
-                && view.filter(said -> !role.equals("replica") || (said.synced() && said.linkUp()))
+                && reportedState.filter(state -> !role.equals("replica") || (state.synced() && state.linkUp()))
                         .isPresent();
     }
 }

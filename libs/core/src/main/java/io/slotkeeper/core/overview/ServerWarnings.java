@@ -1,6 +1,6 @@
 package io.slotkeeper.core.overview;
 
-import io.slotkeeper.core.analysis.NodeSight;
+import io.slotkeeper.core.analysis.ObservedNode;
 import io.slotkeeper.core.analysis.ShardView;
 import io.slotkeeper.core.analysis.VersionSkew;
 import io.slotkeeper.core.context.ClusterModel;
@@ -23,7 +23,7 @@ import java.util.stream.Stream;
  * </pre>
  */
 final class ServerWarnings {
-    private static final int MOST_NAMES = 5;
+    private static final int MAX_NAMES = 5;
 
     private final ClusterModel cluster;
 
@@ -32,10 +32,10 @@ final class ServerWarnings {
     }
 
     Stream<ShardStatus.Finding> current() {
-        if (cluster.news().areProcessesAlikeAndGuarded()) {
+        if (cluster.heartbeats().haveSameReleaseAndBootGuard()) {
             return Stream.empty();
         }
-        List<NodeSight> nodes = shards().flatMap(ShardView::nodes)
+        List<ObservedNode> nodes = shards().flatMap(ShardView::nodes)
                 .sorted(Comparator.comparing(node -> node.node().agent(), NaturalOrder.INSTANCE))
                 .toList();
         return Stream.concat(bootGuard(nodes).stream(), versions(nodes).stream());
@@ -45,11 +45,11 @@ final class ServerWarnings {
         return cluster.state().map().shards().stream().map(cluster::view);
     }
 
-    private Optional<ShardStatus.Finding> bootGuard(List<NodeSight> nodes) {
-        List<NodeSight> unguarded = nodes.stream()
+    private Optional<ShardStatus.Finding> bootGuard(List<ObservedNode> nodes) {
+        List<ObservedNode> unguarded = nodes.stream()
                 .filter(node -> node.bootGuard() == BootGuard.MISSING)
                 .toList();
-        if (unguarded.isEmpty() || !cluster.inCharge()) {
+        if (unguarded.isEmpty() || !cluster.isManaging()) {
             return Optional.empty();
         }
         return Optional.of(new ShardStatus.Finding(
@@ -63,7 +63,7 @@ final class ServerWarnings {
      * Returns the operator's own {@code min-replicas-to-write}, which the boot guard must preserve. Returns 0 under
      * strict write safety, where the leader sets that value.
      */
-    private int ownRequiredReplicas(NodeSight node) {
+    private int ownRequiredReplicas(ObservedNode node) {
         boolean setByLeader = cluster.state()
                 .map()
                 .shardOf(node.id())
@@ -74,11 +74,11 @@ final class ServerWarnings {
                 .isPresent();
         return setByLeader
                 ? 0
-                : node.view().map(view -> view.redundancy().required()).orElse(0);
+                : node.reportedState().map(view -> view.replicaRequirement().required()).orElse(0);
     }
 
-    private Optional<ShardStatus.Finding> versions(List<NodeSight> nodes) {
-        Map<String, List<NodeSight>> byRelease = nodes.stream()
+    private Optional<ShardStatus.Finding> versions(List<ObservedNode> nodes) {
+        Map<String, List<ObservedNode>> byRelease = nodes.stream()
                 .filter(node -> node.release().isPresent())
                 .collect(Collectors.groupingBy(
                         node -> node.release().orElseThrow().toString(), TreeMap::new, Collectors.toList()));
@@ -90,7 +90,7 @@ final class ServerWarnings {
                 .collect(Collectors.joining("; "));
         String risks = shards().map(view -> VersionSkew.warning(view, view.primary()))
                 .filter(text -> !text.isEmpty())
-                .limit(MOST_NAMES)
+                .limit(MAX_NAMES)
                 .collect(Collectors.joining());
         return Optional.of(new ShardStatus.Finding(
                 "MIXED_VERSIONS",
@@ -98,8 +98,8 @@ final class ServerWarnings {
                         + (risks.isEmpty() ? " Upgrade the replicas of a shard before its primary." : risks)));
     }
 
-    private static String names(List<NodeSight> nodes) {
-        String more = nodes.size() > MOST_NAMES ? " and " + (nodes.size() - MOST_NAMES) + " more" : "";
-        return nodes.stream().limit(MOST_NAMES).map(NodeSight::name).collect(Collectors.joining(", ")) + more;
+    private static String names(List<ObservedNode> nodes) {
+        String more = nodes.size() > MAX_NAMES ? " and " + (nodes.size() - MAX_NAMES) + " more" : "";
+        return nodes.stream().limit(MAX_NAMES).map(ObservedNode::name).collect(Collectors.joining(", ")) + more;
     }
 }

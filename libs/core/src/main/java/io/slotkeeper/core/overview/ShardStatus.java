@@ -12,7 +12,7 @@ import java.util.Optional;
  * @param refusal the reason why a client's write would currently fail or get no reply; empty if the shard is serving
  * @param maxLagBytes the largest replication lag of its replicas, in bytes; -1 if unknown
  * @param leaseMillis how long the primary may accept writes without renewing its lease
- * @param silenceMillis the time from the last heartbeat until the primary is replaced, if its host becomes unreachable
+ * @param failoverDelayMillis the time from the last heartbeat until the primary is replaced, if its host becomes unreachable
  */
 public record ShardStatus(
         Shard shard,
@@ -20,7 +20,7 @@ public record ShardStatus(
         Optional<String> refusal,
         long maxLagBytes,
         long leaseMillis,
-        long silenceMillis) {
+        long failoverDelayMillis) {
     /**
      * One diagnosis.
      *

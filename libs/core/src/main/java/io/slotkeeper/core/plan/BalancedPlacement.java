@@ -17,7 +17,7 @@ import java.util.TreeMap;
  *   <li>The remaining slots go, one each, to shards whose share has a fraction. Shards that currently own more than
  *       their rounded share come first, because each then gives up one slot less. Ties are broken by the larger
  *       fraction, and then by shard id.
- *   <li>The surplus of each shard goes to shards below their target count; see {@link SlotDealer}.
+ *   <li>The surplus of each shard goes to shards below their target count; see {@link SlotRedistributor}.
  * </ol>
  */
 final class BalancedPlacement {
@@ -25,7 +25,7 @@ final class BalancedPlacement {
 
     static Ownership place(Ownership current, ShardWeights weights) {
         SortedMap<String, Integer> counts = counts(current, weights);
-        return new SlotDealer(current, counts).deal();
+        return new SlotRedistributor(current, counts).redistribute();
     }
 
     private static SortedMap<String, Integer> counts(Ownership current, ShardWeights weights) {
@@ -34,16 +34,16 @@ final class BalancedPlacement {
         SortedMap<String, Integer> counts = new TreeMap<>(ShardIdOrder.INSTANCE);
         current.shards().keySet().forEach(shard -> counts.put(shard, 0));
         shares.forEach((shard, share) -> counts.put(shard, share.whole()));
-        int left = slots - counts.values().stream().mapToInt(Integer::intValue).sum();
+        int remaining = slots - counts.values().stream().mapToInt(Integer::intValue).sum();
         Comparator<Map.Entry<String, Share>> order = Comparator.comparing(
                 e -> current.slots(e.getKey()).size() <= e.getValue().whole());
         List<String> next = shares.entrySet().stream()
                 .filter(e -> !e.getValue().isExact())
-                .sorted(order.thenComparing(e -> e.getValue().rest(), Comparator.reverseOrder())
+                .sorted(order.thenComparing(e -> e.getValue().remainder(), Comparator.reverseOrder())
                         .thenComparing(Map.Entry::getKey, ShardIdOrder.INSTANCE))
                 .map(Map.Entry::getKey)
                 .toList();
-        next.subList(0, left).forEach(shard -> counts.merge(shard, 1, Integer::sum));
+        next.subList(0, remaining).forEach(shard -> counts.merge(shard, 1, Integer::sum));
         return counts;
     }
 
@@ -55,11 +55,11 @@ final class BalancedPlacement {
         current.shards().forEach((shard, slots) -> counts.put(shard, slots.size()));
         List<String> receivers = new ArrayList<>(counts.keySet());
         receivers.removeIf(shard -> shard.equals(drained) || weights.of(shard) == 0);
-        Comparator<String> byFilling = Comparator.comparingDouble(s -> (counts.get(s) + 1) / weights.of(s));
+        Comparator<String> byRelativeLoad = Comparator.comparingDouble(s -> (counts.get(s) + 1) / weights.of(s));
         for (int slot = 0; slot < current.slots(drained).size(); slot++) {
-            counts.merge(receivers.stream().min(byFilling).orElseThrow(), 1, Integer::sum);
+            counts.merge(receivers.stream().min(byRelativeLoad).orElseThrow(), 1, Integer::sum);
         }
         counts.put(drained, 0);
-        return new SlotDealer(current, counts).deal();
+        return new SlotRedistributor(current, counts).redistribute();
     }
 }

@@ -77,12 +77,12 @@ public record FailureReport(List<Loss> losses) {
      *
      * @param shard the shard id
      * @param effect the effect on the shard
-     * @param left the surviving nodes that are in sync; the primary comes first if it is among them
+     * @param survivors the surviving nodes that are in sync; the primary comes first if it is among them
      * @param down the nodes outside the lost domain that cannot help, because they are already down or out of sync
      */
-    public record Impact(String shard, Effect effect, List<Node> left, List<Node> down) {
+    public record Impact(String shard, Effect effect, List<Node> survivors, List<Node> down) {
         public Impact {
-            left = List.copyOf(left);
+            survivors = List.copyOf(survivors);
             down = List.copyOf(down);
         }
     }
@@ -99,10 +99,10 @@ public record FailureReport(List<Loss> losses) {
         return new FailureReport(losses);
     }
 
-    private static List<Loss> losses(SlotMap map, Set<NodeId> inSync, Domain domain, Function<Node, String> place) {
+    private static List<Loss> losses(SlotMap map, Set<NodeId> inSync, Domain domain, Function<Node, String> domainOf) {
         SortedSet<String> names = map.shards().stream()
                 .flatMap(Shard::nodes)
-                .map(place)
+                .map(domainOf)
                 .filter(name -> !name.isEmpty())
                 .collect(Collectors.toCollection(TreeSet::new));
         return names.stream()
@@ -111,24 +111,24 @@ public record FailureReport(List<Loss> losses) {
                         name,
                         map.shards().stream()
                                 .map(shard -> impact(
-                                        shard, inSync, node -> place.apply(node).equals(name)))
+                                        shard, inSync, node -> domainOf.apply(node).equals(name)))
                                 .toList()))
                 .toList();
     }
 
     private static Impact impact(Shard shard, Set<NodeId> inSync, Predicate<Node> lost) {
         List<Node> elsewhere = shard.nodes().filter(lost.negate()).toList();
-        Map<Boolean, List<Node>> byUse =
+        Map<Boolean, List<Node>> byInSync =
                 elsewhere.stream().collect(Collectors.partitioningBy(node -> inSync.contains(node.id())));
-        List<Node> left = byUse.get(true);
+        List<Node> survivors = byInSync.get(true);
         Effect effect;
         if (elsewhere.size() == 1 + shard.replicas().size()) {
             effect = Effect.UNTOUCHED;
-        } else if (left.isEmpty()) {
+        } else if (survivors.isEmpty()) {
             effect = Effect.LOST;
         } else {
-            effect = left.contains(shard.primary()) ? Effect.LOSES_REPLICAS : Effect.FAILS_OVER;
+            effect = survivors.contains(shard.primary()) ? Effect.LOSES_REPLICAS : Effect.FAILS_OVER;
         }
-        return new Impact(shard.id(), effect, left, byUse.get(false));
+        return new Impact(shard.id(), effect, survivors, byInSync.get(false));
     }
 }

@@ -43,7 +43,7 @@ public final class FormationPlacement {
         if (sorted.size() >= settings.nodes()) {
             List<Node> first = sorted.subList(0, settings.nodes());
             Optional<List<List<Node>>> named = NamedGroups.of(settings, first)
-                    .filter(groups -> closeness(groups) <= closeness(placed(settings, first, List.of())));
+                    .filter(groups -> colocationCost(groups) <= colocationCost(placed(settings, first, List.of())));
             if (named.isPresent()) {
                 return shards(named.get());
             }
@@ -55,11 +55,11 @@ public final class FormationPlacement {
      * Returns the nodes for an additional shard, primary first.
      *
      * @param spares at least {@code 1 + replicas} nodes
-     * @param present the existing shards
+     * @param existing the existing shards
      * @throws IllegalArgumentException if there are too few nodes
      */
-    public static List<Node> oneMore(int replicas, Collection<Node> spares, Collection<Shard> present) {
-        List<Node> primaries = present.stream().map(Shard::primary).toList();
+    public static List<Node> planAdditionalShard(int replicas, Collection<Node> spares, Collection<Shard> existing) {
+        List<Node> primaries = existing.stream().map(Shard::primary).toList();
         return placed(new ClusterSettings(1, replicas), byAgent(spares), primaries)
                 .get(0);
     }
@@ -75,9 +75,9 @@ public final class FormationPlacement {
             throw new IllegalArgumentException(settings.nodes() + " nodes are needed, but only " + nodes.size() + " are available");
         }
         List<Node> unused = new ArrayList<>(nodes);
-        List<Node> primaries = new Crowding(otherPrimaries, Integer.MAX_VALUE).take(settings.shards(), unused);
+        List<Node> primaries = new SpreadingPicker(otherPrimaries, Integer.MAX_VALUE).take(settings.shards(), unused);
         List<Node> replicas =
-                new Crowding(primaries, settings.shards()).take(settings.shards() * settings.replicas(), unused);
+                new SpreadingPicker(primaries, settings.shards()).take(settings.shards() * settings.replicas(), unused);
         List<List<Node>> groups = new ArrayList<>();
         primaries.forEach(primary -> groups.add(new ArrayList<>(List.of(primary))));
         for (int round = 0; round < settings.replicas(); round++) {
@@ -87,10 +87,10 @@ public final class FormationPlacement {
         return groups;
     }
 
-    private static long closeness(List<List<Node>> groups) {
+    private static long colocationCost(List<List<Node>> groups) {
         return groups.stream()
                 .mapToLong(group ->
-                        group.stream().mapToLong(n -> closeness(n, group)).sum())
+                        group.stream().mapToLong(n -> colocationCost(n, group)).sum())
                 .sum();
     }
 
@@ -112,7 +112,7 @@ public final class FormationPlacement {
 
     private static Node takeBest(List<Node> group, List<Node> rest) {
         Node best = rest.stream()
-                .min(Comparator.comparingLong(n -> closeness(n, group)))
+                .min(Comparator.comparingLong(n -> colocationCost(n, group)))
                 .orElseThrow();
         rest.remove(best);
         return best;
@@ -121,7 +121,7 @@ public final class FormationPlacement {
     /**
      * Returns the cost of placing a node in a shard: each shared host weighs far more than any number of shared zones.
      */
-    static long closeness(Node node, List<Node> group) {
+    static long colocationCost(Node node, List<Node> group) {
         return group.stream()
                 .filter(other -> !other.equals(node))
                 .mapToLong(other -> (other.host().equals(node.host()) ? SAME_HOST : 0)
@@ -145,9 +145,9 @@ public final class FormationPlacement {
         boolean swapped = false;
         for (int i = 1; i < a.size(); i++) {
             for (int j = 1; j < b.size(); j++) {
-                long before = closeness(a.get(i), a) + closeness(b.get(j), b);
+                long before = colocationCost(a.get(i), a) + colocationCost(b.get(j), b);
                 swap(a, i, b, j);
-                if (closeness(a.get(i), a) + closeness(b.get(j), b) < before) {
+                if (colocationCost(a.get(i), a) + colocationCost(b.get(j), b) < before) {
                     swapped = true;
                 } else {
                     swap(a, i, b, j);

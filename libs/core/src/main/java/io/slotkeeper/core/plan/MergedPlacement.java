@@ -16,14 +16,14 @@ final class MergedPlacement {
     private MergedPlacement() {}
 
     static Ownership place(Ownership current) {
-        Comparator<String> byMiddle = Comparator.comparingDouble(shard -> middle(current.slots(shard)));
-        List<String> line = current.shards().keySet().stream()
-                .sorted(byMiddle.thenComparing(ShardIdOrder.INSTANCE))
+        Comparator<String> byMean = Comparator.comparingDouble(shard -> mean(current.slots(shard)));
+        List<String> shardOrder = current.shards().keySet().stream()
+                .sorted(byMean.thenComparing(ShardIdOrder.INSTANCE))
                 .toList();
         int[] slots = current.covered().stream().toArray();
         SortedMap<String, SlotSet> merged = new TreeMap<>(ShardIdOrder.INSTANCE);
         int next = 0;
-        for (String shard : line) {
+        for (String shard : shardOrder) {
             int size = current.slots(shard).size();
             merged.put(shard, SlotSet.ofSlots(Arrays.stream(slots, next, next + size)));
             next += size;
@@ -31,7 +31,7 @@ final class MergedPlacement {
         return new Ownership(merged);
     }
 
-    private static double middle(SlotSet slots) {
+    private static double mean(SlotSet slots) {
         return slots.stream().average().orElse(0);
     }
 }

@@ -35,11 +35,11 @@ final class NamedGroups {
         }
         boolean fit = byPrefix.size() == settings.shards()
                 && byPrefix.values().stream().allMatch(group -> group.size() == settings.replicas() + 1);
-        return fit ? Optional.of(primariesSpread(byPrefix.values())) : Optional.empty();
+        return fit ? Optional.of(spreadPrimaries(byPrefix.values())) : Optional.empty();
     }
 
     /** Picks the primary of each group in turn, from the zone that has the fewest primaries so far. */
-    private static List<List<Node>> primariesSpread(Iterable<List<Node>> groups) {
+    private static List<List<Node>> spreadPrimaries(Iterable<List<Node>> groups) {
         Map<String, Integer> primaries = new HashMap<>();
         List<List<Node>> spread = new ArrayList<>();
         for (List<Node> group : groups) {

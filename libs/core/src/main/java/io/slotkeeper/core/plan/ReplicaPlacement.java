@@ -17,16 +17,16 @@ public final class ReplicaPlacement {
      * Returns the active shard with the fewest replicas. Ties go to the shard with the best-placed spare, and then to
      * the first shard.
      */
-    public static Optional<Shard> neediest(SlotMap map, Collection<Node> spares) {
+    public static Optional<Shard> shardWithFewestReplicas(SlotMap map, Collection<Node> spares) {
         return map.shards().stream()
                 .filter(shard -> shard.state() == ShardState.ACTIVE)
                 .min(Comparator.<Shard>comparingInt(shard -> shard.replicas().size())
-                        .thenComparingLong(shard -> closenessOfBest(shard, spares)));
+                        .thenComparingLong(shard -> costOfBestSpare(shard, spares)));
     }
 
-    private static long closenessOfBest(Shard shard, Collection<Node> spares) {
-        return best(shard, spares)
-                .map(node -> FormationPlacement.closeness(node, shard.nodes().toList()))
+    private static long costOfBestSpare(Shard shard, Collection<Node> spares) {
+        return bestSpare(shard, spares)
+                .map(node -> FormationPlacement.colocationCost(node, shard.nodes().toList()))
                 .orElse(0L);
     }
 
@@ -34,10 +34,10 @@ public final class ReplicaPlacement {
      * Returns the spare that shares a host, and then a zone, with the fewest nodes of the shard. Ties go to the first
      * spare by agent name.
      */
-    public static Optional<Node> best(Shard shard, Collection<Node> spares) {
+    public static Optional<Node> bestSpare(Shard shard, Collection<Node> spares) {
         List<Node> group = shard.nodes().toList();
         return spares.stream()
-                .min(Comparator.<Node>comparingLong(node -> FormationPlacement.closeness(node, group))
+                .min(Comparator.<Node>comparingLong(node -> FormationPlacement.colocationCost(node, group))
                         .thenComparing(Node::agent, NaturalOrder.INSTANCE));
     }
 }

@@ -27,12 +27,12 @@ import java.util.stream.Collectors;
  */
 final class RingPlacement {
     static final int POINTS = 128;
-    static final double BOUND = 1.1;
+    static final double LOAD_BOUND = 1.1;
     private static final double MAX_WEIGHT = 64;
     private static final long SLOT_STEP = Long.MAX_VALUE / KeySlot.SLOTS + 1;
 
     private final NavigableMap<Long, String> ring = new TreeMap<>();
-    private final SortedMap<String, Integer> room = new TreeMap<>(ShardIdOrder.INSTANCE);
+    private final SortedMap<String, Integer> capacity = new TreeMap<>(ShardIdOrder.INSTANCE);
 
     private RingPlacement(ShardWeights weights, int slots) {
         double sum = weights.weights().values().stream()
@@ -40,15 +40,15 @@ final class RingPlacement {
                 .sum();
         weights.weights().forEach((shard, weight) -> {
             addPoints(shard, weight);
-            room.put(shard, (int) Math.ceil(BOUND * slots * (weight / sum)));
+            capacity.put(shard, (int) Math.ceil(LOAD_BOUND * slots * (weight / sum)));
         });
     }
 
     static Ownership place(Ownership current, ShardWeights weights) {
         SlotSet slots = current.covered();
-        SortedMap<String, SlotSet> nothing = new TreeMap<>(current.shards());
-        nothing.replaceAll((shard, owned) -> SlotSet.empty());
-        return new RingPlacement(weights, slots.size()).place(slots, nothing);
+        SortedMap<String, SlotSet> emptyAssignment = new TreeMap<>(current.shards());
+        emptyAssignment.replaceAll((shard, owned) -> SlotSet.empty());
+        return new RingPlacement(weights, slots.size()).place(slots, emptyAssignment);
     }
 
     /** Assigns each slot of the drained shard to the next shard on the ring that is not full. No other slot moves. */
@@ -59,21 +59,21 @@ final class RingPlacement {
                 new RingPlacement(new ShardWeights(others), current.covered().size());
         SortedMap<String, SlotSet> kept = new TreeMap<>(current.shards());
         SlotSet slots = kept.put(drained, SlotSet.empty());
-        kept.forEach((shard, owned) -> placement.room.merge(shard, owned.size(), (a, b) -> a - b));
+        kept.forEach((shard, owned) -> placement.capacity.merge(shard, owned.size(), (a, b) -> a - b));
         return placement.place(slots, kept);
     }
 
     private Ownership place(SlotSet slots, SortedMap<String, SlotSet> kept) {
         Map<String, List<Integer>> placed =
-                slots.stream().boxed().collect(Collectors.groupingBy(this::take, TreeMap::new, Collectors.toList()));
-        placed.forEach((shard, its) ->
-                kept.merge(shard, SlotSet.ofSlots(its.stream().mapToInt(Integer::intValue)), SlotSet::union));
+                slots.stream().boxed().collect(Collectors.groupingBy(this::assign, TreeMap::new, Collectors.toList()));
+        placed.forEach((shard, shardSlots) ->
+                kept.merge(shard, SlotSet.ofSlots(shardSlots.stream().mapToInt(Integer::intValue)), SlotSet::union));
         return new Ownership(kept);
     }
 
-    private String take(int slot) {
+    private String assign(int slot) {
         String owner = ownerOf(slot);
-        room.merge(owner, -1, Integer::sum);
+        capacity.merge(owner, -1, Integer::sum);
         return owner;
     }
 
@@ -88,7 +88,7 @@ final class RingPlacement {
             if (point == null) {
                 point = ring.firstEntry();
             }
-            if (room.get(point.getValue()) > 0) {
+            if (capacity.get(point.getValue()) > 0) {
                 return point.getValue();
             }
             point = ring.higherEntry(point.getKey());

@@ -21,7 +21,7 @@ public record ShardWeights(SortedMap<String, Double> weights) {
         weights = Collections.unmodifiableSortedMap(sorted);
         weights.forEach(ShardWeights::check);
         if (weights.values().stream().allMatch(w -> w == 0)) {
-            throw bad("all weights are 0, so no shard may own a slot; give one shard a weight above 0");
+            throw badWeight("all weights are 0, so no shard may own a slot; give one shard a weight above 0");
         }
     }
 
@@ -47,11 +47,11 @@ public record ShardWeights(SortedMap<String, Double> weights) {
 
     private static void check(String shard, double weight) {
         if (!(weight >= 0) || Double.isInfinite(weight)) {
-            throw bad("the weight of shard " + shard + " is " + weight + "; a weight is a number of 0 or more");
+            throw badWeight("the weight of shard " + shard + " is " + weight + "; a weight is a number of 0 or more");
         }
     }
 
-    private static PlanRefusedException bad(String text) {
+    private static PlanRefusedException badWeight(String text) {
         return new PlanRefusedException(PlanRefusal.BAD_WEIGHT, text);
     }
 
@@ -64,12 +64,12 @@ public record ShardWeights(SortedMap<String, Double> weights) {
      * A shard's exact share of the slots.
      *
      * @param whole the share, rounded down
-     * @param rest the numerator of the remaining fraction, whose denominator is the same for all shards; 0 if the share
+     * @param remainder the numerator of the remaining fraction, whose denominator is the same for all shards; 0 if the share
      *     is a whole number
      */
-    record Share(int whole, BigInteger rest) {
+    record Share(int whole, BigInteger remainder) {
         boolean isExact() {
-            return rest.signum() == 0;
+            return remainder.signum() == 0;
         }
     }
 

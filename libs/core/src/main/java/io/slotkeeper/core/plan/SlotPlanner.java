@@ -23,12 +23,12 @@ public final class SlotPlanner {
      * @param weights the weight of each shard; a shard that is not listed has weight 1
      */
     public static MovePlan rebalance(SlotMap map, Placement placement, Map<String, Double> weights) {
-        checkWhole(map);
+        checkAllSlotsOwned(map);
         Ownership current = Ownership.of(map);
         SortedMap<String, Double> all =
                 new TreeMap<>(weightsOf(current, weights).weights());
         for (Shard shard : map.shards()) {
-            if (isBereft(shard)) {
+            if (isLostAndReassigned(shard)) {
                 all.put(shard.id(), 0.0);
             } else {
                 checkMovable(shard);
@@ -45,7 +45,7 @@ public final class SlotPlanner {
      */
     public static MovePlan drain(SlotMap map, String shard, Placement placement, Map<String, Double> weights) {
         Shard leaving = find(map, shard);
-        if (!isBereft(leaving)) {
+        if (!isLostAndReassigned(leaving)) {
             checkMovable(leaving);
         }
         return reassign(map, shard, placement, weights);
@@ -90,11 +90,11 @@ public final class SlotPlanner {
     }
 
     private static Shard find(SlotMap map, String id) {
-        return map.shard(id).orElseThrow(() -> new PlanRefusedException(PlanRefusal.UNKNOWN_SHARD, map.noShard(id)));
+        return map.shard(id).orElseThrow(() -> new PlanRefusedException(PlanRefusal.UNKNOWN_SHARD, map.unknownShardMessage(id)));
     }
 
     /** Returns whether the shard is lost and its slots were already reassigned, so that nothing is left to move. */
-    private static boolean isBereft(Shard shard) {
+    private static boolean isLostAndReassigned(Shard shard) {
         return shard.state() == ShardState.LOST && shard.slots().isEmpty();
     }
 
@@ -115,7 +115,7 @@ public final class SlotPlanner {
         return shard.state() != ShardState.LOST && shard.state() != ShardState.FORMING;
     }
 
-    private static void checkWhole(SlotMap map) {
+    private static void checkAllSlotsOwned(SlotMap map) {
         SlotSet missing = SlotSet.all().minus(Ownership.of(map).covered());
         if (!missing.isEmpty()) {
             throw new PlanRefusedException(

@@ -38,7 +38,7 @@ public final class AddressNames {
      * number of coordinators, the number of members, {@code host:port} of the oldest member, and {@code host:port} of
      * the sender.
      */
-    public static final String COMPANY = "slotkeeper.internal.company";
+    public static final String MEMBERSHIP_SUMMARY = "slotkeeper.internal.company";
     /** Member attribute: the stable name of the member. */
     public static final String MEMBER_NAME = "slotkeeper.name";
     /** Member attribute: {@code agent} or {@code coordinator}. */
@@ -49,11 +49,11 @@ public final class AddressNames {
      * Member attribute: the {@code host:port} at which a coordinator accepts connections from agents and other
      * coordinators.
      */
-    public static final String MEMBER_LINES = "slotkeeper.lines";
+    public static final String MEMBER_CONNECT_ADDRESS = "slotkeeper.lines";
 
     private static final String LEASES = "slotkeeper.internal.leases.";
     private static final String AGENT = "slotkeeper.internal.agent.";
-    private static final Set<String> TOLD_BY_AGENTS =
+    private static final Set<String> SENT_BY_AGENTS =
             Set.of(HEARTBEATS, REPORTS, OUTSIDE, DATA, CONDITIONS, NOTES, LOADS);
 
     private AddressNames() {}
@@ -62,8 +62,8 @@ public final class AddressNames {
      * Returns whether agents may send messages to the address. When certificates identify the senders, agents cannot
      * send to any other address.
      */
-    public static boolean isToldByAgents(String address) {
-        return TOLD_BY_AGENTS.contains(address);
+    public static boolean isOpenToAgents(String address) {
+        return SENT_BY_AGENTS.contains(address);
     }
 
     /** Returns whether agents receive leases or commands at the address. */
@@ -91,7 +91,7 @@ public final class AddressNames {
      * Returns the address for querying how many agents of shard members a coordinator receives heartbeats from. The
      * body is ignored, and the reply is a decimal number.
      */
-    public static String earshot(String coordinator) {
+    public static String connectivity(String coordinator) {
         return "slotkeeper.internal.earshot." + coordinator;
     }
 
@@ -104,7 +104,7 @@ public final class AddressNames {
     }
 
     /**
-     * Returns the address at which one agent process receives commands. The body is {@link GuardedOrder#encode()}, and
+     * Returns the address at which one agent process receives commands. The body is {@link GuardedCommand#encode()}, and
      * the reply is {@link CommandReply#encode()}.
      */
     public static String agent(String name, String instance) {

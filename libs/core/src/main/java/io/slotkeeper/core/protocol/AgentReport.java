@@ -1,6 +1,6 @@
 package io.slotkeeper.core.protocol;
 
-import io.slotkeeper.core.codec.EarlyOptional;
+import io.slotkeeper.core.codec.LegacyOptional;
 import java.util.Objects;
 import java.util.Optional;
 
@@ -15,8 +15,8 @@ import java.util.Optional;
  * @param downMicros the time since the connection to the node broke; 0 while the node responds
  * @param silentMicros the age of the oldest unanswered probe; 0 if no probe is pending
  * @param problem the reason why the node cannot be used, or {@link NodeProblem#NONE}
- * @param guarding the agent's ability to fence or kill the node
- * @param view the state that the node last reported; absent until the node first responds. It is stale while
+ * @param guardStatus the agent's ability to fence or kill the node
+ * @param nodeState the state that the node last reported; absent until the node first responds. It is stale while
  *     {@code process} is not {@link ProcessState#UP}
  */
 public record AgentReport(
@@ -27,8 +27,8 @@ public record AgentReport(
         long downMicros,
         long silentMicros,
         NodeProblem problem,
-        Guarding guarding,
-        @EarlyOptional Optional<NodeView> view) {
+        GuardStatus guardStatus,
+        @LegacyOptional Optional<ReportedNodeState> nodeState) {
     private static final int FORMAT = 1;
     /**
      * A younger probe has only just been sent, for example because the leader requested a report between two
@@ -40,30 +40,30 @@ public record AgentReport(
         Objects.requireNonNull(identity);
         Objects.requireNonNull(process);
         Objects.requireNonNull(problem);
-        Objects.requireNonNull(guarding);
-        Objects.requireNonNull(view);
+        Objects.requireNonNull(guardStatus);
+        Objects.requireNonNull(nodeState);
     }
 
     /** Returns a copy with another guard status. */
-    public AgentReport with(Guarding other) {
-        return new AgentReport(identity, sequence, sentNanos, process, downMicros, silentMicros, problem, other, view);
+    public AgentReport with(GuardStatus other) {
+        return new AgentReport(identity, sequence, sentNanos, process, downMicros, silentMicros, problem, other, nodeState);
     }
 
     /**
      * Returns whether the node is up and unchanged since the earlier report, apart from its write progress. The
      * progress changes constantly, and no decision depends on a single value of it.
      */
-    public boolean repeats(AgentReport earlier) {
+    public boolean isUnchangedSince(AgentReport earlier) {
         return process == ProcessState.UP
                 && earlier.process == ProcessState.UP
                 && silentMicros < NOTABLE_SILENCE_MICROS
                 && earlier.silentMicros < NOTABLE_SILENCE_MICROS
                 && problem == earlier.problem
                 && Objects.equals(identity, earlier.identity)
-                && Objects.equals(guarding, earlier.guarding)
-                && view.isPresent()
-                && earlier.view.isPresent()
-                && view.get().repeats(earlier.view.get());
+                && Objects.equals(guardStatus, earlier.guardStatus)
+                && nodeState.isPresent()
+                && earlier.nodeState.isPresent()
+                && nodeState.get().isUnchangedSince(earlier.nodeState.get());
     }
 
     public byte[] encode() {

@@ -16,15 +16,15 @@ public record BriefReport(long sequence, long sentNanos, long silentMicros, long
      * Returns the brief form of a report, or empty if the report cannot be rebuilt exactly from that form and the
      * previous report.
      */
-    public static Optional<BriefReport> of(AgentReport report, AgentReport before) {
-        boolean alike = report.process() == before.process()
-                && report.downMicros() == before.downMicros()
-                && report.problem() == before.problem()
-                && Objects.equals(report.identity(), before.identity())
-                && Objects.equals(report.guarding(), before.guarding());
-        return report.view()
-                .filter(view -> alike
-                        && before.view().filter(view::isAlikeButForProgress).isPresent())
+    public static Optional<BriefReport> of(AgentReport report, AgentReport previous) {
+        boolean unchanged = report.process() == previous.process()
+                && report.downMicros() == previous.downMicros()
+                && report.problem() == previous.problem()
+                && Objects.equals(report.identity(), previous.identity())
+                && Objects.equals(report.guardStatus(), previous.guardStatus());
+        return report.nodeState()
+                .filter(view -> unchanged
+                        && previous.nodeState().filter(view::equalsIgnoringProgress).isPresent())
                 .map(view -> new BriefReport(
                         report.sequence(), report.sentNanos(), report.silentMicros(), view.offset(), view.keys()));
     }
@@ -33,17 +33,17 @@ public record BriefReport(long sequence, long sentNanos, long silentMicros, long
      * Rebuilds the full report. The result shares its other fields with the previous report, so comparing the two is
      * fast.
      */
-    AgentReport after(AgentReport before) {
+    AgentReport expand(AgentReport previous) {
         return new AgentReport(
-                before.identity(),
+                previous.identity(),
                 sequence,
                 sentNanos,
-                before.process(),
-                before.downMicros(),
+                previous.process(),
+                previous.downMicros(),
                 silentMicros,
-                before.problem(),
-                before.guarding(),
-                before.view().map(view -> view.withProgress(offset, keys)));
+                previous.problem(),
+                previous.guardStatus(),
+                previous.nodeState().map(view -> view.withProgress(offset, keys)));
     }
 
     public byte[] encode() {

@@ -22,12 +22,12 @@ import java.util.Set;
  * thread-safe.
  */
 public final class CommandGuard {
-    private static final int REMEMBERED = 1000;
+    private static final int MAX_REMEMBERED_IDS = 1000;
 
-    private final Set<Long> known = new LinkedHashSet<>();
-    private long knownTerm;
+    private final Set<Long> seenIds = new LinkedHashSet<>();
+    private long seenIdsTerm;
     private final Map<String, Long> epochs = new HashMap<>();
-    private final Map<String, Long> promotions = new HashMap<>();
+    private final Map<String, Long> promotionEpochs = new HashMap<>();
     private long term;
 
     /** The reason why a command is rejected. */
@@ -38,18 +38,18 @@ public final class CommandGuard {
      * delivers twice must not run again, because a newer command may have run in between. Requests for a report and
      * dismissals never count as duplicates: any coordinator may send them any number of times.
      */
-    public boolean isNew(GuardedOrder command) {
-        if (command.order() instanceof Order.Report || command.order() instanceof Order.Dismiss) {
+    public boolean tryRemember(GuardedCommand guarded) {
+        if (guarded.command() instanceof AgentCommand.Report || guarded.command() instanceof AgentCommand.Dismiss) {
             return true;
         }
-        if (command.guard().term() > knownTerm) {
-            knownTerm = command.guard().term();
-            known.clear();
+        if (guarded.guard().term() > seenIdsTerm) {
+            seenIdsTerm = guarded.guard().term();
+            seenIds.clear();
         }
-        if (known.size() == REMEMBERED) {
-            known.remove(known.iterator().next());
+        if (seenIds.size() == MAX_REMEMBERED_IDS) {
+            seenIds.remove(seenIds.iterator().next());
         }
-        return command.guard().term() < knownTerm || known.add(command.id());
+        return guarded.guard().term() < seenIdsTerm || seenIds.add(guarded.id());
     }
 
     /**
@@ -58,43 +58,43 @@ public final class CommandGuard {
      *
      * @param now the agent's monotonic clock, in nanoseconds
      */
-    public Optional<Refusal> check(GuardedOrder command, long now) {
-        Guard guard = command.guard();
-        if (command.order() instanceof Order.Survey) {
+    public Optional<Refusal> check(GuardedCommand guarded, long now) {
+        Guard guard = guarded.guard();
+        if (guarded.command() instanceof AgentCommand.CheckMembers) {
             // A coordinator group that plans to take over the nodes sends this command before it controls them.
             return late(guard, now);
         }
         if (guard.term() < term) {
-            return stale("the command has term " + Rank.text(guard.term()) + ", but the agent has seen term " + Rank.text(term) + "; it accepts commands only from the newest leader");
+            return stale("the command has term " + FencingToken.format(guard.term()) + ", but the agent has seen term " + FencingToken.format(term) + "; it accepts commands only from the newest leader");
         }
         term = guard.term();
         if (!guard.shard().isEmpty()) {
             long epoch = epochs.getOrDefault(guard.shard(), 0L);
             if (guard.epoch() < epoch) {
-                return stale("the command has epoch " + Rank.text(guard.epoch()) + " for shard " + guard.shard() + ", but the agent has seen epoch " + Rank.text(epoch) + "; read the shard's state and decide again");
+                return stale("the command has epoch " + FencingToken.format(guard.epoch()) + " for shard " + guard.shard() + ", but the agent has seen epoch " + FencingToken.format(epoch) + "; read the shard's state and decide again");
             }
             epochs.put(guard.shard(), guard.epoch());
         }
         Optional<Refusal> late = late(guard, now);
-        return late.isPresent() ? late : overtaken(command);
+        return late.isPresent() ? late : checkNotSuperseded(guarded);
     }
 
     /** Returns the highest term seen so far, as a fencing token. */
-    public long obeyed() {
+    public long highestTerm() {
         return term;
     }
 
-    private Optional<Refusal> overtaken(GuardedOrder command) {
-        Guard guard = command.guard();
-        if (command.order() instanceof Order.Promote) {
-            promotions.put(guard.shard(), guard.epoch());
+    private Optional<Refusal> checkNotSuperseded(GuardedCommand guarded) {
+        Guard guard = guarded.guard();
+        if (guarded.command() instanceof AgentCommand.Promote) {
+            promotionEpochs.put(guard.shard(), guard.epoch());
         }
-        boolean givesUp = command.order() instanceof Order.Yield
-                || command.order() instanceof Order.Follow
-                || command.order() instanceof SlotOrder.DisownSlots
-                || command.order() instanceof SlotOrder.SetSlots;
-        return givesUp && promotions.getOrDefault(guard.shard(), -1L) == guard.epoch()
-                ? stale("the node was promoted in epoch " + Rank.text(guard.epoch()) + " of shard " + guard.shard()
+        boolean givesUpSlots = guarded.command() instanceof AgentCommand.Yield
+                || guarded.command() instanceof AgentCommand.Follow
+                || guarded.command() instanceof SlotCommand.DisownSlots
+                || guarded.command() instanceof SlotCommand.SetSlots;
+        return givesUpSlots && promotionEpochs.getOrDefault(guard.shard(), -1L) == guard.epoch()
+                ? stale("the node was promoted in epoch " + FencingToken.format(guard.epoch()) + " of shard " + guard.shard()
                         + " after the command was sent; read the shard's state and decide again")
                 : Optional.empty();
     }

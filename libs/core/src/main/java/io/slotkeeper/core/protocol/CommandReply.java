@@ -13,7 +13,7 @@ import java.util.TreeMap;
  * @param text on success, the text that the command requests, which is usually empty; otherwise the error
  * @param offset the replication offset if the command requests one; otherwise -1
  * @param tookMicros the time that the agent spent on the command
- * @param figures other values that the command requests, by name; see {@link MoveFigures} for an example
+ * @param stats other values that the command requests, by name; see {@link MoveStats} for an example
  * @param report the node report after the command
  */
 public record CommandReply(
@@ -22,7 +22,7 @@ public record CommandReply(
         String text,
         long offset,
         long tookMicros,
-        Map<String, Long> figures,
+        Map<String, Long> stats,
         AgentReport report) {
     private static final int FORMAT = 1;
 
@@ -56,7 +56,7 @@ public record CommandReply(
     public CommandReply {
         Objects.requireNonNull(result);
         Objects.requireNonNull(text);
-        figures = Collections.unmodifiableMap(new TreeMap<>(figures));
+        stats = Collections.unmodifiableMap(new TreeMap<>(stats));
         Objects.requireNonNull(report);
     }
 

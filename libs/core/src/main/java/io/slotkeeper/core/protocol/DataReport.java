@@ -14,37 +14,37 @@ import java.util.TreeMap;
  * @param agent the name of the agent
  * @param runId the run ID of the server process
  * @param replicationId the {@code master_replid} at the time of reading
- * @param lineage the replication history stored in the data; absent if it cannot be stored, because the server is older
+ * @param history the replication history stored in the data; absent if it cannot be stored, because the server is older
  *     than Redis 7 or the agent lacks the permission
  * @param uptimeSeconds the uptime of the server process
  * @param linkDownSeconds for a replica: how long its replication link has been down; 0 if the link was never up, and -1
  *     while it is up
  * @param startOffset the replication offset at which the process started or was promoted, as far as the server reports
  *     it
- * @param linkTrouble for a replica: a short reason why its replication link is down; empty if the link is up or the
+ * @param linkDownReason for a replica: a short reason why its replication link is down; empty if the link is up or the
  *     reason is unknown
- * @param beyondNote for a replica: it may have received writes after the last checkpoint of its replication history
- * @param untouched for a primary: it has rejected all writes since it started
+ * @param writesAfterCheckpoint for a replica: it may have received writes after the last checkpoint of its replication history
+ * @param noWritesSinceStart for a primary: it has rejected all writes since it started
  */
 public record DataReport(
         String agent,
         String runId,
         String replicationId,
-        Optional<Lineage> lineage,
+        Optional<ReplicationHistory> history,
         long uptimeSeconds,
         long linkDownSeconds,
         long startOffset,
-        String linkTrouble,
-        boolean beyondNote,
-        boolean untouched) {
+        String linkDownReason,
+        boolean writesAfterCheckpoint,
+        boolean noWritesSinceStart) {
     private static final int FORMAT = 1;
 
     public DataReport {
         Objects.requireNonNull(agent);
         Objects.requireNonNull(runId);
         Objects.requireNonNull(replicationId);
-        Objects.requireNonNull(lineage);
-        Objects.requireNonNull(linkTrouble);
+        Objects.requireNonNull(history);
+        Objects.requireNonNull(linkDownReason);
     }
 
     /** Creates a report that contains only the values read from the node. */
@@ -52,56 +52,56 @@ public record DataReport(
             String agent,
             String runId,
             String replicationId,
-            Optional<Lineage> lineage,
+            Optional<ReplicationHistory> history,
             long uptimeSeconds,
             long linkDownSeconds,
             long startOffset,
-            String linkTrouble) {
+            String linkDownReason) {
         this(
                 agent,
                 runId,
                 replicationId,
-                lineage,
+                history,
                 uptimeSeconds,
                 linkDownSeconds,
                 startOffset,
-                linkTrouble,
+                linkDownReason,
                 false,
                 false);
     }
 
     /** Returns a copy that includes the agent's own observations. */
-    public DataReport with(boolean isBeyondNote, boolean isUntouched) {
+    public DataReport with(boolean hasWritesAfterCheckpoint, boolean hasNoWritesSinceStart) {
         return new DataReport(
                 agent,
                 runId,
                 replicationId,
-                lineage,
+                history,
                 uptimeSeconds,
                 linkDownSeconds,
                 startOffset,
-                linkTrouble,
-                isBeyondNote,
-                isUntouched);
+                linkDownReason,
+                hasWritesAfterCheckpoint,
+                hasNoWritesSinceStart);
     }
 
-    /** Returns a copy whose data has survived that election; see {@link Lineage#outlived}. */
-    public DataReport outliving(long election) {
+    /** Returns a copy whose data has survived that election; see {@link ReplicationHistory#survivedElection}. */
+    public DataReport withSurvivedElection(long election) {
         return new DataReport(
                 agent,
                 runId,
                 replicationId,
-                lineage.map(known -> known.outliving(election)),
+                history.map(known -> known.withSurvivedElection(election)),
                 uptimeSeconds,
                 linkDownSeconds,
                 startOffset,
-                linkTrouble,
-                beyondNote,
-                untouched);
+                linkDownReason,
+                writesAfterCheckpoint,
+                noWritesSinceStart);
     }
 
     /** Returns whether this report describes the same process and replication id as the given node state. */
-    public boolean isAbout(NodeView view) {
+    public boolean isAbout(ReportedNodeState view) {
         return runId.equals(view.runId()) && replicationId.equals(view.replicationId());
     }
 
@@ -109,7 +109,7 @@ public record DataReport(
      * Returns whether this report was taken while the replication link was up, although the link is now down. The
      * replica may have received more writes in between.
      */
-    public boolean isOutdated(NodeView view) {
+    public boolean isOutdated(ReportedNodeState view) {
         return view.role() == NodeRole.REPLICA && view.synced() && !view.linkUp() && linkDownSeconds < 0;
     }
 
@@ -117,13 +117,13 @@ public record DataReport(
      * Returns whether only time and write progress have changed since the earlier report, so that this report can wait
      * for the next periodic heartbeat.
      */
-    public boolean repeats(DataReport earlier) {
+    public boolean isUnchangedSince(DataReport earlier) {
         return runId.equals(earlier.runId)
                 && replicationId.equals(earlier.replicationId)
                 && linkDownSeconds < 0
                 && earlier.linkDownSeconds < 0
-                && untouched == earlier.untouched
-                && lineage.map(Lineage::newestElection).equals(earlier.lineage.map(Lineage::newestElection));
+                && noWritesSinceStart == earlier.noWritesSinceStart
+                && history.map(ReplicationHistory::newestElection).equals(earlier.history.map(ReplicationHistory::newestElection));
     }
 
     /** Encodes the report as names and values, so that later releases can add fields. */
@@ -132,15 +132,15 @@ public record DataReport(
         fields.put("agent", agent);
         fields.put("run", runId);
         fields.put("history", replicationId);
-        lineage.ifPresent(known -> fields.put("lineage", known.text()));
+        history.ifPresent(known -> fields.put("lineage", known.text()));
         fields.put("uptime", Long.toString(uptimeSeconds));
         fields.put("linkDown", Long.toString(linkDownSeconds));
         fields.put("start", Long.toString(startOffset));
-        fields.put("linkTrouble", linkTrouble);
-        if (beyondNote) {
+        fields.put("linkTrouble", linkDownReason);
+        if (writesAfterCheckpoint) {
             fields.put("beyondNote", "");
         }
-        if (untouched) {
+        if (noWritesSinceStart) {
             fields.put("untouched", "");
         }
         BinaryOutput out = new BinaryOutput();
@@ -163,7 +163,7 @@ public record DataReport(
                 fields.getOrDefault("agent", ""),
                 fields.getOrDefault("run", ""),
                 fields.getOrDefault("history", ""),
-                Optional.ofNullable(fields.get("lineage")).map(Lineage::parse),
+                Optional.ofNullable(fields.get("lineage")).map(ReplicationHistory::parse),
                 number(fields, "uptime", 0),
                 number(fields, "linkDown", -1),
                 number(fields, "start", 0),
@@ -172,7 +172,7 @@ public record DataReport(
                 fields.containsKey("untouched"));
     }
 
-    private static long number(Map<String, String> fields, String name, long otherwise) {
-        return fields.containsKey(name) ? Long.parseLong(fields.get(name)) : otherwise;
+    private static long number(Map<String, String> fields, String name, long defaultValue) {
+        return fields.containsKey(name) ? Long.parseLong(fields.get(name)) : defaultValue;
     }
 }

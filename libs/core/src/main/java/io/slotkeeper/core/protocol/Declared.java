@@ -40,7 +40,7 @@ public record Declared(long revision, SortedMap<String, String> values) {
     }
 
     /** Returns whether the managed settings enable the AOF on all nodes. */
-    public boolean appends() {
+    public boolean isAofEnabled() {
         return value(APPEND_ONLY).filter("yes"::equalsIgnoreCase).isPresent();
     }
 
@@ -51,13 +51,13 @@ public record Declared(long revision, SortedMap<String, String> values) {
 
     /** Returns the entries of one kind, by name without the prefix. Deleted users and libraries are omitted. */
     public SortedMap<String, String> of(String kind) {
-        SortedMap<String, String> some = new TreeMap<>();
+        SortedMap<String, String> entries = new TreeMap<>();
         values.forEach((name, value) -> {
             if (name.startsWith(kind) && !isRemoved(name, value)) {
-                some.put(name.substring(kind.length()), value);
+                entries.put(name.substring(kind.length()), value);
             }
         });
-        return some;
+        return entries;
     }
 
     /** Returns the description of a prefixed name for messages, such as {@code ACL user 'app'}. */

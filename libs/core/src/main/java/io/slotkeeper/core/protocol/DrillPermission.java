@@ -14,16 +14,16 @@ public enum DrillPermission {
     /**
      * Returns the reason why the fault is refused, or empty if it is allowed.
      *
-     * @param who the subject of the message, such as {@code agent a1}
+     * @param component the subject of the message, such as {@code agent a1}
      */
-    public Optional<String> refusal(DrillFault fault, String who) {
+    public Optional<String> refusal(DrillFault fault, String component) {
         if (this == NONE) {
-            return Optional.of(who + " does not allow drills; start it with --allow-drills");
+            return Optional.of(component + " does not allow drills; start it with --allow-drills");
         }
         boolean endsProcess = fault == DrillFault.KILL_AGENT || fault == DrillFault.KILL_LEADER;
         return this == SHARED_PROCESS && endsProcess
                 ? Optional.of(
-                        who + " shares its process with other components, as in a quickstart, and will not" + " terminate it; run this drill where each component has its own process")
+                        component + " shares its process with other components, as in a quickstart, and will not" + " terminate it; run this drill where each component has its own process")
                 : Optional.empty();
     }
 }

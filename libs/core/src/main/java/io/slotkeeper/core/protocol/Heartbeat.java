@@ -14,30 +14,30 @@ import java.util.function.Function;
  *
  * @param level the agent's {@link FeatureLevel}
  * @param report the agent's identity, the process state and the node's view of the cluster
- * @param note the state of the agent's lease and fence
+ * @param leaseStatus the state of the agent's lease and fence
  * @param data the replication history; it may still describe the node's previous process, see
  *     {@link DataReport#isAbout}
  * @param condition write obstacles, ACL users, functions and the state of the managed configuration
- * @param outside the node's external address
+ * @param externalAddress the node's external address
  * @param load present only in the heartbeat that follows a measurement
  * @param capabilities the capabilities of the server process that the report describes
  */
 public record Heartbeat(
         int level,
         AgentReport report,
-        Optional<AgentNote> note,
+        Optional<AgentLeaseStatus> leaseStatus,
         Optional<DataReport> data,
         Optional<NodeCondition> condition,
-        Optional<OutsideReport> outside,
+        Optional<ExternalAddressReport> externalAddress,
         Optional<NodeLoad> load,
         Optional<ServerCapabilities> capabilities) {
     static final int FORMAT = 1;
     static final int LEVEL = 1;
     static final int REPORT = 2;
-    static final int NOTE = 3;
+    static final int LEASE_STATUS = 3;
     static final int DATA = 4;
     static final int CONDITION = 5;
-    static final int OUTSIDE = 6;
+    static final int EXTERNAL_ADDRESS = 6;
     static final int LOAD = 7;
     static final int CAPABILITIES = 8;
 
@@ -71,10 +71,10 @@ public record Heartbeat(
         }
         Optional<BriefReport> brief = previous.flatMap(before -> BriefReport.of(report, before.report));
         out.putByte(REPORT).putBytes(brief.map(BriefReport::encode).orElseGet(report::encode));
-        put(out, NOTE, previous, Heartbeat::note, AgentNote::encode);
+        put(out, LEASE_STATUS, previous, Heartbeat::leaseStatus, AgentLeaseStatus::encode);
         put(out, DATA, previous, Heartbeat::data, DataReport::encode);
         put(out, CONDITION, previous, Heartbeat::condition, NodeCondition::encode);
-        put(out, OUTSIDE, previous, Heartbeat::outside, OutsideReport::encode);
+        put(out, EXTERNAL_ADDRESS, previous, Heartbeat::externalAddress, ExternalAddressReport::encode);
         put(out, LOAD, previous, Heartbeat::load, NodeLoad::encode);
         put(out, CAPABILITIES, previous, Heartbeat::capabilities, ServerCapabilities::encode);
         return out.toByteArray();

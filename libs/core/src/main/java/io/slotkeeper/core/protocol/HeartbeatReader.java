@@ -9,10 +9,10 @@ import java.util.function.Function;
 public final class HeartbeatReader {
     private final ReportReader reports = new ReportReader();
     private int level = FeatureLevel.V0_3;
-    private Optional<AgentNote> note = Optional.empty();
+    private Optional<AgentLeaseStatus> leaseStatus = Optional.empty();
     private Optional<DataReport> data = Optional.empty();
     private Optional<NodeCondition> condition = Optional.empty();
-    private Optional<OutsideReport> outside = Optional.empty();
+    private Optional<ExternalAddressReport> externalAddress = Optional.empty();
     private Optional<NodeLoad> load = Optional.empty();
     private Optional<ServerCapabilities> capabilities = Optional.empty();
     private MalformedEncodingException failure;
@@ -35,10 +35,10 @@ public final class HeartbeatReader {
                     level = decode(body, bytes -> new BinaryInput(bytes).getInt())
                             .orElse(level);
                 case Heartbeat.REPORT -> report = decode(body, reports::read);
-                case Heartbeat.NOTE -> note = decode(body, AgentNote::decode);
+                case Heartbeat.LEASE_STATUS -> leaseStatus = decode(body, AgentLeaseStatus::decode);
                 case Heartbeat.DATA -> data = decode(body, DataReport::decode);
                 case Heartbeat.CONDITION -> condition = decode(body, NodeCondition::decode);
-                case Heartbeat.OUTSIDE -> outside = decode(body, OutsideReport::decode);
+                case Heartbeat.EXTERNAL_ADDRESS -> externalAddress = decode(body, ExternalAddressReport::decode);
                 case Heartbeat.LOAD -> load = decode(body, NodeLoad::decode);
                 case Heartbeat.CAPABILITIES -> capabilities = decode(body, ServerCapabilities::decode);
                 default -> {
@@ -49,7 +49,7 @@ public final class HeartbeatReader {
         if (failure != null || report.isEmpty()) {
             throw failure != null ? failure : new MalformedEncodingException("a heartbeat has no report");
         }
-        return new Heartbeat(level, report.get(), note, data, condition, outside, load, capabilities);
+        return new Heartbeat(level, report.get(), leaseStatus, data, condition, externalAddress, load, capabilities);
     }
 
     private <T> Optional<T> decode(byte[] body, Function<byte[], T> decoder) {

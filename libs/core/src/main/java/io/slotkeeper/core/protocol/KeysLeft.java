@@ -11,7 +11,7 @@ public final class KeysLeft {
     private KeysLeft() {}
 
     /** Returns the full error text. */
-    public static String say(int slot) {
+    public static String message(int slot) {
         return CODE + ": the node holds keys of slot " + slot;
     }
 }

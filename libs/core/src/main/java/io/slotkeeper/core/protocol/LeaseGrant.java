@@ -6,22 +6,22 @@ import java.util.Objects;
 /**
  * The leader's acknowledgement of a heartbeat. It permits one server process to accept writes for a limited time.
  *
- * @param term the leader's Raft term as a {@link Rank}. The leader confirmed its leadership after the heartbeat arrived
+ * @param term the leader's Raft term as a {@link FencingToken}. The leader confirmed its leadership after the heartbeat arrived
  * @param shard the shard whose primary the node is
  * @param sentNanos the send time of the acknowledged heartbeat, on the agent's clock. The lease starts at that time
  * @param runId the run ID of the process that holds the lease
  * @param timing the lease duration and the related timeouts
- * @param endorsers the agents of all replicas of the shard
+ * @param peers the agents of all replicas of the shard
  */
 public record LeaseGrant(
-        long term, String shard, long sentNanos, String runId, LeaseTiming timing, List<Endorser> endorsers) {
+        long term, String shard, long sentNanos, String runId, LeaseTiming timing, List<LeasePeer> peers) {
     private static final int FORMAT = 1;
 
     public LeaseGrant {
         Objects.requireNonNull(shard);
         Objects.requireNonNull(runId);
         Objects.requireNonNull(timing);
-        endorsers = List.copyOf(endorsers);
+        peers = List.copyOf(peers);
     }
 
     public byte[] encode() {

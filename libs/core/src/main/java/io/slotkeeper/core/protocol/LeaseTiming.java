@@ -16,16 +16,16 @@ public record LeaseTiming(long leaseMillis, long askBeforeMillis, long fenceWith
     /** The heartbeat interval in milliseconds that the validation assumes. */
     public static final long HEARTBEAT_MILLIS = 100;
 
-    private static final long SHORTEST_MILLIS = 500;
-    private static final long LONGEST_MILLIS = 60_000;
+    private static final long MIN_LEASE_MILLIS = 500;
+    private static final long MAX_LEASE_MILLIS = 60_000;
     private static final long PERMILLE = 1000;
     private static final int HEARTBEATS_PER_LEASE = 3;
     private static final long NANOS_PER_MILLI = 1_000_000;
 
     public LeaseTiming {
-        if (leaseMillis < SHORTEST_MILLIS || leaseMillis > LONGEST_MILLIS) {
+        if (leaseMillis < MIN_LEASE_MILLIS || leaseMillis > MAX_LEASE_MILLIS) {
             throw new IllegalArgumentException(
-                    "lease is " + leaseMillis + " ms; it must be " + SHORTEST_MILLIS + " to 60000 ms; change --lease");
+                    "lease is " + leaseMillis + " ms; it must be " + MIN_LEASE_MILLIS + " to 60000 ms; change --lease");
         }
         if (driftPermille < 0 || driftPermille > 100) {
             throw new IllegalArgumentException("clock-drift is " + driftPermille + " thousandths; it must be 0 to 100");
@@ -54,7 +54,7 @@ public record LeaseTiming(long leaseMillis, long askBeforeMillis, long fenceWith
 
     /** Returns a timing whose lease lasts at least that long, up to the maximum of 60 s. */
     public LeaseTiming atLeast(long millis) {
-        return millis <= leaseMillis ? this : ofLease(Math.min(millis, LONGEST_MILLIS));
+        return millis <= leaseMillis ? this : ofLease(Math.min(millis, MAX_LEASE_MILLIS));
     }
 
     /** Returns the lease duration in nanoseconds, as measured by the agent that holds the lease. */
@@ -63,19 +63,19 @@ public record LeaseTiming(long leaseMillis, long askBeforeMillis, long fenceWith
     }
 
     /** Returns how long another machine must wait until the lease has certainly expired, allowing for clock drift. */
-    public long elsewhereNanos() {
-        return elsewhere(leaseNanos());
+    public long expiredAfterNanos() {
+        return withDriftMargin(leaseNanos());
     }
 
     /**
      * Returns how long another machine must wait until the node certainly rejects writes. The leader counts from a
      * heartbeat, and a replica's agent counts from granting a peer lease.
      */
-    public long harmlessAfterNanos() {
-        return elsewhereNanos() + elsewhere(fenceWithinNanos());
+    public long fencedAfterNanos() {
+        return expiredAfterNanos() + withDriftMargin(fenceWithinNanos());
     }
 
-    private long elsewhere(long nanos) {
+    private long withDriftMargin(long nanos) {
         long fast = PERMILLE + driftPermille;
         long slow = PERMILLE - driftPermille;
         return (nanos * fast + slow - 1) / slow;

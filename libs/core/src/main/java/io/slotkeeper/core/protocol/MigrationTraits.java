@@ -61,26 +61,26 @@ public record MigrationTraits(
 
     /** Returns these properties as the stats of a {@link CommandReply}. */
     public Map<String, Long> toMap() {
-        Map<String, Long> figures = new TreeMap<>();
-        indexes.forEach(name -> figures.put(INDEX + name, 1L));
-        refusedCommands.forEach(name -> figures.put(REFUSED + name, 1L));
-        figures.put(HIDDEN, indexesHidden ? 1L : 0L);
-        figures.put(DATABASES, otherDatabases ? 1L : 0L);
-        return figures;
+        Map<String, Long> stats = new TreeMap<>();
+        indexes.forEach(name -> stats.put(INDEX + name, 1L));
+        refusedCommands.forEach(name -> stats.put(REFUSED + name, 1L));
+        stats.put(HIDDEN, indexesHidden ? 1L : 0L);
+        stats.put(DATABASES, otherDatabases ? 1L : 0L);
+        return stats;
     }
 
     /** Reads the output of {@link #toMap}; empty if the stats do not contain it. */
-    public static Optional<MigrationTraits> of(Map<String, Long> figures) {
-        return Optional.ofNullable(figures.get(HIDDEN))
+    public static Optional<MigrationTraits> of(Map<String, Long> stats) {
+        return Optional.ofNullable(stats.get(HIDDEN))
                 .map(hidden -> new MigrationTraits(
-                        names(figures, INDEX),
+                        names(stats, INDEX),
                         hidden == 1,
-                        figures.getOrDefault(DATABASES, 0L) == 1,
-                        names(figures, REFUSED)));
+                        stats.getOrDefault(DATABASES, 0L) == 1,
+                        names(stats, REFUSED)));
     }
 
-    private static Set<String> names(Map<String, Long> figures, String prefix) {
-        return figures.keySet().stream()
+    private static Set<String> names(Map<String, Long> stats, String prefix) {
+        return stats.keySet().stream()
                 .filter(name -> name.startsWith(prefix))
                 .map(name -> name.substring(prefix.length()))
                 .collect(Collectors.toSet());

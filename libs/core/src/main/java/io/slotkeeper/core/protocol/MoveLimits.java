@@ -12,7 +12,7 @@ package io.slotkeeper.core.protocol;
  */
 public record MoveLimits(long maxKeys, long maxMillis, long maxBlockMillis, long bigKeyBytes) {
     /** The timeout of a command that moves big keys. */
-    public static final long BIG_KEY_MILLIS = 600_000;
+    public static final long BIG_KEY_TIMEOUT_MILLIS = 600_000;
 
     /** The highest allowed {@code maxBlockMillis}. A migration at full speed uses this value. */
     public static final long LONGEST_BLOCK_MILLIS = 1000;

@@ -37,12 +37,12 @@ public enum MoveProblem {
     }
 
     /** Returns an agent's error text without the code, followed by the remedy. */
-    public String sentence(String text) {
+    public String withRemedy(String text) {
         return text.substring(name().length() + 2) + "; " + remedy + ".";
     }
 
     /** Returns the error text that an agent sends: the code, followed by the details. */
-    public String say(String text) {
+    public String message(String text) {
         return name() + ": " + text;
     }
 }

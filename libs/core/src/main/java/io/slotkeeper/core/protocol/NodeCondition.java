@@ -82,9 +82,9 @@ public record NodeCondition(String agent, String instance, SortedMap<String, Str
      * digests in {@link #users} depend on how a server prints the rules, and remain for leaders of release 0.2.
      */
     public NodeCondition withUserRules(Optional<Map<String, String>> digests) {
-        SortedMap<String, String> more = new TreeMap<>(facts);
-        put(more, USER_RULES, digests);
-        return new NodeCondition(agent, instance, more);
+        SortedMap<String, String> updated = new TreeMap<>(facts);
+        put(updated, USER_RULES, digests);
+        return new NodeCondition(agent, instance, updated);
     }
 
     /** Returns the digests of {@link #withUserRules}; absent for agents of release 0.2. */
@@ -106,14 +106,14 @@ public record NodeCondition(String agent, String instance, SortedMap<String, Str
      *     current values
      */
     public NodeCondition withDeclared(long revision, String refused, Map<String, String> changed) {
-        SortedMap<String, String> more = new TreeMap<>(facts);
-        more.put(DECLARED, Long.toString(revision));
+        SortedMap<String, String> updated = new TreeMap<>(facts);
+        updated.put(DECLARED, Long.toString(revision));
         if (!refused.isEmpty()) {
-            more.put(REFUSED, refused);
+            updated.put(REFUSED, refused);
         }
-        more.put(CHANGED, "");
-        changed.forEach((name, value) -> more.put(CHANGED + name, value));
-        return new NodeCondition(agent, instance, more);
+        updated.put(CHANGED, "");
+        changed.forEach((name, value) -> updated.put(CHANGED + name, value));
+        return new NodeCondition(agent, instance, updated);
     }
 
     /**
@@ -122,20 +122,20 @@ public record NodeCondition(String agent, String instance, SortedMap<String, Str
      * @param release the product and version, such as {@code Valkey 9.1.0}
      */
     public NodeCondition withProcess(String release, BootGuard guard) {
-        SortedMap<String, String> more = new TreeMap<>(facts);
-        more.put(SERVER, release);
-        more.put(BOOT_GUARD, guard.name());
-        return new NodeCondition(agent, instance, more);
+        SortedMap<String, String> updated = new TreeMap<>(facts);
+        updated.put(SERVER, release);
+        updated.put(BOOT_GUARD, guard.name());
+        return new NodeCondition(agent, instance, updated);
     }
 
     /** Returns a copy that reports the import whose marker key the node holds, if any. */
     public NodeCondition withImport(Optional<UnfinishedImport> found) {
-        SortedMap<String, String> more = new TreeMap<>(facts);
+        SortedMap<String, String> updated = new TreeMap<>(facts);
         found.ifPresent(unfinished -> {
-            more.put(IMPORT_SOURCE, unfinished.source());
-            more.put(IMPORT_RUNNING, Boolean.toString(unfinished.running()));
+            updated.put(IMPORT_SOURCE, unfinished.source());
+            updated.put(IMPORT_RUNNING, Boolean.toString(unfinished.running()));
         });
-        return new NodeCondition(agent, instance, more);
+        return new NodeCondition(agent, instance, updated);
     }
 
     /** Returns the import of {@link #withImport}. Agents of release 0.2 do not report it. */
@@ -173,7 +173,7 @@ public record NodeCondition(String agent, String instance, SortedMap<String, Str
     /**
      * Returns the managed entries that were changed manually on the node, by prefixed name, with their current values.
      */
-    public SortedMap<String, String> changedByHand() {
+    public SortedMap<String, String> manualChanges() {
         return named(CHANGED).orElseGet(TreeMap::new);
     }
 

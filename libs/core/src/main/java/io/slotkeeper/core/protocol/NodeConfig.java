@@ -46,7 +46,7 @@ public record NodeConfig(
      * Settings that are also applied, unless a managed setting overrides them. They are not required, because the
      * config files and leaders of earlier releases do not set them.
      */
-    public static final Map<String, String> ADVISED = Map.of(
+    public static final Map<String, String> RECOMMENDED = Map.of(
             // A primary that drops its backlog generates a new replication id, so the lag of its replicas becomes
             // unknown.
             "repl-backlog-ttl", "0",
@@ -56,35 +56,35 @@ public record NodeConfig(
     private static final NodeConfig WANTED = of(REQUIRED);
 
     /** Parses the result of {@code CONFIG GET}. A missing setting counts as off or 0. */
-    public static NodeConfig of(Map<String, String> told) {
+    public static NodeConfig of(Map<String, String> reported) {
         return new NodeConfig(
-                isOn(told, "cluster-replica-no-failover"),
-                isOn(told, "cluster-allow-replica-migration"),
-                isOn(told, "cluster-require-full-coverage"),
-                number(told, "cluster-node-timeout"),
-                isOn(told, "repl-diskless-sync"),
-                (int) number(told, "repl-diskless-sync-delay"),
-                (int) number(told, "min-replicas-to-write"),
-                (int) number(told, "min-replicas-max-lag"));
+                isOn(reported, "cluster-replica-no-failover"),
+                isOn(reported, "cluster-allow-replica-migration"),
+                isOn(reported, "cluster-require-full-coverage"),
+                number(reported, "cluster-node-timeout"),
+                isOn(reported, "repl-diskless-sync"),
+                (int) number(reported, "repl-diskless-sync-delay"),
+                (int) number(reported, "min-replicas-to-write"),
+                (int) number(reported, "min-replicas-max-lag"));
     }
 
-    private static boolean isOn(Map<String, String> told, String name) {
-        return "yes".equals(told.get(name));
+    private static boolean isOn(Map<String, String> reported, String name) {
+        return "yes".equals(reported.get(name));
     }
 
-    private static long number(Map<String, String> told, String name) {
-        String value = told.getOrDefault(name, "");
+    private static long number(Map<String, String> reported, String name) {
+        String value = reported.getOrDefault(name, "");
         return value.matches("[0-9]{1,9}") ? Long.parseLong(value) : 0;
     }
 
     /**
      * Returns whether all {@link #REQUIRED} settings are in effect.
      *
-     * @param told the settings that the server reported. A missing setting is unknown to that server, and is ignored
+     * @param reported the settings that the server reported. A missing setting is unknown to that server, and is ignored
      */
-    public static boolean areAsRequired(Map<String, String> told) {
+    public static boolean areAsRequired(Map<String, String> reported) {
         return REQUIRED.entrySet().stream()
-                .allMatch(wanted -> wanted.getValue().equals(told.getOrDefault(wanted.getKey(), wanted.getValue())));
+                .allMatch(wanted -> wanted.getValue().equals(reported.getOrDefault(wanted.getKey(), wanted.getValue())));
     }
 
     /** Returns whether the {@link #REQUIRED} settings that this record contains are in effect. */
@@ -103,7 +103,7 @@ public record NodeConfig(
      * settings are unknown. Such a node gets the Redis defaults, which re-enable automatic failover. Its
      * {@code min-replicas-to-write} and {@code min-replicas-max-lag} are kept.
      */
-    public NodeConfig toBeRestored() {
+    public NodeConfig restoredOnRelease() {
         return isAsRequired()
                 ? new NodeConfig(
                         DEFAULTS.noFailover,
@@ -121,19 +121,19 @@ public record NodeConfig(
      * Describes the {@link #REQUIRED} settings that are not in effect, each with its name, required value and current
      * value. Returns an empty string if all are in effect.
      */
-    public String toBeChanged() {
-        return changesTo(REQUIRED);
+    public String describeRequiredChanges() {
+        return describeChangesTo(REQUIRED);
     }
 
     /** Describes the settings whose values differ from the given ones, as a list for messages. */
-    public String changesTo(Map<String, String> wanted) {
-        SortedMap<String, String> now = settings();
+    public String describeChangesTo(Map<String, String> wanted) {
+        SortedMap<String, String> current = settings();
         return new TreeMap<>(wanted)
                 .entrySet().stream()
-                        .filter(setting -> now.containsKey(setting.getKey()))
-                        .filter(setting -> !setting.getValue().equals(now.get(setting.getKey())))
+                        .filter(setting -> current.containsKey(setting.getKey()))
+                        .filter(setting -> !setting.getValue().equals(current.get(setting.getKey())))
                         .map(setting -> setting.getKey() + " " + setting.getValue() + " (now "
-                                + now.get(setting.getKey()) + ")")
+                                + current.get(setting.getKey()) + ")")
                         .collect(Collectors.joining(", "));
     }
 

@@ -10,9 +10,9 @@ import java.util.TreeMap;
  * Readers ignore unknown names.
  *
  * @param agent the stable name of the agent
- * @param figures the metrics, named by the constants of this class
+ * @param stats the metrics, named by the constants of this class
  */
-public record NodeLoad(String agent, SortedMap<String, Long> figures) {
+public record NodeLoad(String agent, SortedMap<String, Long> stats) {
     /** The memory that the server has allocated. */
     public static final String MEMORY_BYTES = "memoryBytes";
     /** The server's {@code maxmemory}; 0 if there is no limit. */
@@ -29,11 +29,11 @@ public record NodeLoad(String agent, SortedMap<String, Long> figures) {
     private static final int FORMAT = 1;
 
     public NodeLoad {
-        figures = Collections.unmodifiableSortedMap(new TreeMap<>(figures));
+        stats = Collections.unmodifiableSortedMap(new TreeMap<>(stats));
     }
 
-    public NodeLoad(String agent, Map<String, Long> figures) {
-        this(agent, new TreeMap<>(figures));
+    public NodeLoad(String agent, Map<String, Long> stats) {
+        this(agent, new TreeMap<>(stats));
     }
 
     public byte[] encode() {

@@ -19,12 +19,12 @@ public enum Presence {
     NOBODY(3);
 
     /**
-     * The name of the stat that carries this value in the reply to {@link Order.Look}. Agents of release 0.1 do not
+     * The name of the stat that carries this value in the reply to {@link AgentCommand.ProbeNode}. Agents of release 0.1 do not
      * report it.
      */
-    public static final String FIGURE = "presence";
+    public static final String STAT = "presence";
 
-    private static final String REDIS_ANSWERS = "+-$:*";
+    private static final String RESP_TYPE_PREFIXES = "+-$:*";
 
     private final long number;
 
@@ -38,23 +38,23 @@ public enum Presence {
     }
 
     /** Reads the value from the stats of a reply; absent if the agent did not report it. */
-    public static Optional<Presence> told(Map<String, Long> figures) {
-        Long reported = figures.get(FIGURE);
+    public static Optional<Presence> fromStats(Map<String, Long> stats) {
+        Long reported = stats.get(STAT);
         return Arrays.stream(values())
                 .filter(presence -> reported != null && presence.number == reported)
                 .findFirst();
     }
 
     /** Classifies a server by the node id that it returned. */
-    public static Presence of(NodeId expected, String named) {
-        return expected.hex().equals(named) ? ITSELF : ANOTHER;
+    public static Presence of(NodeId expected, String reportedId) {
+        return expected.hex().equals(reportedId) ? ITSELF : ANOTHER;
     }
 
     /**
      * Classifies a server by its error reply to {@code CLUSTER MYID}, or by a reply that is not in the Redis protocol.
      */
-    public static Presence ofRefusal(String answer) {
-        boolean otherService = !answer.isEmpty() && REDIS_ANSWERS.indexOf(answer.charAt(0)) < 0;
+    public static Presence ofError(String answer) {
+        boolean otherService = !answer.isEmpty() && RESP_TYPE_PREFIXES.indexOf(answer.charAt(0)) < 0;
         return otherService || answer.contains("cluster support disabled") ? ANOTHER : SOMEBODY;
     }
 }

@@ -7,7 +7,7 @@ import java.util.Optional;
  * Reads the full and {@link BriefReport brief} node reports that one agent sends over one connection. Not thread-safe.
  */
 public final class ReportReader {
-    private Optional<AgentReport> lastWhole = Optional.empty();
+    private Optional<AgentReport> lastFull = Optional.empty();
 
     /**
      * Reads the next report.
@@ -18,12 +18,12 @@ public final class ReportReader {
     public AgentReport read(byte[] message) {
         if (message.length > 0 && Byte.toUnsignedInt(message[0]) == BriefReport.FORMAT) {
             return BriefReport.decode(message)
-                    .after(lastWhole.orElseThrow(
+                    .expand(lastFull.orElseThrow(
                             () -> new MalformedEncodingException("received a brief report without a preceding full report")));
         }
-        lastWhole = Optional.empty();
+        lastFull = Optional.empty();
         AgentReport report = AgentReport.decode(message);
-        lastWhole = Optional.of(report);
+        lastFull = Optional.of(report);
         return report;
     }
 }

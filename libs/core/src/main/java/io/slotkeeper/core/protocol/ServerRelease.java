@@ -30,7 +30,7 @@ public record ServerRelease(boolean valkey, int major, int minor, int patch) {
      * version gives 0.0.0.
      */
     public static ServerRelease ofRedisVersion(String version) {
-        return parse((version.equals(NodeView.VERSION_OF_VALKEY) ? "Valkey " : "Redis ") + version)
+        return parse((version.equals(ReportedNodeState.VERSION_OF_VALKEY) ? "Valkey " : "Redis ") + version)
                 .orElseGet(() -> new ServerRelease(false, 0, 0, 0));
     }
 

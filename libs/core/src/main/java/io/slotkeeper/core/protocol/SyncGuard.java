@@ -67,7 +67,7 @@ public enum SyncGuard {
         return Integer.toString(delaySeconds);
     }
 
-    /** Whether full syncs stay blocked until the leader sends {@link Order.AllowSync}. */
+    /** Whether full syncs stay blocked until the leader sends {@link AgentCommand.AllowSync}. */
     public boolean awaitsLeader() {
         return this == UNVERIFIED || this == ELECTED;
     }

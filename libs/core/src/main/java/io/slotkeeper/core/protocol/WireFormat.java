@@ -17,15 +17,15 @@ final class WireFormat {
     }
 
     /** Decodes a message that {@link #encode} wrote. */
-    static <T extends Record> T decode(byte[] bytes, int format, String what, Class<T> type) {
-        return open(bytes, format, what).getWhole(in -> FieldCodec.read(in, type));
+    static <T extends Record> T decode(byte[] bytes, int format, String messageName, Class<T> type) {
+        return open(bytes, format, messageName).getWhole(in -> FieldCodec.read(in, type));
     }
 
-    static BinaryInput open(byte[] bytes, int format, String what) {
+    static BinaryInput open(byte[] bytes, int format, String messageName) {
         BinaryInput in = new BinaryInput(bytes);
         int actual = in.getByte();
         if (actual != format) {
-            throw new MalformedEncodingException(what + " has format " + actual + ", but this release reads format " + format + "; agents and coordinators must be at most one release apart");
+            throw new MalformedEncodingException(messageName + " has format " + actual + ", but this release reads format " + format + "; agents and coordinators must be at most one release apart");
         }
         return in;
     }

@@ -10,7 +10,7 @@ import io.slotkeeper.core.map.SlotMapDelta;
 import io.slotkeeper.core.operation.OperationPlan;
 import io.slotkeeper.core.operation.Operations;
 import io.slotkeeper.core.plan.ClusterSettings;
-import io.slotkeeper.core.protocol.Rank;
+import io.slotkeeper.core.protocol.FencingToken;
 import io.slotkeeper.core.slot.SlotSet;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -32,7 +32,7 @@ import java.util.stream.Stream;
  * @param nodes all registered nodes, both shard members and spares
  * @param elections the open elections, by shard
  * @param electedEpochs the highest epoch that any election has used, by shard, whether the election completed or was
- *     aborted. This map also stores the {@link #era}
+ *     aborted. This map also stores the {@link #generation}
  * @param history the history events, newest last; at most {@link #HISTORY_LIMIT}
  * @param nextSequence the sequence number of the next history event
  * @param maintenance the replicated decisions that are not part of the slot map
@@ -51,7 +51,7 @@ public record ClusterState(
      * The key of the coordinator generation in {@code electedEpochs}. No shard has this name, and releases that predate
      * generations preserve the entry.
      */
-    private static final String ERA = "";
+    private static final String GENERATION_KEY = "";
 
     /** The maximum number of history events that are kept. */
     public static final int HISTORY_LIMIT = 1000;
@@ -79,18 +79,18 @@ public record ClusterState(
     }
 
     /**
-     * Returns the {@link Rank} of the shard's latest election if the old primary survived it, and 0 otherwise. A
+     * Returns the {@link FencingToken} of the shard's latest election if the old primary survived it, and 0 otherwise. A
      * primary survives an election when it stays primary although the candidate had already been promoted.
      */
-    public long outlivedElection(Shard shard) {
+    public long survivedElection(Shard shard) {
         long elected = electedEpochs.getOrDefault(shard.id(), 0L);
-        boolean wentOn = elected > shard.epoch()
+        boolean survived = elected > shard.epoch()
                 && !elections.containsKey(shard.id())
                 && history.stream()
                         .anyMatch(entry -> entry.shard().equals(shard.id())
                                 && entry.code().equals(ElectionAborted.CANDIDATE_CUT_OFF)
-                                && entry.figures().getOrDefault("epoch", 0L) == elected);
-        return wentOn ? Rank.of(era(), elected) : 0;
+                                && entry.stats().getOrDefault("epoch", 0L) == elected);
+        return survived ? FencingToken.of(generation(), elected) : 0;
     }
 
     public boolean initialized() {
@@ -112,8 +112,8 @@ public record ClusterState(
      * Returns whether an operation that adds or removes nodes must wait, because an affected shard is changing its
      * primary.
      */
-    public boolean hasToWait(OperationPlan plan) {
-        return MembershipChange.hasToWait(this, plan);
+    public boolean mustWaitForElection(OperationPlan plan) {
+        return MembershipChange.mustWaitForElection(this, plan);
     }
 
     /** Returns the epoch for the shard's next election. */
@@ -125,31 +125,31 @@ public record ClusterState(
      * Returns the initial state for a new coordinator group that is restored from a backup of this state. The nodes may
      * have changed since the backup, so the group starts in observing mode, without elections or unfinished operations.
      */
-    public ClusterState observing() {
+    public ClusterState asRestoredFromBackup() {
         List<Shard> settled = map.shards().stream()
                 .map(shard -> shard.state() == ShardState.LOST ? shard : shard.withState(ShardState.ACTIVE))
                 .toList();
         Maintenance next = maintenance
-                .withCustody(new Custody(Charge.OBSERVING, maintenance.custody().former()))
+                .withManagement(new ManagementState(ManagementMode.OBSERVING, maintenance.management().originalConfig()))
                 .withOperations(operations().ended());
         for (Shard shard : settled) {
-            next = next.withUntaken(shard.id(), SlotSet.empty());
+            next = next.withUnclaimedSlots(shard.id(), SlotSet.empty());
         }
-        SlotMap begun = SlotMap.of(map.version(), settled, List.of()).withOutside(map.outside());
+        SlotMap restoredMap = SlotMap.of(map.version(), settled, List.of()).withExternalAddresses(map.externalAddresses());
         return new ClusterState(
-                clusterId, settings, begun, nodes, new TreeMap<>(), electedEpochs, history, nextSequence, next);
+                clusterId, settings, restoredMap, nodes, new TreeMap<>(), electedEpochs, history, nextSequence, next);
     }
 
     /**
-     * Returns the coordinator generation, which is part of the {@link io.slotkeeper.core.protocol.Rank} in every
+     * Returns the coordinator generation, which is part of the {@link io.slotkeeper.core.protocol.FencingToken} in every
      * command. It is 0 if this group has never taken nodes over from another group.
      */
-    public long era() {
-        return electedEpochs.getOrDefault(ERA, 0L);
+    public long generation() {
+        return electedEpochs.getOrDefault(GENERATION_KEY, 0L);
     }
 
-    ClusterState withEra(long era) {
-        SortedMap<String, Long> epochs = Entries.with(electedEpochs, ERA, era);
+    ClusterState withGeneration(long generation) {
+        SortedMap<String, Long> epochs = SortedMaps.with(electedEpochs, GENERATION_KEY, generation);
         return new ClusterState(clusterId, settings, map, nodes, elections, epochs, history, nextSequence, maintenance);
     }
 
@@ -164,9 +164,9 @@ public record ClusterState(
         return nodes.values().stream().filter(n -> n.agent().equals(agent)).findFirst();
     }
 
-    ClusterState initializedAs(String id, ClusterSettings wanted) {
+    ClusterState initializedAs(String id, ClusterSettings desired) {
         return new ClusterState(
-                id, Optional.of(wanted), map, nodes, elections, electedEpochs, history, nextSequence, maintenance);
+                id, Optional.of(desired), map, nodes, elections, electedEpochs, history, nextSequence, maintenance);
     }
 
     ClusterState withMap(SlotMapDelta delta) {
@@ -174,8 +174,8 @@ public record ClusterState(
     }
 
     /** Returns a copy with other external addresses, by agent name. */
-    ClusterState withOutside(SortedMap<String, Address> outside) {
-        return with(map.withOutside(outside));
+    ClusterState withExternalAddresses(SortedMap<String, Address> externalAddresses) {
+        return with(map.withExternalAddresses(externalAddresses));
     }
 
     private ClusterState with(SlotMap next) {
@@ -184,34 +184,34 @@ public record ClusterState(
     }
 
     ClusterState withNode(Node node) {
-        SortedMap<NodeId, Node> next = Entries.with(nodes, node.id(), node);
+        SortedMap<NodeId, Node> next = SortedMaps.with(nodes, node.id(), node);
         return new ClusterState(
                 clusterId, settings, map, next, elections, electedEpochs, history, nextSequence, maintenance);
     }
 
     ClusterState withoutNode(NodeId node) {
-        SortedMap<NodeId, Node> next = Entries.without(nodes, node);
+        SortedMap<NodeId, Node> next = SortedMaps.without(nodes, node);
         return new ClusterState(
                 clusterId, settings, map, next, elections, electedEpochs, history, nextSequence, maintenance);
     }
 
     ClusterState withElection(Election election) {
-        SortedMap<String, Election> next = Entries.with(elections, election.shard(), election);
-        SortedMap<String, Long> epochs = Entries.with(electedEpochs, election.shard(), election.epoch());
+        SortedMap<String, Election> next = SortedMaps.with(elections, election.shard(), election);
+        SortedMap<String, Long> epochs = SortedMaps.with(electedEpochs, election.shard(), election.epoch());
         return new ClusterState(clusterId, settings, map, nodes, next, epochs, history, nextSequence, maintenance);
     }
 
     ClusterState withoutElection(String shard) {
-        SortedMap<String, Election> next = Entries.without(elections, shard);
+        SortedMap<String, Election> next = SortedMaps.without(elections, shard);
         return new ClusterState(
                 clusterId, settings, map, nodes, next, electedEpochs, history, nextSequence, maintenance);
     }
 
     /** Appends a history event at the current version of the slot map. */
     ClusterState withHistory(
-            long atMillis, String shard, RecordType event, String code, String text, Map<String, Long> figures) {
+            long atMillis, String shard, RecordType event, String code, String text, Map<String, Long> stats) {
         HistoryEntry entry =
-                new HistoryEntry(nextSequence, atMillis, map.version(), shard, event.name(), code, text, figures);
+                new HistoryEntry(nextSequence, atMillis, map.version(), shard, event.name(), code, text, stats);
         int drop = Math.max(0, history.size() + 1 - HISTORY_LIMIT);
         List<HistoryEntry> next = new ArrayList<>(history.subList(drop, history.size()));
         next.add(entry);

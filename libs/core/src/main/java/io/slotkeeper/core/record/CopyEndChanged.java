@@ -2,7 +2,7 @@ package io.slotkeeper.core.record;
 
 import io.slotkeeper.core.operation.CopyEnd;
 import io.slotkeeper.core.operation.Operations;
-import io.slotkeeper.core.protocol.HistoryPoint;
+import io.slotkeeper.core.protocol.ReplicationPosition;
 import io.slotkeeper.core.record.ApplyOutcome.RejectReason;
 
 /**
@@ -10,25 +10,25 @@ import io.slotkeeper.core.record.ApplyOutcome.RejectReason;
  * primary, which has the same position under a new replication id.
  *
  * @param operation the id of the operation
- * @param window the batch number
- * @param place the new position; {@link HistoryPoint#NOWHERE} if keys were lost
+ * @param batch the batch number
+ * @param position the new position; {@link ReplicationPosition#NOWHERE} if keys were lost
  */
-public record CopyEndChanged(long operation, int window, HistoryPoint place) implements SlotMapRecord {
+public record CopyEndChanged(long operation, int batch, ReplicationPosition position) implements SlotMapRecord {
 
     @Override
     public String subject() {
-        return ProposalSubject.window(operation, window);
+        return ProposalSubject.batch(operation, batch);
     }
 
     @Override
     public ApplyOutcome applyTo(ClusterState state) {
         Operations operations = state.operations();
         return operations
-                .copyEnd(operation, window)
-                .map(end -> ApplyOutcome.unpublished(state.withOperations(operations.with(end.at(place)))))
+                .copyEnd(operation, batch)
+                .map(end -> ApplyOutcome.unpublished(state.withOperations(operations.with(end.withPosition(position)))))
                 .orElseGet(() -> ApplyOutcome.rejected(
                         state,
                         RejectReason.STALE_OPERATION,
-                        "operation " + operation + " has no batch " + window + " that has been cut over"));
+                        "operation " + operation + " has no batch " + batch + " that has been cut over"));
     }
 }

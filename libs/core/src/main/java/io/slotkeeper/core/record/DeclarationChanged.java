@@ -28,8 +28,8 @@ public record DeclarationChanged(long revision, String name, Optional<String> va
             return ApplyOutcome.rejected(
                     state, RejectReason.WRONG_STATE, "another managed user, setting or function library was changed at the same time; try again");
         }
-        boolean gone = value.filter(given -> !Declared.isRemoved(name, given)).isEmpty();
-        String text = gone
+        boolean removed = value.filter(given -> !Declared.isRemoved(name, given)).isEmpty();
+        String text = removed
                 ? Declared.label(name) + " was removed from the managed configuration."
                 : Declared.label(name) + " is now managed on all nodes.";
         return ApplyOutcome.unpublished(
@@ -38,7 +38,7 @@ public record DeclarationChanged(long revision, String name, Optional<String> va
                                 atMillis,
                                 "",
                                 type(),
-                                gone ? "DECLARATION_REMOVED" : "DECLARED",
+                                removed ? "DECLARATION_REMOVED" : "DECLARED",
                                 Character.toUpperCase(text.charAt(0)) + text.substring(1),
                                 Map.of("revision", revision)));
     }

@@ -10,7 +10,7 @@ import java.util.Objects;
  * @param epoch the shard epoch of the new primary. It is never reused, even if the election is aborted
  * @param kind failover or switchover
  * @param candidate the replica to promote
- * @param former the primary to replace
+ * @param oldPrimary the primary to replace
  * @param cause the stable reason code
  * @param estimatedLossBytes the candidate's replication lag at the time of the decision, 0 or more; -1 if unknown
  * @param startedAtMillis wall-clock time of the decision, in milliseconds since 1970
@@ -20,7 +20,7 @@ public record Election(
         long epoch,
         ElectionKind kind,
         NodeId candidate,
-        NodeId former,
+        NodeId oldPrimary,
         String cause,
         long estimatedLossBytes,
         long startedAtMillis) {
@@ -28,7 +28,7 @@ public record Election(
         Objects.requireNonNull(shard);
         Objects.requireNonNull(kind);
         Objects.requireNonNull(candidate);
-        Objects.requireNonNull(former);
+        Objects.requireNonNull(oldPrimary);
         Objects.requireNonNull(cause);
     }
 }

@@ -14,7 +14,7 @@ import java.util.TreeMap;
  * @param event the type of the record that caused the event, such as {@code PRIMARY_ACTIVATED}
  * @param code the stable reason code
  * @param text a one-sentence explanation for the operator
- * @param figures measurements, such as {@code detectMicros} and {@code estimatedLossBytes}
+ * @param stats measurements, such as {@code detectMicros} and {@code estimatedLossBytes}
  */
 public record HistoryEntry(
         long sequence,
@@ -24,13 +24,13 @@ public record HistoryEntry(
         String event,
         String code,
         String text,
-        Map<String, Long> figures) {
+        Map<String, Long> stats) {
     public HistoryEntry {
-        figures = Collections.unmodifiableMap(new TreeMap<>(figures));
+        stats = Collections.unmodifiableMap(new TreeMap<>(stats));
     }
 
-    HistoryEntry withFigure(String name, long value) {
-        Map<String, Long> more = new TreeMap<>(figures);
+    HistoryEntry withStat(String name, long value) {
+        Map<String, Long> more = new TreeMap<>(stats);
         more.put(name, value);
         return new HistoryEntry(sequence, atMillis, version, shard, event, code, text, more);
     }

@@ -27,19 +27,19 @@ public record LeaseChanged(String shard, long epoch, long leaseMillis, String co
 
     @Override
     public ApplyOutcome applyTo(ClusterState state) {
-        Shard present = state.map().shard(shard).orElse(null);
-        if (present == null) {
+        Shard current = state.map().shard(shard).orElse(null);
+        if (current == null) {
             return ApplyOutcome.rejected(state, RejectReason.UNKNOWN_SHARD, "there is no shard " + shard);
         }
-        if (present.epoch() != epoch) {
+        if (current.epoch() != epoch) {
             return ApplyOutcome.rejected(
-                    state, RejectReason.STALE_EPOCH, "shard " + shard + " is at epoch " + present.epoch());
+                    state, RejectReason.STALE_EPOCH, "shard " + shard + " is at epoch " + current.epoch());
         }
-        if (present.state() != ShardState.ACTIVE) {
+        if (current.state() != ShardState.ACTIVE) {
             return ApplyOutcome.rejected(
                     state,
                     RejectReason.WRONG_STATE,
-                    "shard " + shard + " is " + present.state().label());
+                    "shard " + shard + " is " + current.state().label());
         }
         return ApplyOutcome.unpublished(
                 state.withMaintenance(state.maintenance().withLease(shard, leaseMillis))

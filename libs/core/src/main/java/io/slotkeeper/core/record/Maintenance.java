@@ -16,10 +16,10 @@ import java.util.TreeMap;
  * @param requiredReplicas the {@code min-replicas-to-write} of each shard's primary, 0 or 1. A shard that is not listed
  *     keeps the setting of its nodes
  * @param pauses the maintenance pauses by shard; the key {@link #CLUSTER} pauses all shards
- * @param untaken the slots that each shard received from a lost shard, and that its primary has not claimed yet
+ * @param unclaimedSlots the slots that each shard received from a lost shard, and that its primary has not claimed yet
  * @param drained the nodes that are about to be restarted, each with its run ID from before the restart. These nodes
  *     are not promoted
- * @param custody the management mode
+ * @param management the management mode
  * @param operations the long-running operations, both unfinished and finished
  * @param membership the nodes that are joining or leaving shards
  * @param leases the maximum lease duration of each shard in milliseconds, if it differs from the configured duration
@@ -28,9 +28,9 @@ import java.util.TreeMap;
 public record Maintenance(
         SortedMap<String, Long> requiredReplicas,
         SortedMap<String, Pause> pauses,
-        SortedMap<String, SlotSet> untaken,
+        SortedMap<String, SlotSet> unclaimedSlots,
         SortedMap<NodeId, String> drained,
-        Custody custody,
+        ManagementState management,
         Operations operations,
         Membership membership,
         SortedMap<String, Long> leases,
@@ -41,15 +41,15 @@ public record Maintenance(
     /**
      * A maintenance pause, during which automatic failovers and repairs are disabled.
      *
-     * @param leftMillis the remaining time, as last committed
+     * @param remainingMillis the remaining time, as last committed
      * @param reason the reason that the operator gave; may be empty
      */
-    public record Pause(long leftMillis, String reason) {}
+    public record Pause(long remainingMillis, String reason) {}
 
     public Maintenance {
         requiredReplicas = Collections.unmodifiableSortedMap(new TreeMap<>(requiredReplicas));
         pauses = Collections.unmodifiableSortedMap(new TreeMap<>(pauses));
-        untaken = Collections.unmodifiableSortedMap(new TreeMap<>(untaken));
+        unclaimedSlots = Collections.unmodifiableSortedMap(new TreeMap<>(unclaimedSlots));
         drained = Collections.unmodifiableSortedMap(new TreeMap<>(drained));
         leases = Collections.unmodifiableSortedMap(new TreeMap<>(leases));
     }
@@ -61,7 +61,7 @@ public record Maintenance(
                 new TreeMap<>(),
                 new TreeMap<>(),
                 new TreeMap<>(),
-                Custody.initial(),
+                ManagementState.initial(),
                 Operations.none(),
                 Membership.none(),
                 new TreeMap<>(),
@@ -83,16 +83,16 @@ public record Maintenance(
      * Resets the shard's required replicas to 0 until the next decision. Does nothing if Slotkeeper does not control
      * that setting.
      */
-    Maintenance withoutNeedOfReplicas(String shard) {
+    Maintenance withNoReplicasRequired(String shard) {
         return requiredReplicas(shard).isPresent() ? withRequiredReplicas(shard, OptionalLong.of(0)) : this;
     }
 
     /** Sets the shard's required replicas. An empty value leaves the setting to the nodes. */
     Maintenance withRequiredReplicas(String shard, OptionalLong required) {
         SortedMap<String, Long> next = required.isPresent()
-                ? Entries.with(requiredReplicas, shard, required.getAsLong())
-                : Entries.without(requiredReplicas, shard);
-        return new Maintenance(next, pauses, untaken, drained, custody, operations, membership, leases, declared);
+                ? SortedMaps.with(requiredReplicas, shard, required.getAsLong())
+                : SortedMaps.without(requiredReplicas, shard);
+        return new Maintenance(next, pauses, unclaimedSlots, drained, management, operations, membership, leases, declared);
     }
 
     /** Returns the maximum lease duration of a shard's primary in milliseconds, or 0 for the configured duration. */
@@ -102,16 +102,16 @@ public record Maintenance(
 
     Maintenance withDeclared(Declared next) {
         return new Maintenance(
-                requiredReplicas, pauses, untaken, drained, custody, operations, membership, leases, next);
+                requiredReplicas, pauses, unclaimedSlots, drained, management, operations, membership, leases, next);
     }
 
     Maintenance withLeases(Map<String, Long> all) {
         return new Maintenance(
                 requiredReplicas,
                 pauses,
-                untaken,
+                unclaimedSlots,
                 drained,
-                custody,
+                management,
                 operations,
                 membership,
                 new TreeMap<>(all),
@@ -120,21 +120,21 @@ public record Maintenance(
 
     Maintenance withLease(String shard, long millis) {
         SortedMap<String, Long> next =
-                millis > 0 ? Entries.with(leases, shard, millis) : Entries.without(leases, shard);
+                millis > 0 ? SortedMaps.with(leases, shard, millis) : SortedMaps.without(leases, shard);
         return new Maintenance(
-                requiredReplicas, pauses, untaken, drained, custody, operations, membership, next, declared);
+                requiredReplicas, pauses, unclaimedSlots, drained, management, operations, membership, next, declared);
     }
 
     Maintenance withPause(String shard, Pause pause) {
-        SortedMap<String, Pause> next = Entries.with(pauses, shard, pause);
+        SortedMap<String, Pause> next = SortedMaps.with(pauses, shard, pause);
         return new Maintenance(
-                requiredReplicas, next, untaken, drained, custody, operations, membership, leases, declared);
+                requiredReplicas, next, unclaimedSlots, drained, management, operations, membership, leases, declared);
     }
 
     Maintenance withoutPause(String shard) {
-        SortedMap<String, Pause> next = Entries.without(pauses, shard);
+        SortedMap<String, Pause> next = SortedMaps.without(pauses, shard);
         return new Maintenance(
-                requiredReplicas, next, untaken, drained, custody, operations, membership, leases, declared);
+                requiredReplicas, next, unclaimedSlots, drained, management, operations, membership, leases, declared);
     }
 
     /** Removes all decisions about a shard, because a new shard may reuse its id. */
@@ -142,45 +142,45 @@ public record Maintenance(
         return withRequiredReplicas(shard, OptionalLong.empty())
                 .withoutPause(shard)
                 .withLease(shard, 0)
-                .withUntaken(shard, SlotSet.empty());
+                .withUnclaimedSlots(shard, SlotSet.empty());
     }
 
     /**
      * Returns the slots that the slot map assigns to a shard, but that its primary has not claimed yet. Usually empty.
      */
-    public SlotSet untaken(String shard) {
-        return untaken.getOrDefault(shard, SlotSet.empty());
+    public SlotSet unclaimedSlots(String shard) {
+        return unclaimedSlots.getOrDefault(shard, SlotSet.empty());
     }
 
-    Maintenance withUntaken(String shard, SlotSet slots) {
+    Maintenance withUnclaimedSlots(String shard, SlotSet slots) {
         SortedMap<String, SlotSet> next =
-                slots.isEmpty() ? Entries.without(untaken, shard) : Entries.with(untaken, shard, slots);
+                slots.isEmpty() ? SortedMaps.without(unclaimedSlots, shard) : SortedMaps.with(unclaimedSlots, shard, slots);
         return new Maintenance(
-                requiredReplicas, pauses, next, drained, custody, operations, membership, leases, declared);
+                requiredReplicas, pauses, next, drained, management, operations, membership, leases, declared);
     }
 
     Maintenance withDrained(NodeId node, String runId) {
-        SortedMap<NodeId, String> next = Entries.with(drained, node, runId);
+        SortedMap<NodeId, String> next = SortedMaps.with(drained, node, runId);
         return new Maintenance(
-                requiredReplicas, pauses, untaken, next, custody, operations, membership, leases, declared);
+                requiredReplicas, pauses, unclaimedSlots, next, management, operations, membership, leases, declared);
     }
 
     Maintenance withoutDrained(NodeId node) {
-        SortedMap<NodeId, String> next = Entries.without(drained, node);
+        SortedMap<NodeId, String> next = SortedMaps.without(drained, node);
         return new Maintenance(
-                requiredReplicas, pauses, untaken, next, custody, operations, membership, leases, declared);
+                requiredReplicas, pauses, unclaimedSlots, next, management, operations, membership, leases, declared);
     }
 
     Maintenance withMembership(Membership next) {
-        return new Maintenance(requiredReplicas, pauses, untaken, drained, custody, operations, next, leases, declared);
+        return new Maintenance(requiredReplicas, pauses, unclaimedSlots, drained, management, operations, next, leases, declared);
     }
 
     Maintenance withOperations(Operations next) {
-        return new Maintenance(requiredReplicas, pauses, untaken, drained, custody, next, membership, leases, declared);
+        return new Maintenance(requiredReplicas, pauses, unclaimedSlots, drained, management, next, membership, leases, declared);
     }
 
-    Maintenance withCustody(Custody next) {
+    Maintenance withManagement(ManagementState next) {
         return new Maintenance(
-                requiredReplicas, pauses, untaken, drained, next, operations, membership, leases, declared);
+                requiredReplicas, pauses, unclaimedSlots, drained, next, operations, membership, leases, declared);
     }
 }

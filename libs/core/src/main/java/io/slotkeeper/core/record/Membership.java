@@ -41,7 +41,7 @@ public record Membership(NavigableSet<NodeId> joining, NavigableSet<NodeId> reti
      * Returns a copy in which the nodes form a new shard. They do not count as joining, because the shard's first lease
      * already lists them as peers.
      */
-    Membership found(Collection<NodeId> nodes) {
+    Membership formShard(Collection<NodeId> nodes) {
         return new Membership(joining, retired, minus(returned, nodes));
     }
 
@@ -51,7 +51,7 @@ public record Membership(NavigableSet<NodeId> joining, NavigableSet<NodeId> reti
     }
 
     /** Returns a copy in which the nodes of a shard that was never formed are spares again. */
-    Membership giveBack(Collection<NodeId> nodes) {
+    Membership returnToSpares(Collection<NodeId> nodes) {
         return new Membership(joining, retired, plus(returned, minus(new TreeSet<>(nodes), retired)));
     }
 
@@ -59,19 +59,19 @@ public record Membership(NavigableSet<NodeId> joining, NavigableSet<NodeId> reti
      * Returns the nodes that have left their shards. While such a node is in no shard, it must hold no keys and know no
      * other nodes.
      */
-    public Stream<NodeId> outside() {
+    public Stream<NodeId> departed() {
         return Stream.concat(retired.stream(), returned.stream());
     }
 
-    private static NavigableSet<NodeId> plus(NavigableSet<NodeId> set, Collection<NodeId> more) {
+    private static NavigableSet<NodeId> plus(NavigableSet<NodeId> set, Collection<NodeId> added) {
         NavigableSet<NodeId> next = new TreeSet<>(set);
-        next.addAll(more);
+        next.addAll(added);
         return next;
     }
 
-    private static NavigableSet<NodeId> minus(NavigableSet<NodeId> set, Collection<NodeId> gone) {
+    private static NavigableSet<NodeId> minus(NavigableSet<NodeId> set, Collection<NodeId> removed) {
         NavigableSet<NodeId> next = new TreeSet<>(set);
-        next.removeAll(gone);
+        next.removeAll(removed);
         return next;
     }
 }

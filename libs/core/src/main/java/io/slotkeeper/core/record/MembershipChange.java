@@ -59,8 +59,8 @@ final class MembershipChange {
     }
 
     /** Returns whether an affected shard has an open election, which has to finish first. */
-    static boolean hasToWait(ClusterState state, OperationPlan plan) {
-        return plan.kind().isOfNodes()
+    static boolean mustWaitForElection(ClusterState state, OperationPlan plan) {
+        return plan.kind().isNodeOperation()
                 && (state.election(plan.shard()).isPresent()
                         || plan.nodes().stream()
                                 .flatMap(node -> state.map().shardOf(node.id()).stream())
@@ -75,7 +75,7 @@ final class MembershipChange {
                     state.withMaintenance(state.maintenance()
                             .withMembership(state.maintenance()
                                     .membership()
-                                    .found(added.nodes().map(Node::id).toList()))),
+                                    .formShard(added.nodes().map(Node::id).toList()))),
                     "SHARD_ADDED",
                     List.of(added));
         }

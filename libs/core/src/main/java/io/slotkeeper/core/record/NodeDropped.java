@@ -20,18 +20,18 @@ public record NodeDropped(NodeId node, long atMillis) implements SlotMapRecord {
 
     @Override
     public ApplyOutcome applyTo(ClusterState state) {
-        Node gone = state.nodes().get(node);
-        if (gone == null) {
+        Node dropped = state.nodes().get(node);
+        if (dropped == null) {
             return ApplyOutcome.unpublished(state);
         }
         if (state.map().shardOf(node).isPresent()) {
             return ApplyOutcome.rejected(state, RejectReason.WRONG_STATE, "node " + node + " is in a shard");
         }
-        String text = "Node " + node.abbreviated() + " of agent " + gone.agent() + " is in no shard and is down, so it was unregistered.";
-        ClusterState left = state.withoutNode(node);
-        if (left.nodeOfAgent(gone.agent()).isEmpty()) {
-            left = left.withOutside(Entries.without(state.map().outside(), gone.agent()));
+        String text = "Node " + node.abbreviated() + " of agent " + dropped.agent() + " is in no shard and is down, so it was unregistered.";
+        ClusterState next = state.withoutNode(node);
+        if (next.nodeOfAgent(dropped.agent()).isEmpty()) {
+            next = next.withExternalAddresses(SortedMaps.without(state.map().externalAddresses(), dropped.agent()));
         }
-        return ApplyOutcome.unpublished(left.withHistory(atMillis, "", type(), "NODE_DROPPED", text, Map.of()));
+        return ApplyOutcome.unpublished(next.withHistory(atMillis, "", type(), "NODE_DROPPED", text, Map.of()));
     }
 }

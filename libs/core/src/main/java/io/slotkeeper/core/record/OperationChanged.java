@@ -35,7 +35,7 @@ public record OperationChanged(long id, OperationState expected, OperationStatus
     @Override
     public ApplyOutcome applyTo(ClusterState state) {
         Operation operation = state.operations().find(id).orElse(null);
-        if (operation == null || operation.state() != expected || !mayFollow(operation, state)) {
+        if (operation == null || operation.state() != expected || !isValidTransition(operation, state)) {
             return ApplyOutcome.rejected(
                     state,
                     RejectReason.STALE_OPERATION,
@@ -47,14 +47,14 @@ public record OperationChanged(long id, OperationState expected, OperationStatus
         boolean begins = expected == OperationState.QUEUED && status.state() == OperationState.RUNNING;
         Optional<String> obstacle = begins ? MembershipChange.obstacle(state, operation.plan()) : Optional.empty();
         boolean changesNodes = begins || status.state() == OperationState.ABORTED;
-        if (changesNodes && obstacle.isEmpty() && MembershipChange.hasToWait(state, operation.plan())) {
+        if (changesNodes && obstacle.isEmpty() && MembershipChange.mustWaitForElection(state, operation.plan())) {
             return ApplyOutcome.rejected(
                     state, RejectReason.WRONG_STATE, "an affected shard is changing its primary; try again");
         }
-        OperationStatus next = obstacle.map(why -> new OperationStatus(
+        OperationStatus next = obstacle.map(reason -> new OperationStatus(
                         OperationState.ABORTED,
                         "PLAN_OUTDATED",
-                        "the cluster has changed since it was planned: " + why + "."))
+                        "the cluster has changed since it was planned: " + reason + "."))
                 .orElse(status);
         Operation changed = operation.withStatus(next, atMillis);
         if (begins) {
@@ -62,19 +62,19 @@ public record OperationChanged(long id, OperationState expected, OperationStatus
             changed = changed.withJournal(MoveJournal.of(operation.plan(), state.map()));
         }
         if (next.state() == OperationState.ABORTING || next.state() == OperationState.ABORTED) {
-            changed = changed.withJournal(operation.journal().withoutWaiting());
+            changed = changed.withJournal(operation.journal().withoutPending());
         }
-        ClusterState with = state.withOperations(state.operations().replace(changed))
-                .withHistory(atMillis, operation.plan().shard(), type(), next.code(), sentence(next), figures(changed));
+        ClusterState updated = state.withOperations(state.operations().replace(changed))
+                .withHistory(atMillis, operation.plan().shard(), type(), next.code(), historyText(next), stats(changed));
         if (begins && obstacle.isEmpty()) {
-            return MembershipChange.begin(with, operation.plan());
+            return MembershipChange.begin(updated, operation.plan());
         }
         return expected == OperationState.ABORTING && next.state() == OperationState.ABORTED
-                ? MembershipChange.undo(with, operation.plan())
-                : ApplyOutcome.unpublished(with);
+                ? MembershipChange.undo(updated, operation.plan())
+                : ApplyOutcome.unpublished(updated);
     }
 
-    private boolean mayFollow(Operation operation, ClusterState state) {
+    private boolean isValidTransition(Operation operation, ClusterState state) {
         return switch (status.state()) {
             case QUEUED -> false;
             case RUNNING ->
@@ -96,11 +96,11 @@ public record OperationChanged(long id, OperationState expected, OperationStatus
     }
 
     /** Returns the text of the history event. */
-    public String sentence(OperationStatus next) {
+    public String historyText(OperationStatus next) {
         return "Operation " + id + " is " + next.state().label() + (next.text().isEmpty() ? "." : ": " + next.text());
     }
 
-    private static Map<String, Long> figures(Operation operation) {
+    private static Map<String, Long> stats(Operation operation) {
         var progress = operation.journal().progress();
         return Map.of(
                 "operation", operation.id(),

@@ -26,13 +26,13 @@ public record OperationReplanned(long id, OperationPlan plan, long atMillis) imp
         Operation operation = state.operations()
                 .find(id)
                 .filter(o -> o.state() == OperationState.QUEUED || o.state() == OperationState.RUNNING)
-                .filter(o -> o.journal().windows().isEmpty())
+                .filter(o -> o.journal().batches().isEmpty())
                 .orElse(null);
         if (operation == null) {
             return ApplyOutcome.rejected(
                     state, RejectReason.STALE_OPERATION, "operation " + id + " has ended, or is moving slots");
         }
-        Operation next = operation.withPlan(plan, operation.journal().renewed(plan, state.map()));
+        Operation next = operation.withPlan(plan, operation.journal().replanned(plan, state.map()));
         return ApplyOutcome.unpublished(state.withOperations(state.operations().replace(next))
                 .withHistory(
                         atMillis,

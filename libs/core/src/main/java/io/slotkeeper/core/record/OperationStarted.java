@@ -35,11 +35,11 @@ public record OperationStarted(long id, OperationPlan plan, MoveSettings setting
                     RejectReason.STALE_OPERATION,
                     "another operation was started at the same time; the next id is " + state.operations().nextId());
         }
-        if (state.maintenance().custody().charge() != Charge.IN_CHARGE) {
+        if (state.maintenance().management().mode() != ManagementMode.IN_CHARGE) {
             return ApplyOutcome.rejected(
                     state,
                     RejectReason.WRONG_STATE,
-                    "Slotkeeper does not move slots while its management mode is " + state.maintenance().custody().charge().label());
+                    "Slotkeeper does not move slots while its management mode is " + state.maintenance().management().mode().label());
         }
         Optional<String> unknown = plan.moves().stream()
                 .map(SlotMove::to)
@@ -52,13 +52,13 @@ public record OperationStarted(long id, OperationPlan plan, MoveSettings setting
         if (obstacle.isPresent()) {
             return ApplyOutcome.rejected(state, RejectReason.UNKNOWN_NODE, obstacle.get());
         }
-        if (MembershipChange.hasToWait(state, plan)) {
+        if (MembershipChange.mustWaitForElection(state, plan)) {
             return ApplyOutcome.rejected(
                     state, RejectReason.WRONG_STATE, "an affected shard is changing its primary; try again");
         }
         Operation operation =
-                new Operation(id, plan, settings, status(state), MoveJournal.of(plan, state.map()), atMillis, 0);
-        ClusterState with = state.withOperations(state.operations().plus(operation))
+                new Operation(id, plan, settings, initialStatus(state), MoveJournal.of(plan, state.map()), atMillis, 0);
+        ClusterState updated = state.withOperations(state.operations().plus(operation))
                 .withHistory(
                         atMillis,
                         plan.shard(),
@@ -68,15 +68,15 @@ public record OperationStarted(long id, OperationPlan plan, MoveSettings setting
                                 + operation.status().text(),
                         Map.of("operation", id, "slots", (long) plan.slots().size()));
         return operation.state() == OperationState.RUNNING
-                ? MembershipChange.begin(with, plan)
-                : ApplyOutcome.unpublished(with);
+                ? MembershipChange.begin(updated, plan)
+                : ApplyOutcome.unpublished(updated);
     }
 
     private boolean isAdded(String shard) {
         return plan.added().filter(s -> s.id().equals(shard)).isPresent();
     }
 
-    private static OperationStatus status(ClusterState state) {
+    private static OperationStatus initialStatus(ClusterState state) {
         return state.operations()
                 .current()
                 .or(() -> state.operations().nextQueued())

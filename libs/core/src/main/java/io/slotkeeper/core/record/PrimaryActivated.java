@@ -12,13 +12,13 @@ import java.util.TreeMap;
  *
  * @param shard the shard id
  * @param epoch the shard epoch of the election
- * @param figures the duration of each phase in microseconds and the data loss in bytes, by name
+ * @param stats the duration of each phase in microseconds and the data loss in bytes, by name
  * @param atMillis wall-clock time, in milliseconds since 1970
  */
-public record PrimaryActivated(String shard, long epoch, Map<String, Long> figures, long atMillis)
+public record PrimaryActivated(String shard, long epoch, Map<String, Long> stats, long atMillis)
         implements SlotMapRecord {
     public PrimaryActivated {
-        figures = new TreeMap<>(figures);
+        stats = new TreeMap<>(stats);
     }
 
     @Override
@@ -42,14 +42,14 @@ public record PrimaryActivated(String shard, long epoch, Map<String, Long> figur
                 state.withMap(delta)
                         .withoutElection(shard)
                         // The other replicas do not follow the new primary yet, so its writes must not depend on them.
-                        .withMaintenance(state.maintenance().withoutNeedOfReplicas(shard))
+                        .withMaintenance(state.maintenance().withNoReplicasRequired(shard))
                         .withHistory(
-                                atMillis, shard, type(), election.cause(), sentence(before.primary(), after), figures),
+                                atMillis, shard, type(), election.cause(), historyText(before.primary(), after), stats),
                 delta);
     }
 
-    private static String sentence(Node former, Shard after) {
-        return after.primary().label() + " replaced " + former.label() + " as primary of shard " + after.id()
+    private static String historyText(Node oldPrimary, Shard after) {
+        return after.primary().label() + " replaced " + oldPrimary.label() + " as primary of shard " + after.id()
                 + ", epoch " + after.epoch() + ".";
     }
 }

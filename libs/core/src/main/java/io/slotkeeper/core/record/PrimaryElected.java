@@ -32,7 +32,7 @@ public record PrimaryElected(Election election, long expectedEpoch, String text)
                     RejectReason.WRONG_STATE,
                     "shard " + shard.id() + " is " + shard.state().label());
         }
-        if (state.operations().undecided().contains(shard.id())) {
+        if (state.operations().shardsInAtomicMigration().contains(shard.id())) {
             return ApplyOutcome.rejected(
                     state,
                     RejectReason.WRONG_STATE,
@@ -42,19 +42,19 @@ public record PrimaryElected(Election election, long expectedEpoch, String text)
             return ApplyOutcome.rejected(
                     state, RejectReason.STALE_EPOCH, "shard " + shard.id() + " is at epoch " + shard.epoch());
         }
-        if (shard.node(election.candidate()).isEmpty() || !shard.primary().id().equals(election.former())) {
+        if (shard.node(election.candidate()).isEmpty() || !shard.primary().id().equals(election.oldPrimary())) {
             return ApplyOutcome.rejected(
                     state, RejectReason.NOT_A_REPLICA, election.candidate() + " cannot take over " + shard.id());
         }
         ShardState next =
                 election.kind() == ElectionKind.FAILOVER ? ShardState.FAILING_OVER : ShardState.SWITCHING_OVER;
         var delta = state.deltaOf(election.cause(), List.of(shard.withState(next)));
-        Map<String, Long> figures =
+        Map<String, Long> stats =
                 Map.of("epoch", election.epoch(), "estimatedLossBytes", election.estimatedLossBytes());
         return ApplyOutcome.changed(
                 state.withMap(delta)
                         .withElection(election)
-                        .withHistory(election.startedAtMillis(), shard.id(), type(), election.cause(), text, figures),
+                        .withHistory(election.startedAtMillis(), shard.id(), type(), election.cause(), text, stats),
                 delta);
     }
 }

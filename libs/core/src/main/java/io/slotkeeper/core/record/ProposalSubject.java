@@ -5,7 +5,7 @@ public final class ProposalSubject {
     private ProposalSubject() {}
 
     /** Returns the subject of records that change a slot batch. A record about several batches uses the first one. */
-    public static String window(long operation, int number) {
+    public static String batch(long operation, int number) {
         return "window " + operation + " " + number;
     }
 

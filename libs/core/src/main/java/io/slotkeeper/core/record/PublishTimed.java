@@ -12,7 +12,7 @@ import java.util.List;
  * @param publishMicros the time from the verified promotion until the frame was handed to the subscribers
  */
 public record PublishTimed(String shard, long epoch, long publishMicros) implements SlotMapRecord {
-    private static final String FIGURE = "publishMicros";
+    private static final String STAT = "publishMicros";
 
     @Override
     public String subject() {
@@ -23,18 +23,18 @@ public record PublishTimed(String shard, long epoch, long publishMicros) impleme
     public ApplyOutcome applyTo(ClusterState state) {
         List<HistoryEntry> history = new ArrayList<>(state.history());
         for (int i = history.size() - 1; i >= 0; i--) {
-            if (isMine(history.get(i))) {
-                history.set(i, history.get(i).withFigure(FIGURE, publishMicros));
+            if (isUntimedPromotion(history.get(i))) {
+                history.set(i, history.get(i).withStat(STAT, publishMicros));
                 return ApplyOutcome.unpublished(state.withHistory(history, state.nextSequence()));
             }
         }
         return ApplyOutcome.unpublished(state);
     }
 
-    private boolean isMine(HistoryEntry entry) {
+    private boolean isUntimedPromotion(HistoryEntry entry) {
         return entry.shard().equals(shard)
                 && entry.event().equals(RecordType.PRIMARY_ACTIVATED.name())
-                && entry.figures().getOrDefault("epoch", -1L) == epoch
-                && !entry.figures().containsKey(FIGURE);
+                && entry.stats().getOrDefault("epoch", -1L) == epoch
+                && !entry.stats().containsKey(STAT);
     }
 }

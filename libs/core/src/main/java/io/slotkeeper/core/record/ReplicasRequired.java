@@ -29,19 +29,19 @@ public record ReplicasRequired(String shard, long epoch, int required, String co
 
     @Override
     public ApplyOutcome applyTo(ClusterState state) {
-        Shard present = state.map().shard(shard).orElse(null);
-        if (present == null) {
+        Shard current = state.map().shard(shard).orElse(null);
+        if (current == null) {
             return ApplyOutcome.rejected(state, RejectReason.UNKNOWN_SHARD, "there is no shard " + shard);
         }
-        if (present.epoch() != epoch) {
+        if (current.epoch() != epoch) {
             return ApplyOutcome.rejected(
-                    state, RejectReason.STALE_EPOCH, "shard " + shard + " is at epoch " + present.epoch());
+                    state, RejectReason.STALE_EPOCH, "shard " + shard + " is at epoch " + current.epoch());
         }
-        if (present.state() != ShardState.ACTIVE) {
+        if (current.state() != ShardState.ACTIVE) {
             return ApplyOutcome.rejected(
                     state,
                     RejectReason.WRONG_STATE,
-                    "shard " + shard + " is " + present.state().label());
+                    "shard " + shard + " is " + current.state().label());
         }
         OptionalLong wanted = required < 0 ? OptionalLong.empty() : OptionalLong.of(required);
         return ApplyOutcome.unpublished(

@@ -65,10 +65,10 @@ public record ShardReassigned(String shard, long epoch, SortedMap<String, SlotSe
         for (Map.Entry<String, SlotSet> target : targets.entrySet()) {
             Shard before = state.map().shard(target.getKey()).orElseThrow();
             changed.add(before.withSlots(before.slots().union(target.getValue())));
-            maintenance = maintenance.withUntaken(
-                    target.getKey(), maintenance.untaken(target.getKey()).union(target.getValue()));
+            maintenance = maintenance.withUnclaimedSlots(
+                    target.getKey(), maintenance.unclaimedSlots(target.getKey()).union(target.getValue()));
         }
-        maintenance = maintenance.withUntaken(shard, SlotSet.empty()).withoutNeedOfReplicas(shard);
+        maintenance = maintenance.withUnclaimedSlots(shard, SlotSet.empty()).withNoReplicasRequired(shard);
         var delta = state.deltaOf("SHARD_LOST", changed);
         String text = "All nodes of shard " + shard + " are down. Its " + lost.slots().size() + " slots were reassigned to " + String.join(", ", targets.keySet()) + " without their keys.";
         return ApplyOutcome.changed(

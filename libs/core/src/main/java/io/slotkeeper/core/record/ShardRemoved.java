@@ -25,26 +25,26 @@ public record ShardRemoved(String shard, String code, long atMillis) implements 
 
     @Override
     public ApplyOutcome applyTo(ClusterState state) {
-        Shard gone = state.map().shard(shard).orElse(null);
-        if (gone == null) {
+        Shard removed = state.map().shard(shard).orElse(null);
+        if (removed == null) {
             return ApplyOutcome.rejected(state, RejectReason.UNKNOWN_SHARD, "there is no shard " + shard);
         }
-        boolean used = state.operations()
-                .windows()
+        boolean migrating = state.operations()
+                .batches()
                 .anyMatch(w -> w.move().from().equals(shard) || w.move().to().equals(shard));
-        if (!gone.slots().isEmpty() || used || state.election(shard).isPresent()) {
+        if (!removed.slots().isEmpty() || migrating || state.election(shard).isPresent()) {
             return ApplyOutcome.rejected(
                     state, RejectReason.WRONG_STATE, "shard " + shard + " has slots, or is changing its primary");
         }
         SlotMapDelta delta = new SlotMapDelta(state.map().version() + 1, code, List.of(), List.of(shard));
-        boolean served = gone.state() != ShardState.FORMING;
-        String text = "Shard " + shard + " was removed from the cluster; its nodes are " + (served ? "reused only if a command names them." : "spares again.");
-        List<NodeId> nodes = gone.nodes().map(Node::id).toList();
+        boolean wasFormed = removed.state() != ShardState.FORMING;
+        String text = "Shard " + shard + " was removed from the cluster; its nodes are " + (wasFormed ? "reused only if a command names them." : "spares again.");
+        List<NodeId> nodes = removed.nodes().map(Node::id).toList();
         Membership before = state.maintenance().membership();
         Maintenance maintenance = state.maintenance()
                 .withoutShard(shard)
-                .withMembership(served ? before.retire(nodes) : before.giveBack(nodes));
-        for (Node node : gone.nodes().toList()) {
+                .withMembership(wasFormed ? before.retire(nodes) : before.returnToSpares(nodes));
+        for (Node node : removed.nodes().toList()) {
             maintenance = maintenance.withoutDrained(node.id());
         }
         return ApplyOutcome.changed(

@@ -31,8 +31,8 @@ public record SlotsSkipped(long operation, SlotMove move, long atMillis) impleme
             return ApplyOutcome.unpublished(state.withOperations(
                             state.operations().replace(next))
                     .withHistory(atMillis, move.from(), type(), "BIG_KEY", text, Map.of("operation", operation)));
-        } catch (IllegalArgumentException notWaiting) {
-            return ApplyOutcome.rejected(state, RejectReason.STALE_OPERATION, notWaiting.getMessage());
+        } catch (IllegalArgumentException notPending) {
+            return ApplyOutcome.rejected(state, RejectReason.STALE_OPERATION, notPending.getMessage());
         }
     }
 }

@@ -17,6 +17,6 @@ public record SlotsTaken(String shard) implements SlotMapRecord {
     @Override
     public ApplyOutcome applyTo(ClusterState state) {
         return ApplyOutcome.unpublished(
-                state.withMaintenance(state.maintenance().withUntaken(shard, SlotSet.empty())));
+                state.withMaintenance(state.maintenance().withUnclaimedSlots(shard, SlotSet.empty())));
     }
 }

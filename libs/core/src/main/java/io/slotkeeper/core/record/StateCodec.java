@@ -26,7 +26,7 @@ import java.util.TreeMap;
 public final class StateCodec {
     private static final int FORMAT = 1;
     /** Format 1, followed by the external addresses. Written only if a node has such an address. */
-    private static final int WITH_OUTSIDE = 2;
+    private static final int WITH_EXTERNAL_ADDRESSES = 2;
     /**
      * Format 1, followed by the external addresses, the lease durations and the managed configuration. Written only if
      * the managed configuration has ever been changed.
@@ -39,14 +39,14 @@ public final class StateCodec {
 
     public static byte[] encode(ClusterState state) {
         BinaryOutput out = new BinaryOutput();
-        SortedMap<String, Address> outside = state.map().outside();
+        SortedMap<String, Address> externalAddresses = state.map().externalAddresses();
         int format = format(state);
         out.putByte(format).putText(state.clusterId()).putBoolean(state.initialized());
         state.settings().ifPresent(settings -> FieldCodec.write(out, settings));
         FieldCodec.write(out, Body.of(state));
-        if (format >= WITH_OUTSIDE) {
+        if (format >= WITH_EXTERNAL_ADDRESSES) {
             out.putList(
-                    outside.entrySet(), (o, entry) -> o.putText(entry.getKey()).putAddress(entry.getValue()));
+                    externalAddresses.entrySet(), (o, entry) -> o.putText(entry.getKey()).putAddress(entry.getValue()));
         }
         if (format >= WITH_DECLARED || !state.maintenance().leases().isEmpty()) {
             out.putNumbers(state.maintenance().leases());
@@ -68,7 +68,7 @@ public final class StateCodec {
         if (state.maintenance().declared().revision() > 0) {
             return WITH_DECLARED;
         }
-        return state.map().outside().isEmpty() ? FORMAT : WITH_OUTSIDE;
+        return state.map().externalAddresses().isEmpty() ? FORMAT : WITH_EXTERNAL_ADDRESSES;
     }
 
     /**
@@ -83,7 +83,7 @@ public final class StateCodec {
             throw new LaterReleaseException("snapshot format " + format);
         }
         return in.getWhole(i -> {
-            ClusterState state = withLeases(format == FORMAT ? read(i) : readWithOutside(i), i);
+            ClusterState state = withLeases(format == FORMAT ? read(i) : readWithExternalAddresses(i), i);
             if (format >= WITH_DECLARED) {
                 state = state.withMaintenance(state.maintenance().withDeclared(FieldCodec.read(i, Declared.class)));
             }
@@ -105,11 +105,11 @@ public final class StateCodec {
         return in.hasMore() ? state.withMaintenance(state.maintenance().withLeases(in.getNumbers())) : state;
     }
 
-    private static ClusterState readWithOutside(BinaryInput in) {
+    private static ClusterState readWithExternalAddresses(BinaryInput in) {
         ClusterState state = read(in);
-        SortedMap<String, Address> outside = new TreeMap<>();
-        in.getList(i -> outside.put(i.getText(), i.getAddress()) == null);
-        return state.withOutside(outside);
+        SortedMap<String, Address> externalAddresses = new TreeMap<>();
+        in.getList(i -> externalAddresses.put(i.getText(), i.getAddress()) == null);
+        return state.withExternalAddresses(externalAddresses);
     }
 
     private static ClusterState read(BinaryInput in) {
@@ -131,9 +131,9 @@ public final class StateCodec {
             long nextSequence,
             SortedMap<String, Long> requiredReplicas,
             SortedMap<String, Maintenance.Pause> pauses,
-            SortedMap<String, SlotSet> untaken,
+            SortedMap<String, SlotSet> unclaimedSlots,
             SortedMap<NodeId, String> drained,
-            Custody custody,
+            ManagementState management,
             List<Operation> operations,
             long nextOperation,
             Membership membership) {
@@ -150,9 +150,9 @@ public final class StateCodec {
                     state.nextSequence(),
                     maintenance.requiredReplicas(),
                     maintenance.pauses(),
-                    maintenance.untaken(),
+                    maintenance.unclaimedSlots(),
                     maintenance.drained(),
-                    maintenance.custody(),
+                    maintenance.management(),
                     maintenance.operations().all(),
                     maintenance.operations().nextId(),
                     maintenance.membership());
@@ -175,9 +175,9 @@ public final class StateCodec {
                     new Maintenance(
                             requiredReplicas,
                             pauses,
-                            untaken,
+                            unclaimedSlots,
                             drained,
-                            custody,
+                            management,
                             new Operations(operations, nextOperation, List.of()),
                             membership,
                             new TreeMap<>(),

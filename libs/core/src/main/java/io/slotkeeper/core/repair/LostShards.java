@@ -1,9 +1,9 @@
 package io.slotkeeper.core.repair;
 
-import io.slotkeeper.core.analysis.NodeSight;
+import io.slotkeeper.core.analysis.ObservedNode;
 import io.slotkeeper.core.analysis.ShardView;
 import io.slotkeeper.core.context.LoopContext;
-import io.slotkeeper.core.context.NodeSearch;
+import io.slotkeeper.core.context.SilentNodeProbe;
 import io.slotkeeper.core.lease.Leases;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.map.ShardState;
@@ -11,10 +11,10 @@ import io.slotkeeper.core.plan.Placement;
 import io.slotkeeper.core.plan.PlanRefusedException;
 import io.slotkeeper.core.plan.SlotPlanner;
 import io.slotkeeper.core.protocol.NodeRole;
-import io.slotkeeper.core.protocol.NodeView;
+import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.slotkeeper.core.protocol.OpenSlotGroup;
-import io.slotkeeper.core.protocol.Order;
-import io.slotkeeper.core.protocol.SlotOrder;
+import io.slotkeeper.core.protocol.AgentCommand;
+import io.slotkeeper.core.protocol.SlotCommand;
 import io.slotkeeper.core.record.ShardReassigned;
 import io.slotkeeper.core.record.ShardRecovered;
 import io.slotkeeper.core.record.SlotsTaken;
@@ -57,7 +57,7 @@ public final class LostShards {
     private final RepairDispatcher dispatcher;
     private final Leases leases;
     private final Map<String, Long> probedNanos = new HashMap<>();
-    private final Map<String, Long> goneSince = new HashMap<>();
+    private final Map<String, Long> downSince = new HashMap<>();
     /** The shards whose primary has a pending command to delete imported keys. */
     private final Set<String> purging = new HashSet<>();
 
@@ -67,41 +67,41 @@ public final class LostShards {
         this.dispatcher = dispatcher;
     }
 
-    public void attendTo(Shard shard) {
+    public void reconcile(Shard shard) {
         ShardView view = context.view(shard);
         if (shard.state() == ShardState.LOST) {
             recover(view);
         } else if (shard.state() == ShardState.ACTIVE) {
-            noteTaken(view);
+            recordTakenSlots(view);
             reassignWhenDue(view);
             probeSilent(view);
         } else {
-            goneSince.remove(shard.id());
+            downSince.remove(shard.id());
         }
     }
 
     private void recover(ShardView view) {
         boolean back = view.primary().isUpAs(NodeRole.PRIMARY)
-                && view.primary().view().filter(v -> v.slots().isEmpty()).isPresent();
+                && view.primary().reportedState().filter(v -> v.slots().isEmpty()).isPresent();
         if (!back) {
             return;
         }
-        Optional<OpenSlotGroup> copies = view.primary().view().stream()
-                .flatMap(v -> v.looseEnds().openSlots().stream())
+        Optional<OpenSlotGroup> staleImport = view.primary().reportedState().stream()
+                .flatMap(v -> v.anomalies().openSlots().stream())
                 .filter(open -> open.direction() == OpenSlotGroup.Direction.IMPORTING)
                 .findFirst();
-        if (copies.isPresent()) {
-            purge(view, copies.get());
+        if (staleImport.isPresent()) {
+            purge(view, staleImport.get());
         } else {
             context.propose(new ShardRecovered(view.shard().id(), context.now().epochMillis()));
         }
     }
 
     /** Deletes the keys that the shard was importing when it was lost, because they are stale by now. */
-    private void purge(ShardView view, OpenSlotGroup copies) {
+    private void purge(ShardView view, OpenSlotGroup staleImport) {
         Shard shard = view.shard();
         if (purging.add(shard.id())) {
-            Order purge = new SlotOrder.PurgeSlots(copies.slots(), copies.peer(), PURGE_MILLIS);
+            AgentCommand purge = new SlotCommand.PurgeSlots(staleImport.slots(), staleImport.peer(), PURGE_MILLIS);
             dispatcher.send(
                     SlotRepair.PURGE_LOST_SHARD,
                     RepairIntent.onPrimary(shard, purge),
@@ -109,12 +109,12 @@ public final class LostShards {
         }
     }
 
-    private void noteTaken(ShardView view) {
-        SlotSet untaken = context.state().maintenance().untaken(view.shard().id());
+    private void recordTakenSlots(ShardView view) {
+        SlotSet untaken = context.state().maintenance().unclaimedSlots(view.shard().id());
         boolean owns = view.primary().isUpAs(NodeRole.PRIMARY)
                 && view.primary()
-                        .view()
-                        .map(NodeView::slots)
+                        .reportedState()
+                        .map(ReportedNodeState::slots)
                         .filter(slots -> slots.containsAll(untaken))
                         .isPresent();
         if (!untaken.isEmpty() && owns) {
@@ -126,13 +126,13 @@ public final class LostShards {
         Shard shard = view.shard();
         boolean due = context.options().policies().shardLoss().reassign()
                 && !shard.slots().isEmpty()
-                && view.nodes().allMatch(NodeSight::isGone)
+                && view.nodes().allMatch(ObservedNode::isDown)
                 && !context.state().maintenance().isPaused(shard.id());
         if (!due) {
-            goneSince.remove(shard.id());
+            downSince.remove(shard.id());
             return;
         }
-        long since = goneSince.computeIfAbsent(shard.id(), id -> context.now().nanos());
+        long since = downSince.computeIfAbsent(shard.id(), id -> context.now().nanos());
         if (context.now().millisSince(since)
                 >= context.options().policies().shardLoss().afterMillis()) {
             reassign(shard);
@@ -144,9 +144,9 @@ public final class LostShards {
      * it.
      */
     private void probeSilent(ShardView view) {
-        boolean sound = view.primary().isUp()
-                && view.primary().view().filter(NodeView::syncHeld).isEmpty();
-        if (sound || view.replicas().stream().noneMatch(NodeSight::agentLost)) {
+        boolean primaryHealthy = view.primary().isUp()
+                && view.primary().reportedState().filter(ReportedNodeState::fullSyncBlocked).isEmpty();
+        if (primaryHealthy || view.replicas().stream().noneMatch(ObservedNode::agentLost)) {
             probedNanos.remove(view.shard().id());
             return;
         }
@@ -154,8 +154,8 @@ public final class LostShards {
         if (last == null || context.now().millisSince(last) >= PROBE_MILLIS) {
             probedNanos.put(view.shard().id(), context.now().nanos());
             view.replicas().stream()
-                    .filter(NodeSight::agentLost)
-                    .forEach(replica -> NodeSearch.begin(context, view, replica));
+                    .filter(ObservedNode::agentLost)
+                    .forEach(replica -> SilentNodeProbe.start(context, view, replica));
         }
     }
 
@@ -178,13 +178,13 @@ public final class LostShards {
                     "shard " + id + " is " + shard.state().label() + "; try again in a moment");
         }
         ShardView view = context.view(shard);
-        Optional<NodeSight> alive = view.nodes().filter(node -> !node.isDead()).findFirst();
+        Optional<ObservedNode> alive = view.nodes().filter(node -> !node.isPresumedDead()).findFirst();
         if (alive.isPresent()) {
             throw new RefusedException(
                     RefusalCode.NODE_ALIVE,
                     alive.get().name() + " is not known to be down and may still hold the keys of shard " + id + "; run `slotkeeper failover " + id + "` to promote a surviving replica, or stop the node if its data is not needed");
         }
-        if (view.primary().agentLost() && !leases.isOver(shard.primary())) {
+        if (view.primary().agentLost() && !leases.isExpired(shard.primary())) {
             throw new RefusedException(
                     RefusalCode.PRIMARY_NOT_FENCED,
                     "the lease of primary " + view.primary().name() + " has not expired yet; try again in a second");
@@ -206,13 +206,13 @@ public final class LostShards {
     private Optional<SortedMap<String, SlotSet>> targets(Shard shard) {
         SortedMap<String, SlotSet> targets = new TreeMap<>();
         try {
-            SlotPlanner.reassign(context.state().map(), shard.id(), Placement.RING, weightsOfTheLiving())
+            SlotPlanner.reassign(context.state().map(), shard.id(), Placement.RING, servingShardWeights())
                     .moves()
                     .forEach(move -> targets.merge(move.to(), move.slots(), SlotSet::union));
-        } catch (PlanRefusedException nobodyLeft) {
+        } catch (PlanRefusedException noTargetLeft) {
             return Optional.empty();
         }
-        heldByOthers(shard).forEach((holder, held) -> {
+        ownedByOtherShards(shard).forEach((holder, held) -> {
             targets.replaceAll((target, slots) -> slots.minus(held));
             targets.merge(holder, held, SlotSet::union);
         });
@@ -224,14 +224,14 @@ public final class LostShards {
      * Returns the lost shard's slots that other shards already own. They were migrated manually with their keys, and
      * the slot map has yet to follow, so they stay where they are.
      */
-    private SortedMap<String, SlotSet> heldByOthers(Shard lost) {
+    private SortedMap<String, SlotSet> ownedByOtherShards(Shard lost) {
         SortedMap<String, SlotSet> held = new TreeMap<>();
         for (Shard other : context.state().map().shards()) {
-            NodeSight primary = context.sight(other.primary());
+            ObservedNode primary = context.observed(other.primary());
             if (other.state() == ShardState.ACTIVE
                     && !other.id().equals(lost.id())
                     && primary.isUpAs(NodeRole.PRIMARY)) {
-                SlotSet slots = primary.view().orElseThrow().slots().intersect(lost.slots());
+                SlotSet slots = primary.reportedState().orElseThrow().slots().intersect(lost.slots());
                 if (!slots.isEmpty()) {
                     held.put(other.id(), slots);
                 }
@@ -241,11 +241,11 @@ public final class LostShards {
     }
 
     /** Returns the placement weights: 1 for a serving shard, and 0 for any other, which then receives no slots. */
-    private Map<String, Double> weightsOfTheLiving() {
+    private Map<String, Double> servingShardWeights() {
         Map<String, Double> weights = new HashMap<>();
         for (Shard other : context.state().map().shards()) {
             boolean serves = other.state() == ShardState.ACTIVE
-                    && context.sight(other.primary()).isUpAs(NodeRole.PRIMARY);
+                    && context.observed(other.primary()).isUpAs(NodeRole.PRIMARY);
             weights.put(other.id(), serves ? 1.0 : 0.0);
         }
         return weights;

@@ -1,7 +1,7 @@
 package io.slotkeeper.core.repair;
 
-import io.slotkeeper.core.analysis.Evidence;
-import io.slotkeeper.core.analysis.NodeSight;
+import io.slotkeeper.core.analysis.ShardConditions;
+import io.slotkeeper.core.analysis.ObservedNode;
 import io.slotkeeper.core.analysis.ShardView;
 import io.slotkeeper.core.detect.Moment;
 import io.slotkeeper.core.map.NodeId;
@@ -22,7 +22,7 @@ final class NativeFailovers {
      * The time that the nodes get to settle. The new primary notifies all nodes at once, but a busy node reads that
      * late.
      */
-    private static final long SETTLES_WITHIN_MILLIS = 2000;
+    private static final long SETTLE_MILLIS = 2000;
 
     /** The run IDs of the nodes that were up as replicas at the last check of their shard. */
     private final Map<NodeId, String> replicas = new HashMap<>();
@@ -30,9 +30,9 @@ final class NativeFailovers {
     private final Map<NodeId, Long> promotedNanos = new HashMap<>();
 
     /** Updates the state of a shard, and returns whether its nodes are still settling which one is the primary. */
-    boolean isSettling(ShardView view, Moment now) {
+    boolean checkSettling(ShardView view, Moment now) {
         boolean settling = false;
-        for (NodeSight node : view.replicas()) {
+        for (ObservedNode node : view.replicas()) {
             if (node.isUpAs(NodeRole.REPLICA)) {
                 replicas.put(node.id(), node.runId());
                 promotedNanos.remove(node.id());
@@ -40,7 +40,7 @@ final class NativeFailovers {
                 promotedNanos.put(node.id(), now.nanos());
             }
             Long since = promotedNanos.get(node.id());
-            settling |= since != null && now.millisSince(since) < SETTLES_WITHIN_MILLIS;
+            settling |= since != null && now.millisSince(since) < SETTLE_MILLIS;
         }
         return settling;
     }
@@ -49,13 +49,13 @@ final class NativeFailovers {
      * Returns whether a former replica has taken over. Its keys count too, because the agent may report the new role
      * before the slots. A replica that was reset has neither slots nor keys.
      */
-    private static boolean hasTakenOver(ShardView view, NodeSight node) {
-        return Evidence.claims(view, node)
-                || (node.isUpAs(NodeRole.PRIMARY) && node.view().orElseThrow().keys() > 0);
+    private static boolean hasTakenOver(ShardView view, ObservedNode node) {
+        return ShardConditions.claims(view, node)
+                || (node.isUpAs(NodeRole.PRIMARY) && node.reportedState().orElseThrow().keys() > 0);
     }
 
     /** Clears the state of a shard that has an election. A node that becomes primary now was promoted by Slotkeeper. */
-    void electing(Shard shard) {
+    void onElection(Shard shard) {
         shard.nodes().forEach(node -> {
             replicas.remove(node.id());
             promotedNanos.remove(node.id());

@@ -113,7 +113,7 @@ final class NodeDispatcher {
         busy = false;
         // A forgotten primary has to exceed every epoch that other nodes take, so its backoff must not grow.
         boolean first = !attempts.containsKey(rule)
-                || (rule == RepairRule.BUMP_EPOCH && isDone(rule) && context.isBanned(node));
+                || (rule == RepairRule.BUMP_EPOCH && isDone(rule) && context.isBlacklisted(node));
         int count = first ? 1 : attempts.get(rule).count + 1;
         if (done) {
             // A failed repair may work now: for example, a node can follow only a primary that it has met.

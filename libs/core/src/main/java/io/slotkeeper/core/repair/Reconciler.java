@@ -1,6 +1,6 @@
 package io.slotkeeper.core.repair;
 
-import io.slotkeeper.core.analysis.NodeSight;
+import io.slotkeeper.core.analysis.ObservedNode;
 import io.slotkeeper.core.analysis.ShardView;
 import io.slotkeeper.core.context.CommandOutcome;
 import io.slotkeeper.core.context.Effect;
@@ -9,8 +9,8 @@ import io.slotkeeper.core.context.LoopContext;
 import io.slotkeeper.core.lease.Leases;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.Shard;
-import io.slotkeeper.core.protocol.Order;
-import io.slotkeeper.core.record.Charge;
+import io.slotkeeper.core.protocol.AgentCommand;
+import io.slotkeeper.core.record.ManagementMode;
 import io.slotkeeper.core.record.ProposalSubject;
 import java.util.HashMap;
 import java.util.Map;
@@ -45,28 +45,28 @@ public final class Reconciler {
         this.restarted = new RestartedPrimaries(context);
     }
 
-    public void attendTo(Shard shard) {
+    public void reconcile(Shard shard) {
         restarted.check(context.view(shard));
-        boolean adopting = context.custody().charge() == Charge.TAKING_OVER;
-        if (!context.inCharge() && !adopting) {
+        boolean adopting = context.management().mode() == ManagementMode.TAKING_OVER;
+        if (!context.isManaging() && !adopting) {
             return;
         }
         if (context.state().election(shard.id()).isPresent()
                 || context.isProposing(ProposalSubject.shard(shard.id()))) {
-            nativeFailovers.electing(shard);
+            nativeFailovers.onElection(shard);
             return;
         }
         ShardView view = context.view(shard);
         context.claims().update(view);
-        boolean settling = nativeFailovers.isSettling(view, context.now());
+        boolean settling = nativeFailovers.checkSettling(view, context.now());
         Predicate<RepairRule> withheld =
                 rule -> (adopting && rule != RepairRule.CONFIGURE) || (settling && rule != RepairRule.FENCE);
         view.nodes().forEach(node -> {
             if (!node.isUp()) {
                 dispatcher.onNodeDown(node.node());
-            } else if (node.view().isPresent()) {
+            } else if (node.reportedState().isPresent()) {
                 RepairCase repairCase =
-                        new RepairCase(context, view, node, node.view().orElseThrow());
+                        new RepairCase(context, view, node, node.reportedState().orElseThrow());
                 dispatcher.next(repairCase, withheld).ifPresent(rule -> repair(repairCase, rule));
             }
         });
@@ -74,19 +74,19 @@ public final class Reconciler {
 
     private void repair(RepairCase node, RepairRule rule) {
         RepairIntent intent = rule.intent(node);
-        if (!hasAuthority(intent) || !isLossReported(node.shard(), rule)) {
+        if (!hasAuthority(intent) || !ensureLossReported(node.shard(), rule)) {
             return;
         }
         Shard shard = intent.shard();
         dispatcher.send(rule, intent, (outcome, attempts) -> {
-            if (intent.command() instanceof Order.BumpEpoch bump) {
-                context.configEpochs().onBumpCompleted(shard, node.sight(), bump.above(), outcome.done());
+            if (intent.command() instanceof AgentCommand.BumpEpoch bump) {
+                context.configEpochs().onBumpCompleted(shard, node.observed(), bump.above(), outcome.done());
             }
             if (!node.isForming()) {
-                note(shard, node.sight(), rule, attempts, outcome);
+                recordInHistory(shard, node.observed(), rule, attempts, outcome);
             }
             if (outcome.done()) {
-                context.state().map().shard(shard.id()).ifPresent(this::attendTo);
+                context.state().map().shard(shard.id()).ifPresent(this::reconcile);
             }
         });
     }
@@ -97,14 +97,14 @@ public final class Reconciler {
      * leader, or have lost the terms that it saw in a restart.
      */
     private boolean hasAuthority(RepairIntent intent) {
-        return !intent.decidesOwner() || (leases.mayOrder(intent.node()) && leases.isLeadershipFresh());
+        return !intent.decidesOwner() || (leases.maySendCommand(intent.node()) && leases.isLeadershipFresh());
     }
 
     /**
      * Reports a restart before full syncs are allowed, and returns whether the repair may proceed. Afterwards, a new
      * leader could no longer tell that the primary has restarted.
      */
-    private boolean isLossReported(ShardView view, RepairRule rule) {
+    private boolean ensureLossReported(ShardView view, RepairRule rule) {
         return rule != RepairRule.ALLOW_SYNC || restarted.report(view.shard(), view.primary());
     }
 
@@ -112,7 +112,7 @@ public final class Reconciler {
      * Returns whether a successful repair goes into the history. {@code MEET} is recorded at most once a minute per
      * node, because a blacklisted node is forgotten again after each introduction.
      */
-    private boolean isNews(RepairRule rule, Node node) {
+    private boolean checkWorthRecording(RepairRule rule, Node node) {
         if (rule != RepairRule.MEET) {
             return true;
         }
@@ -120,18 +120,18 @@ public final class Reconciler {
         return last == null || context.now().millisSince(last) >= ForgetBlacklist.MILLIS;
     }
 
-    private void note(Shard shard, NodeSight sight, RepairRule rule, int attempts, CommandOutcome outcome) {
-        if (rule.isRoutine() || (outcome.done() && !rule.isNotedWhenDone())) {
+    private void recordInHistory(Shard shard, ObservedNode observed, RepairRule rule, int attempts, CommandOutcome outcome) {
+        if (rule.isRoutine() || (outcome.done() && !rule.isRecordedOnSuccess())) {
             return;
         }
-        if (outcome.done() && attempts == 1 && isNews(rule, sight.node())) {
-            context.note(Effect.Note.Level.INFO, shard.id(), rule.code(), rule.successText(sight.name()));
+        if (outcome.done() && attempts == 1 && checkWorthRecording(rule, observed.node())) {
+            context.recordEvent(Effect.ReportEvent.Level.INFO, shard.id(), rule.code(), rule.successText(observed.name()));
         } else if (attempts == NodeDispatcher.EAGER_ATTEMPTS) {
-            context.note(
-                    Effect.Note.Level.WARNING,
+            context.recordEvent(
+                    Effect.ReportEvent.Level.WARNING,
                     shard.id(),
                     "REPAIR_REPEATED",
-                    "Repair " + rule + " has not helped after " + attempts + " attempts: " + sight.name() + " " + rule.problem() + (outcome.text().isEmpty() ? "" : ". Last error: " + outcome.text()) + ".");
+                    "Repair " + rule + " has not helped after " + attempts + " attempts: " + observed.name() + " " + rule.problem() + (outcome.text().isEmpty() ? "" : ". Last error: " + outcome.text()) + ".");
         }
     }
 }

@@ -1,11 +1,11 @@
 package io.slotkeeper.core.repair;
 
-import io.slotkeeper.core.analysis.NodeSight;
+import io.slotkeeper.core.analysis.ObservedNode;
 import io.slotkeeper.core.analysis.ShardView;
 import io.slotkeeper.core.context.ClaimTable;
 import io.slotkeeper.core.context.ConfigEpochs;
 import io.slotkeeper.core.context.LoopContext;
-import io.slotkeeper.core.decide.Latecomers;
+import io.slotkeeper.core.decide.PendingReplicas;
 import io.slotkeeper.core.detect.AgentSession;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.NodeId;
@@ -13,7 +13,7 @@ import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.map.ShardState;
 import io.slotkeeper.core.map.SlotMap;
 import io.slotkeeper.core.protocol.NodeRole;
-import io.slotkeeper.core.protocol.NodeView;
+import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.slotkeeper.core.slot.SlotSet;
 import java.util.List;
 import java.util.Optional;
@@ -26,19 +26,19 @@ import java.util.stream.Stream;
  *
  * @param context the state of the whole cluster
  * @param shard the current view of the node's shard
- * @param sight the node, which is up
+ * @param observed the node, which is up
  * @param reported the node's latest report
  */
-record RepairCase(LoopContext context, ShardView shard, NodeSight sight, NodeView reported) {
+record RepairCase(LoopContext context, ShardView shard, ObservedNode observed, ReportedNodeState reported) {
 
     boolean isPrimaryOfMap() {
-        return sight.id().equals(shard.primary().id());
+        return observed.id().equals(shard.primary().id());
     }
 
     /** Returns the report of the slot map's primary, if that node is up, is a primary and owns the shard's slots. */
-    Optional<NodeView> servingPrimary() {
+    Optional<ReportedNodeState> servingPrimary() {
         return shard.primary().isUpAs(NodeRole.PRIMARY)
-                ? shard.primary().view().filter(v -> context.ownsSlotsOf(shard.shard(), v))
+                ? shard.primary().reportedState().filter(v -> context.ownsSlotsOf(shard.shard(), v))
                 : Optional.empty();
     }
 
@@ -51,7 +51,7 @@ record RepairCase(LoopContext context, ShardView shard, NodeSight sight, NodeVie
      * reported since. A replica's report from before its primary's restart does not show what it holds now.
      */
     boolean isProcessKnown() {
-        return context.sessionOf(sight.node())
+        return context.sessionOf(observed.node())
                 .filter(session -> context.now().millisSince(session.processSinceNanos())
                         > context.options().detection().silenceAfterMillis())
                 .isPresent();
@@ -59,18 +59,18 @@ record RepairCase(LoopContext context, ShardView shard, NodeSight sight, NodeVie
 
     /** Returns whether the node's agent has reported its replication history, or has had enough time to read it. */
     boolean isDataKnown() {
-        return sight.data().isPresent() || isKnownFor(LoopContext.DATA_IS_TOLD_WITHIN_MILLIS);
+        return observed.data().isPresent() || isKnownFor(LoopContext.DATA_REPORT_TIMEOUT_MILLIS);
     }
 
     /**
      * Returns whether this primary has restarted and the replica's data was last reported before that. Such a report
      * proves nothing, because later reports may have been lost.
      */
-    boolean awaitsDataReportOf(NodeSight replica) {
-        return reported.isUnproven()
-                && sight.data().isPresent()
-                && context.sessionOf(sight.node())
-                        .filter(session -> !context.news().hasDataSince(replica.node(), session.processSinceNanos()))
+    boolean awaitsDataReportOf(ObservedNode replica) {
+        return reported.isUnverified()
+                && observed.data().isPresent()
+                && context.sessionOf(observed.node())
+                        .filter(session -> !context.heartbeats().hasDataSince(replica.node(), session.processSinceNanos()))
                         .isPresent();
     }
 
@@ -78,27 +78,27 @@ record RepairCase(LoopContext context, ShardView shard, NodeSight sight, NodeVie
      * Returns whether to wait for a replica that is not up, because it may have more data than a primary that started
      * faster. A replica that is down may never return, so that wait is limited.
      */
-    boolean mayComeUp(NodeSight replica) {
+    boolean mayComeUp(ObservedNode replica) {
         return !replica.isUp()
-                && (replica.runsUnasked() || !isKnownFor(Latecomers.STARTING_MILLIS))
-                && !hasSucceeded(replica);
+                && (replica.isRunningButUnavailable() || !isKnownFor(PendingReplicas.STARTING_MILLIS))
+                && !tookOverFrom(replica);
     }
 
     /**
      * Returns whether this process was in sync with the given node and took over without an election. Its data then
      * does not come from its disk.
      */
-    private boolean hasSucceeded(NodeSight former) {
-        return context.sessionOf(sight.node())
-                .flatMap(AgentSession::former)
-                .filter(before -> before.runId().equals(sight.runId()) && before.synced())
+    private boolean tookOverFrom(ObservedNode former) {
+        return context.sessionOf(observed.node())
+                .flatMap(AgentSession::previousState)
+                .filter(before -> before.runId().equals(observed.runId()) && before.synced())
                 .filter(before ->
-                        former.view().map(NodeView::replicationId).equals(Optional.of(before.replicationId())))
+                        former.reportedState().map(ReportedNodeState::replicationId).equals(Optional.of(before.replicationId())))
                 .isPresent();
     }
 
     private boolean isKnownFor(long millis) {
-        return context.sessionOf(sight.node())
+        return context.sessionOf(observed.node())
                 .filter(session -> context.now().millisSince(session.processSinceNanos()) > millis)
                 .isPresent();
     }
@@ -116,8 +116,8 @@ record RepairCase(LoopContext context, ShardView shard, NodeSight sight, NodeVie
         return context.state().map().shards().stream()
                 .filter(other ->
                         other.state() == ShardState.FORMING && !other.slots().isEmpty())
-                .allMatch(other -> context.sight(other.primary())
-                        .view()
+                .allMatch(other -> context.observed(other.primary())
+                        .reportedState()
                         .filter(v -> v.slots().equals(other.slots()))
                         .isPresent());
     }
@@ -126,11 +126,11 @@ record RepairCase(LoopContext context, ShardView shard, NodeSight sight, NodeVie
      * Returns the shards whose nodes this node should know. Lost shards are kept apart: a node that returns claims
      * slots that were reassigned, and must give them up before the new owners see that claim.
      */
-    private Stream<Shard> company() {
-        return context.state().map().shards().stream().filter(this::isCompany);
+    private Stream<Shard> shardsToKnow() {
+        return context.state().map().shards().stream().filter(this::shouldKnow);
     }
 
-    private boolean isCompany(Shard other) {
+    private boolean shouldKnow(Shard other) {
         return shard.shard().state() == ShardState.LOST
                 ? other.id().equals(shard.shard().id())
                 : other.state() != ShardState.LOST;
@@ -141,19 +141,19 @@ record RepairCase(LoopContext context, ShardView shard, NodeSight sight, NodeVie
      * successor or pass other shards' slots on to it. A silent node is excluded because its claim is unknown.
      */
     Stream<Node> nodesToMeet() {
-        return company().flatMap(other -> other.nodes()
-                .filter(node -> !context.claims().isDangerous(context.view(other), node.id())
-                        && context.sight(node).isUp()
+        return shardsToKnow().flatMap(other -> other.nodes()
+                .filter(node -> !context.claims().couldTakeSlots(context.view(other), node.id())
+                        && context.observed(node).isUp()
                         && (node.equals(other.primary()) || !claimsSlotsOfForgotten(node))));
     }
 
     private boolean claimsSlotsOfForgotten(Node node) {
-        NodeSight claimant = context.sight(node);
+        ObservedNode claimant = context.observed(node);
         return claimant.isUpAs(NodeRole.PRIMARY)
                 && context.state().map().shards().stream()
-                        .filter(other -> other.node(node.id()).isEmpty() && context.isBanned(other.primary()))
+                        .filter(other -> other.node(node.id()).isEmpty() && context.isBlacklisted(other.primary()))
                         .anyMatch(other -> other.slots()
-                                .intersects(claimant.view().orElseThrow().slots()));
+                                .intersects(claimant.reportedState().orElseThrow().slots()));
     }
 
     /**
@@ -161,12 +161,12 @@ record RepairCase(LoopContext context, ShardView shard, NodeSight sight, NodeVie
      * a contested primary, or it helps a contested primary that already has the highest epoch it knows of. In the
      * second case the result is that primary's epoch.
      */
-    OptionalLong epochToPass() {
-        if (isForming() || context.claims().contested().isEmpty() || !mayRenewClaim()) {
+    OptionalLong epochToExceed() {
+        if (isForming() || context.claims().contestedShards().isEmpty() || !mayRaiseEpoch()) {
             return OptionalLong.empty();
         }
-        OptionalLong own = isPrimaryOfMap() ? context.claims().epochToPass(shard) : OptionalLong.empty();
-        return own.isPresent() ? own : epochToPassForOthers();
+        OptionalLong own = isPrimaryOfMap() ? context.claims().epochToExceed(shard) : OptionalLong.empty();
+        return own.isPresent() ? own : epochToExceedAsHelper();
     }
 
     /**
@@ -176,13 +176,13 @@ record RepairCase(LoopContext context, ShardView shard, NodeSight sight, NodeVie
      */
     OptionalLong claimToOutrank() {
         ConfigEpochs epochs = context.configEpochs();
-        OptionalLong claim = epochs.toOutrank(context.now());
-        boolean may = claim.isPresent() && !isForming() && mayRenewClaim();
-        return may
+        OptionalLong claim = epochs.claimToExceed(context.now());
+        boolean allowed = claim.isPresent() && !isForming() && mayRaiseEpoch();
+        return allowed
                         && (isPrimaryOfMap()
                                 ? mustHelpReplicas(claim.getAsLong())
-                                : hasHeardPrimary() && !epochs.isLevel(sight.id()))
-                        && epochs.takesTurn(sight.id(), context.now())
+                                : knowsPrimaryEpoch() && !epochs.isTied(observed.id()))
+                        && epochs.tryTakeTurn(observed.id(), context.now())
                 ? claim
                 : OptionalLong.empty();
     }
@@ -190,8 +190,8 @@ record RepairCase(LoopContext context, ShardView shard, NodeSight sight, NodeVie
     private boolean mustHelpReplicas(long claim) {
         return reportsRole(NodeRole.PRIMARY)
                 && reported.configEpoch() < claim
-                && context.configEpochs().isAnyLevel()
-                && replicasThatAreUp().allMatch(context.configEpochs()::isLevel)
+                && context.configEpochs().isAnyTied()
+                && replicasThatAreUp().allMatch(context.configEpochs()::isTied)
                 && replicasThatAreUp().findAny().isPresent();
     }
 
@@ -199,17 +199,17 @@ record RepairCase(LoopContext context, ShardView shard, NodeSight sight, NodeVie
     private Stream<NodeId> replicasThatAreUp() {
         return context.state().map().shards().stream()
                 .flatMap(other -> other.replicas().stream())
-                .filter(node -> context.sight(node).isUpAs(NodeRole.REPLICA))
+                .filter(node -> context.observed(node).isUpAs(NodeRole.REPLICA))
                 .map(Node::id);
     }
 
     /** Returns whether this node claims slots with the same config epoch as another claimant of any shard. */
     boolean sharesEpoch() {
-        return context.claims().sharesEpoch(shard, sight);
+        return context.claims().sharesEpoch(shard, observed);
     }
 
-    private OptionalLong epochToPassForOthers() {
-        return context.claims().contested().stream()
+    private OptionalLong epochToExceedAsHelper() {
+        return context.claims().contestedShards().stream()
                 .flatMap(id -> context.state().map().shard(id).stream())
                 .filter(other -> canHelp(context.view(other)))
                 .mapToLong(other -> epochOf(other.primary()))
@@ -226,13 +226,13 @@ record RepairCase(LoopContext context, ShardView shard, NodeSight sight, NodeVie
     private boolean canHelp(ShardView contested) {
         Node primary = contested.primary().node();
         return context.configEpochs().needsHelp(contested)
-                && (isPrimaryOfMap() || (hasHeardPrimary() && !hasOtherPrimary(primary)))
-                && !sight.node().equals(primary)
+                && (isPrimaryOfMap() || (knowsPrimaryEpoch() && !hasOtherPrimary(primary)))
+                && !observed.node().equals(primary)
                 && nodesOfMap()
-                        .filter(node -> !context.claims().isDangerous(contested, node.id()))
-                        .filter(node -> context.sight(node).isUp())
+                        .filter(node -> !context.claims().couldTakeSlots(contested, node.id()))
+                        .filter(node -> context.observed(node).isUp())
                         .noneMatch(node -> epochOf(node) > epochOf(primary))
-                && context.configEpochs().takesTurn(sight.id(), context.now());
+                && context.configEpochs().tryTakeTurn(observed.id(), context.now());
     }
 
     /**
@@ -242,21 +242,21 @@ record RepairCase(LoopContext context, ShardView shard, NodeSight sight, NodeVie
     private boolean hasOtherPrimary(Node contested) {
         return context.state().map().shards().stream()
                 .map(Shard::primary)
-                .anyMatch(node -> !node.equals(contested) && context.sight(node).isUpAs(NodeRole.PRIMARY));
+                .anyMatch(node -> !node.equals(contested) && context.observed(node).isUpAs(NodeRole.PRIMARY));
     }
 
     /**
      * Returns whether this replica knows its primary's current config epoch. Otherwise it would take that same epoch
      * and keep it when promoted, and the former primary could win.
      */
-    private boolean hasHeardPrimary() {
+    private boolean knowsPrimaryEpoch() {
         Node primary = shard.primary().node();
         return reportsRole(NodeRole.REPLICA)
                 && reported.primary().equals(Optional.of(primary.id()))
                 && reported.configEpoch() >= epochOf(primary);
     }
 
-    private boolean mayRenewClaim() {
+    private boolean mayRaiseEpoch() {
         return context.claims().mayRaiseEpoch(shard.shard(), reported.slots());
     }
 
@@ -264,19 +264,19 @@ record RepairCase(LoopContext context, ShardView shard, NodeSight sight, NodeVie
      * Returns the slots that this node claims although they belong to a forgotten primary. The node cannot receive that
      * primary's gossip, so both would accept writes. These slots were not migrated manually.
      */
-    SlotSet slotsOfForgotten() {
-        Predicate<NodeSight> forgotten = owner -> context.isBanned(owner.node()) && owner.isUpAs(NodeRole.PRIMARY);
+    SlotSet slotsOfForgottenOwners() {
+        Predicate<ObservedNode> forgotten = owner -> context.isBlacklisted(owner.node()) && owner.isUpAs(NodeRole.PRIMARY);
         return context.claims()
                 .foreignSlots(shard.shard(), reported.slots(), forgotten)
                 .minus(context.movingSlots());
     }
 
-    boolean isGivingSlotsAway() {
+    boolean isHandingOverSlots() {
         return context.claims().migrationState(shard.shard(), reported.slots()) == ClaimTable.MigrationState.SWITCHING;
     }
 
     private long epochOf(Node node) {
-        return ClaimTable.epochOf(context.sight(node));
+        return ClaimTable.epochOf(context.observed(node));
     }
 
     Stream<Node> nodesOfMap() {
@@ -290,7 +290,7 @@ record RepairCase(LoopContext context, ShardView shard, NodeSight sight, NodeVie
      * <p>Claims by the shard's other nodes do not count. A former primary may claim slots whose keys the new primary
      * holds without having learned that the shard owns them.
      */
-    SlotSet unowned() {
+    SlotSet unownedSlots() {
         boolean active = shard.shard().state() == ShardState.ACTIVE;
         if (!active
                 || !isPrimaryOfMap()
@@ -306,12 +306,12 @@ record RepairCase(LoopContext context, ShardView shard, NodeSight sight, NodeVie
         }
         SlotSet owned = SlotSet.empty();
         for (Node node : nodesOfMap().toList()) {
-            NodeSight other = context.sight(node);
-            if (!other.isUp() || other.view().isEmpty()) {
+            ObservedNode other = context.observed(node);
+            if (!other.isUp() || other.reportedState().isEmpty()) {
                 return SlotSet.empty();
             }
             if (shard.shard().node(node.id()).isEmpty()) {
-                owned = owned.union(other.view().get().slots());
+                owned = owned.union(other.reportedState().get().slots());
             }
         }
         return missing.minus(owned);
@@ -343,26 +343,26 @@ record RepairCase(LoopContext context, ShardView shard, NodeSight sight, NodeVie
 
     /** Returns the slot map's nodes that this node has no link to, although their agents report that they are up. */
     Stream<Node> lostPeers() {
-        return reported.looseEnds().lostPeers().stream()
+        return reported.anomalies().disconnectedPeers().stream()
                 .flatMap(id ->
                         context
                                 .state()
                                 .map()
                                 .shardOf(id)
-                                .filter(this::isCompany)
+                                .filter(this::shouldKnow)
                                 .flatMap(other -> other.node(id))
                                 .stream())
-                .filter(node -> context.sight(node).isUp());
+                .filter(node -> context.observed(node).isUp());
     }
 
     /** Returns the initial config epoch of this shard's primary, which is unique among the planned primaries. */
     long formationEpoch() {
-        long place = 1;
+        long index = 1;
         for (Shard other : context.state().map().shards()) {
             if (other.id().equals(shard.shard().id())) {
-                return place;
+                return index;
             }
-            place++;
+            index++;
         }
         throw new IllegalStateException("shard " + shard.shard().id() + " is not in the slot map");
     }

@@ -6,8 +6,8 @@ import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.operation.Operation;
 import io.slotkeeper.core.operation.OperationPlan;
-import io.slotkeeper.core.protocol.Order;
-import io.slotkeeper.core.record.Charge;
+import io.slotkeeper.core.protocol.AgentCommand;
+import io.slotkeeper.core.record.ManagementMode;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.Map;
@@ -40,7 +40,7 @@ public final class RepairDispatcher {
     /** The offered commands, by repair and shard. They outlive a change of the shard's primary. */
     private final Map<SlotRepair, Map<String, Offer>> offers = new EnumMap<>(SlotRepair.class);
 
-    private record Offer(Order command, long dueNanos) {}
+    private record Offer(AgentCommand command, long dueNanos) {}
 
     public RepairDispatcher(LoopContext context) {
         this.context = context;
@@ -53,23 +53,23 @@ public final class RepairDispatcher {
     /** Returns the rule whose command is due on a node that is up. */
     Optional<RepairRule> next(RepairCase repairCase, Predicate<RepairRule> withheld) {
         Predicate<RepairRule> blocked = rule -> withheld.test(rule) || isPaused(rule, repairCase);
-        String agent = repairCase.sight().node().agent();
+        String agent = repairCase.observed().node().agent();
         if (!byAgent.containsKey(agent) && RepairRule.first(repairCase, blocked).isEmpty()) {
             return Optional.empty();
         }
-        NodeDispatcher node = of(repairCase.sight().node());
+        NodeDispatcher node = of(repairCase.observed().node());
         Optional<RepairRule> due = node.select(repairCase, blocked);
         if (node.isIdle()) {
             byAgent.remove(agent);
         }
-        return due.filter(rule -> hasTurn(node) && !node.isBackingOff(rule) && !rule.isPutOff(repairCase));
+        return due.filter(rule -> hasTurn(node) && !node.isBackingOff(rule) && !rule.isDeferred(repairCase));
     }
 
     private boolean hasTurn(NodeDispatcher node) {
-        long before = byAgent.values().stream()
+        long nodesAhead = byAgent.values().stream()
                 .filter(other -> other.isBusy() || other.isAheadOf(node))
                 .count();
-        return before < MAX_BUSY_NODES;
+        return nodesAhead < MAX_BUSY_NODES;
     }
 
     void onNodeDown(Node node) {
@@ -84,8 +84,8 @@ public final class RepairDispatcher {
         return !rule.runsInPause()
                 && context.state().maintenance().isPaused(node.shard().shard().id())
                 && !node.isForming()
-                && context.custody().charge() != Charge.TAKING_OVER
-                && !isNeededByOperation(rule, node.sight().node());
+                && context.management().mode() != ManagementMode.TAKING_OVER
+                && !isNeededByOperation(rule, node.observed().node());
     }
 
     /**
@@ -110,20 +110,20 @@ public final class RepairDispatcher {
     }
 
     /** Sends the command of a rule that {@link #next} returned. The callback receives the outcome and the number of attempts. */
-    void send(RepairRule rule, RepairIntent intent, ObjIntConsumer<CommandOutcome> then) {
+    void send(RepairRule rule, RepairIntent intent, ObjIntConsumer<CommandOutcome> callback) {
         of(intent.node()).onSent(rule);
         transmit(
                 intent,
                 NO_DEADLINE,
                 RULE_TIMEOUT_MILLIS,
-                outcome -> then.accept(outcome, of(intent.node()).onCompleted(rule, intent.node(), outcome.done())));
+                outcome -> callback.accept(outcome, of(intent.node()).onCompleted(rule, intent.node(), outcome.done())));
     }
 
     /**
      * Sends a command to the shard's primary once it has been offered for the repair's delay, and repeats it after each timeout. An empty offer
      * withdraws it.
      */
-    void offer(SlotRepair repair, Shard shard, Optional<Order> command) {
+    void offer(SlotRepair repair, Shard shard, Optional<AgentCommand> command) {
         Map<String, Offer> byShard = offers.computeIfAbsent(repair, first -> new HashMap<>());
         if (command.isEmpty() || isPaused(repair, shard.id())) {
             byShard.remove(shard.id());
@@ -140,11 +140,11 @@ public final class RepairDispatcher {
     }
 
     /** Sends the command of a slot repair now. */
-    void send(SlotRepair repair, RepairIntent intent, Consumer<CommandOutcome> then) {
-        transmit(intent, repair.validMillis(), repair.timeoutMillis(), then);
+    void send(SlotRepair repair, RepairIntent intent, Consumer<CommandOutcome> callback) {
+        transmit(intent, repair.validMillis(), repair.timeoutMillis(), callback);
     }
 
-    private void transmit(RepairIntent intent, long validMillis, long timeoutMillis, Consumer<CommandOutcome> then) {
+    private void transmit(RepairIntent intent, long validMillis, long timeoutMillis, Consumer<CommandOutcome> callback) {
         context.send(
                 intent.node(),
                 intent.shard().id(),
@@ -152,12 +152,12 @@ public final class RepairDispatcher {
                 intent.command(),
                 deadline(intent, validMillis),
                 timeoutMillis,
-                then);
+                callback);
     }
 
     private long deadline(RepairIntent intent, long validMillis) {
-        if (intent.command() instanceof Order.AllowSync) {
-            return context.deadlineToFeed(intent.node());
+        if (intent.command() instanceof AgentCommand.AllowSync) {
+            return context.allowSyncDeadline(intent.node());
         }
         long millis = intent.decidesOwner() ? OWNER_CHANGE_VALID_MILLIS : validMillis;
         return millis == NO_DEADLINE

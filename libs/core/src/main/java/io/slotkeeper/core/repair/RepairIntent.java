@@ -2,12 +2,12 @@ package io.slotkeeper.core.repair;
 
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.Shard;
-import io.slotkeeper.core.protocol.Order;
-import io.slotkeeper.core.protocol.SlotOrder;
+import io.slotkeeper.core.protocol.AgentCommand;
+import io.slotkeeper.core.protocol.SlotCommand;
 
 /** A repair command, with the node and the shard that it is for. */
-record RepairIntent(Shard shard, Node node, Order command) {
-    static RepairIntent onPrimary(Shard shard, Order command) {
+record RepairIntent(Shard shard, Node node, AgentCommand command) {
+    static RepairIntent onPrimary(Shard shard, AgentCommand command) {
         return new RepairIntent(shard, shard.primary(), command);
     }
 
@@ -16,9 +16,9 @@ record RepairIntent(Shard shard, Node node, Order command) {
      * slots.
      */
     boolean decidesOwner() {
-        return command instanceof Order.Yield
-                || command instanceof Order.BumpEpoch
-                || command instanceof SlotOrder.TakeSlots
-                || command instanceof SlotOrder.DisownSlots;
+        return command instanceof AgentCommand.Yield
+                || command instanceof AgentCommand.BumpEpoch
+                || command instanceof SlotCommand.TakeSlots
+                || command instanceof SlotCommand.DisownSlots;
     }
 }

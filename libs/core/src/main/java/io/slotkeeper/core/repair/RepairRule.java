@@ -1,7 +1,7 @@
 package io.slotkeeper.core.repair;
 
-import io.slotkeeper.core.protocol.Order;
-import io.slotkeeper.core.protocol.SlotOrder;
+import io.slotkeeper.core.protocol.AgentCommand;
+import io.slotkeeper.core.protocol.SlotCommand;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -60,32 +60,32 @@ enum RepairRule {
             "SPLIT_CLAIM",
             "claims slots that belong to another node",
             "{node} claimed slots that belong to another node. It is now fenced and rejects writes.",
-            Repairs::claimsWrongly,
-            c -> new Order.Fence()),
+            RepairConditions::needsFence,
+            c -> new AgentCommand.Fence()),
     DISOWN(
             "SPLIT_CLAIM",
             "claims slots of a primary that it has forgotten (CLUSTER FORGET)",
             "{node} claimed slots of a primary that it had forgotten (CLUSTER FORGET). It has given up those slots.",
-            c -> !c.slotsOfForgotten().isEmpty(),
-            c -> new SlotOrder.DisownSlots(c.slotsOfForgotten())),
+            c -> !c.slotsOfForgottenOwners().isEmpty(),
+            c -> new SlotCommand.DisownSlots(c.slotsOfForgottenOwners())),
     CONFIGURE(
             "CONFIG_DRIFT",
             "has settings that differ from those Slotkeeper requires",
             "{node} had settings that differed from those Slotkeeper requires. They were corrected with CONFIG SET.",
             c -> !c.reported().configured(),
-            Repairs::configure),
+            RepairConditions::configure),
     LIFT_BOOT_FENCE(
             "BOOT_FENCE_LIFTED",
             "is still fenced by its boot guard",
             "{node} was fenced by its boot guard. The fence is lifted.",
             c -> c.isForming() && c.reported().fenced() && c.reported().slots().isEmpty(),
-            c -> new Order.Unfence()),
+            c -> new AgentCommand.Unfence()),
     REQUIRE_REPLICAS(
             "WRITE_SAFETY",
             "has the wrong min-replicas-to-write or min-replicas-max-lag",
             "Updated min-replicas-to-write and min-replicas-max-lag on {node} to match the write safety policy.",
-            Repairs::needsOtherReplicas,
-            c -> new Order.RequireReplicas(Repairs.requiredReplicas(c))),
+            RepairConditions::hasWrongMinReplicas,
+            c -> new AgentCommand.RequireReplicas(RepairConditions.requiredReplicas(c))),
     ASSIGN_SLOTS(
             "FORMATION_PLANNED",
             "does not own the slots that are planned for it",
@@ -93,95 +93,95 @@ enum RepairRule {
             c -> c.isForming()
                     && c.isPrimaryOfMap()
                     && !c.reported().slots().equals(c.shard().shard().slots()),
-            c -> new SlotOrder.AssignSlots(c.shard().shard().slots(), c.formationEpoch())),
+            c -> new SlotCommand.AssignSlots(c.shard().shard().slots(), c.formationEpoch())),
     RECLAIM(
             "FOREIGN_CHANGE",
             "has lost slots that no other node owns",
             "{node} had lost slots that no other node owned. It owns them again.",
-            c -> !c.unowned().isEmpty(),
-            Repairs::reclaim),
+            c -> !c.unownedSlots().isEmpty(),
+            RepairConditions::reclaim),
     RENOUNCE(
             "SPLIT_CLAIM",
             "acts as a primary, contrary to the slot map",
             "{node} acted as a primary, contrary to the slot map. It has given up its slots and keeps its keys for now.",
-            c -> Repairs.clings(c) && !c.reported().slots().isEmpty() && Repairs.mayFeedPrimary(c),
-            c -> new SlotOrder.DisownSlots(c.reported().slots())),
+            c -> RepairConditions.isStalePrimary(c) && !c.reported().slots().isEmpty() && RepairConditions.mayBecomeSourceOfPrimary(c),
+            c -> new SlotCommand.DisownSlots(c.reported().slots())),
     YIELD(
             "SPLIT_CLAIM",
             "acts as a primary, contrary to the slot map",
             "{node} acted as a primary, contrary to the slot map. It has given up its slots and deleted its keys.",
-            c -> Repairs.clings(c) || Repairs.claimsWhatWasLost(c),
-            c -> new Order.Yield()),
+            c -> RepairConditions.isStalePrimary(c) || RepairConditions.claimsSlotsOfLostShard(c),
+            c -> new AgentCommand.Yield()),
     REUNITE(
             "NODE_MISSING",
             "is not connected to its successor, which may have lost data that it holds",
             "{node} may hold data that its successor has lost. The two nodes were reconnected with CLUSTER MEET.",
-            Repairs::holdsWhatSuccessorMayLack,
-            Repairs::meetPrimary),
+            RepairConditions::holdsWhatSuccessorMayLack,
+            RepairConditions::meetPrimary),
     BUMP_EPOCH(
             "EPOCH_COLLISION",
             "needs a higher config epoch, because a competing claim could win slots from their owner",
             "{node} took a higher config epoch, because a competing claim could have won slots from their owner.",
-            c -> c.epochToPass().isPresent(),
-            c -> new Order.BumpEpoch(c.epochToPass().orElseThrow())),
+            c -> c.epochToExceed().isPresent(),
+            c -> new AgentCommand.BumpEpoch(c.epochToExceed().orElseThrow())),
     MEET(
             "NODE_MISSING",
             "does not know all nodes of the cluster",
             "{node} did not know all nodes of the cluster. It was introduced to them with CLUSTER MEET.",
             c -> c.reported().knownNodes() < c.expectedNodes()
-                    && Repairs.knownAndUp(c) < c.nodesToMeet().count()
+                    && RepairConditions.knownAndUp(c) < c.nodesToMeet().count()
                     && c.mayMeet()
                     // Allow full syncs first: a replica that finds them blocked starts its sync up to a second later.
-                    && !(c.isForming() && Repairs.holdsSyncInVain(c)),
-            Repairs::meetAll),
+                    && !(c.isForming() && RepairConditions.canAllowFullSync(c)),
+            RepairConditions::meetAll),
     REINTRODUCE(
             "ADDRESS_CHANGED",
             "has no cluster bus link to some nodes that are up",
             "{node} had no cluster bus link to some nodes that are up. It was sent CLUSTER MEET with their current addresses.",
-            Repairs::hasLostPeers,
-            Repairs::meetLostPeers),
+            RepairConditions::hasLostPeers,
+            RepairConditions::meetLostPeers),
     TAKE_SLOTS(
             "SHARD_LOST",
             "does not own the slots that were reassigned to it from a lost shard",
             "{node} has taken over the slots that were reassigned to it from a lost shard.",
-            c -> !Repairs.untaken(c).isEmpty(),
-            c -> new SlotOrder.TakeSlots(Repairs.untaken(c))),
+            c -> !RepairConditions.untakenSlots(c).isEmpty(),
+            c -> new SlotCommand.TakeSlots(RepairConditions.untakenSlots(c))),
     FORGET(
             "UNKNOWN_NODE",
             "knows nodes that do not belong to the cluster",
             "{node} knew nodes that do not belong to the cluster. They were removed with CLUSTER FORGET.",
-            Repairs::knowsStrangers,
-            c -> new Order.Forget(c.members())),
+            RepairConditions::knowsNonMembers,
+            c -> new AgentCommand.Forget(c.members())),
     FOLLOW(
             "WRONG_PRIMARY",
             "does not replicate from the primary of its shard",
             "{node} was not replicating from the primary of its shard. That was corrected with CLUSTER REPLICATE.",
-            Repairs::followsWrongly,
-            c -> new Order.Follow(c.shard().primary().id())),
+            RepairConditions::hasWrongPrimary,
+            c -> new AgentCommand.Follow(c.shard().primary().id())),
     MEET_PRIMARY(
             "NODE_MISSING",
             "does not know the primary of its shard",
             "{node} did not know the primary of its shard. It was introduced to the primary with CLUSTER MEET.",
-            Repairs::mayNotKnowPrimary,
-            Repairs::meetPrimary),
+            RepairConditions::mayNotKnowPrimary,
+            RepairConditions::meetPrimary),
     ALLOW_SYNC(
             "SYNC_HELD",
             "blocks full syncs to its replicas, although its data is verified",
             "Data on {node} is verified; full syncs to its replicas are enabled.",
-            Repairs::holdsSyncInVain,
-            c -> new Order.AllowSync()),
+            RepairConditions::canAllowFullSync,
+            c -> new AgentCommand.AllowSync()),
     UNFENCE(
             "FENCED_IN_VAIN",
             "rejects writes, although it no longer needs to be fenced",
             "{node} no longer needs to be fenced. Writes have resumed.",
-            Repairs::isFencedInVain,
-            c -> new Order.Unfence()),
+            RepairConditions::canUnfence,
+            c -> new AgentCommand.Unfence()),
     OUTRANK(
             "EPOCH_COLLISION",
             "needs a higher config epoch than all slot claims",
             "{node} took a higher config epoch than all slot claims.",
             c -> c.claimToOutrank().isPresent(),
-            c -> new Order.BumpEpoch(c.claimToOutrank().orElseThrow()));
+            c -> new AgentCommand.BumpEpoch(c.claimToOutrank().orElseThrow()));
 
     private static final RepairRule[] TABLE = values();
     private static final long DELAY_MILLIS = 2000;
@@ -198,30 +198,30 @@ enum RepairRule {
     private final String successTemplate;
 
     private final Predicate<RepairCase> applies;
-    private final Function<RepairCase, Order> order;
+    private final Function<RepairCase, AgentCommand> command;
 
     RepairRule(
             String code,
             String problem,
             String successTemplate,
             Predicate<RepairCase> applies,
-            Function<RepairCase, Order> order) {
+            Function<RepairCase, AgentCommand> command) {
         this.code = code;
         this.problem = problem;
         this.successTemplate = successTemplate;
         this.applies = applies;
-        this.order = order;
+        this.command = command;
     }
 
     /**
      * Returns the first rule that applies and is not skipped.
      *
-     * @param failed selects the rules to skip, such as a rule that has just failed, so that the rules below it get a
+     * @param skipped selects the rules to skip, such as a rule that has just failed, so that the rules below it get a
      *     turn
      */
-    static Optional<RepairRule> first(RepairCase repairCase, Predicate<RepairRule> failed) {
+    static Optional<RepairRule> first(RepairCase repairCase, Predicate<RepairRule> skipped) {
         for (RepairRule rule : TABLE) {
-            if (rule.applies.test(repairCase) && !failed.test(rule)) {
+            if (rule.applies.test(repairCase) && !skipped.test(rule)) {
                 return Optional.of(rule);
             }
         }
@@ -240,8 +240,8 @@ enum RepairRule {
      * Returns whether the rule has to wait although it applies. The rules below it wait too, because one of them would
      * introduce the node to nodes that it could win slots from.
      */
-    boolean isPutOff(RepairCase repairCase) {
-        return (this == RENOUNCE || this == YIELD) && Repairs.isImportedFrom(repairCase);
+    boolean isDeferred(RepairCase repairCase) {
+        return (this == RENOUNCE || this == YIELD) && RepairConditions.isImportedFrom(repairCase);
     }
 
     /**
@@ -261,12 +261,12 @@ enum RepairRule {
      * Returns whether a success goes into the history. The agent reports the end of a fence itself, because only the
      * agent knows how long the fence lasted.
      */
-    boolean isNotedWhenDone() {
+    boolean isRecordedOnSuccess() {
         return this != UNFENCE;
     }
 
     RepairIntent intent(RepairCase node) {
-        return new RepairIntent(node.shard().shard(), node.sight().node(), order.apply(node));
+        return new RepairIntent(node.shard().shard(), node.observed().node(), command.apply(node));
     }
 
     /** Returns whether the rule runs during a maintenance pause, because it keeps writes safe or possible. */
@@ -294,7 +294,7 @@ enum RepairRule {
 
     /** Returns how long the condition has to last before it is repaired. Some conditions resolve themselves. */
     long delayMillis(RepairCase repairCase) {
-        if (this == YIELD && Repairs.clings(repairCase) && Repairs.mayFeedPrimary(repairCase)) {
+        if (this == YIELD && RepairConditions.isStalePrimary(repairCase) && RepairConditions.mayBecomeSourceOfPrimary(repairCase)) {
             return CLAIM_LINGERS_MILLIS;
         }
         return this == REINTRODUCE || this == FORGET || this == RECLAIM ? DELAY_MILLIS : 0;

@@ -1,14 +1,14 @@
 package io.slotkeeper.core.repair;
 
-import io.slotkeeper.core.analysis.NodeSight;
+import io.slotkeeper.core.analysis.ObservedNode;
 import io.slotkeeper.core.analysis.ShardView;
 import io.slotkeeper.core.context.LoopContext;
-import io.slotkeeper.core.context.LossNotes;
+import io.slotkeeper.core.context.LossEvents;
 import io.slotkeeper.core.detect.AgentSession;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.map.ShardState;
 import io.slotkeeper.core.protocol.NodeRole;
-import io.slotkeeper.core.protocol.NodeView;
+import io.slotkeeper.core.protocol.ReportedNodeState;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -25,64 +25,64 @@ final class RestartedPrimaries {
     private static final String CODE = "PRIMARY_RESTARTED";
 
     private final LoopContext context;
-    private final LossNotes notes;
+    private final LossEvents notes;
     /** By shard, the run ID of a primary that was already running before Slotkeeper was responsible for its writes. */
-    private final Map<String, String> initialRuns = new HashMap<>();
+    private final Map<String, String> initialRunIds = new HashMap<>();
 
     RestartedPrimaries(LoopContext context) {
         this.context = context;
-        this.notes = new LossNotes(context, CODE);
+        this.notes = new LossEvents(context, CODE);
     }
 
     /** Reports a restarted primary once it accepts writes. */
     void check(ShardView view) {
         Shard shard = view.shard();
-        NodeSight primary = view.primary();
-        if (!context.inCharge()
+        ObservedNode primary = view.primary();
+        if (!context.isManaging()
                 || shard.state() == ShardState.FORMING
                 || shard.slots().isEmpty()) {
-            initialRuns.put(shard.id(), primary.runId());
+            initialRunIds.put(shard.id(), primary.runId());
         } else if (primary.isUp()
-                && primary.view().filter(now -> !now.refusesWrites()).isPresent()) {
+                && primary.reportedState().filter(current -> !current.refusesWrites()).isPresent()) {
             report(shard, primary);
         }
     }
 
     /** Reports the primary if it has restarted. Returns true when the report is committed, or none is due. */
-    boolean report(Shard shard, NodeSight primary) {
-        NodeView now = primary.view().orElseThrow();
-        if (!now.isUnproven() || now.runId().equals(initialRuns.get(shard.id()))) {
+    boolean report(Shard shard, ObservedNode primary) {
+        ReportedNodeState current = primary.reportedState().orElseThrow();
+        if (!current.isUnverified() || current.runId().equals(initialRunIds.get(shard.id()))) {
             return true;
         }
-        Optional<NodeView> before = context.sessionOf(primary.node()).flatMap(AgentSession::former);
-        if (before.filter(former -> wasInUse(former, now)).isPresent()) {
+        Optional<ReportedNodeState> before = context.sessionOf(primary.node()).flatMap(AgentSession::previousState);
+        if (before.filter(former -> wasInUse(former, current)).isPresent()) {
             return true;
         }
-        Optional<NodeView> previous = before.filter(
-                former -> former.role() == NodeRole.PRIMARY && !former.runId().equals(now.runId()));
-        return notes.commit(
+        Optional<ReportedNodeState> previous = before.filter(
+                former -> former.role() == NodeRole.PRIMARY && !former.runId().equals(current.runId()));
+        return notes.ensureCommitted(
                 shard.id(),
-                now.runId(),
+                current.runId(),
                 () -> primary.name() + " has restarted, and shard " + shard.id()
-                        + " continues with the data from its disk. " + loss(now, previous));
+                        + " continues with the data from its disk. " + lossText(current, previous));
     }
 
     /**
      * Returns whether this process was already verified. A manually promoted replica blocks full syncs too, although it
      * has not restarted.
      */
-    private static boolean wasInUse(NodeView former, NodeView now) {
-        return former.runId().equals(now.runId()) && !former.isUnproven();
+    private static boolean wasInUse(ReportedNodeState former, ReportedNodeState current) {
+        return former.runId().equals(current.runId()) && !former.isUnverified();
     }
 
-    private static String loss(NodeView now, Optional<NodeView> previous) {
+    private static String lossText(ReportedNodeState current, Optional<ReportedNodeState> previous) {
         if (previous.isEmpty()) {
-            return "It has " + now.keys() + " keys; writes that it had not saved, if there were any, are lost.";
+            return "It has " + current.keys() + " keys; writes that it had not saved, if there were any, are lost.";
         }
-        NodeView former = previous.get();
-        long missing = former.offset() + 1 - now.resumed().offset();
-        String keys = "It has " + now.keys() + " keys, and had " + former.keys();
-        return now.resumed().replicationId().equals(former.replicationId()) && missing > 0
+        ReportedNodeState former = previous.get();
+        long missing = former.offset() + 1 - current.resumePoint().offset();
+        String keys = "It has " + current.keys() + " keys, and had " + former.keys();
+        return current.resumePoint().replicationId().equals(former.replicationId()) && missing > 0
                 ? keys + "; the " + missing + " bytes of its replication stream after its last RDB are lost."
                 : keys + "; writes that it had not saved, if there were any, are lost.";
     }

@@ -4,7 +4,7 @@ import io.slotkeeper.core.analysis.ShardView;
 import io.slotkeeper.core.context.LoopContext;
 import io.slotkeeper.core.lease.Leases;
 import io.slotkeeper.core.map.Shard;
-import io.slotkeeper.core.protocol.Order;
+import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.record.Maintenance;
 import java.util.Optional;
 import java.util.function.Function;
@@ -13,34 +13,34 @@ import java.util.function.Function;
 public final class SlotRepairs {
     private final LoopContext context;
     private final RepairDispatcher dispatcher;
-    private final OutdatedCopies outdatedCopies;
-    private final OrphanSlots orphanSlots;
-    private final ForeignChanges foreignChanges;
+    private final LeftoverKeyRepair leftoverKeys;
+    private final OrphanSlotRepair orphanSlots;
+    private final ExternalSlotChanges externalChanges;
     private final StaleSlotViews staleSlotViews;
 
     public SlotRepairs(LoopContext context, Leases leases, RepairDispatcher dispatcher) {
         this.context = context;
         this.dispatcher = dispatcher;
-        this.outdatedCopies = new OutdatedCopies(context, leases, dispatcher);
-        this.orphanSlots = new OrphanSlots(context, dispatcher);
-        this.foreignChanges = new ForeignChanges(context);
+        this.leftoverKeys = new LeftoverKeyRepair(context, leases, dispatcher);
+        this.orphanSlots = new OrphanSlotRepair(context, dispatcher);
+        this.externalChanges = new ExternalSlotChanges(context);
         this.staleSlotViews = new StaleSlotViews(context, leases, dispatcher);
     }
 
     public void tick() {
         // These two track the nodes during a maintenance pause too.
-        outdatedCopies.tick();
-        orphanSlots.watch();
+        leftoverKeys.tick();
+        orphanSlots.track();
         offer(SlotRepair.END_STALE_IMPORT, view -> StaleSlotStates.endStaleImports(context, view.primary()));
         if (!context.state().maintenance().isPaused(Maintenance.CLUSTER)) {
             orphanSlots.tick();
             offer(SlotRepair.CLOSE_ON_REPLICAS, StaleSlotStates::closeOnReplicas);
-            foreignChanges.tick();
+            externalChanges.tick();
             staleSlotViews.tick();
         }
     }
 
-    private void offer(SlotRepair repair, Function<ShardView, Optional<Order>> command) {
+    private void offer(SlotRepair repair, Function<ShardView, Optional<AgentCommand>> command) {
         for (Shard shard : context.state().map().shards()) {
             dispatcher.offer(repair, shard, command.apply(context.view(shard)));
         }

@@ -1,18 +1,18 @@
 package io.slotkeeper.core.repair;
 
-import io.slotkeeper.core.analysis.NodeSight;
+import io.slotkeeper.core.analysis.ObservedNode;
 import io.slotkeeper.core.analysis.ShardView;
 import io.slotkeeper.core.context.ClusterModel;
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.map.ShardState;
-import io.slotkeeper.core.operation.MoveWindow;
+import io.slotkeeper.core.operation.SlotBatch;
 import io.slotkeeper.core.protocol.Capability;
 import io.slotkeeper.core.protocol.NodeRole;
-import io.slotkeeper.core.protocol.NodeView;
+import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.slotkeeper.core.protocol.OpenSlotGroup;
-import io.slotkeeper.core.protocol.Order;
-import io.slotkeeper.core.protocol.SlotMark;
-import io.slotkeeper.core.protocol.SlotOrder;
+import io.slotkeeper.core.protocol.AgentCommand;
+import io.slotkeeper.core.protocol.SlotStateChange;
+import io.slotkeeper.core.protocol.SlotCommand;
 import io.slotkeeper.core.slot.SlotSet;
 import java.util.List;
 import java.util.Optional;
@@ -28,36 +28,36 @@ final class StaleSlotStates {
      * Ends key-by-key imports from a former primary of the source shard. The target would take the slots as soon as that node withdraws its claim,
      * and their owner would delete its keys. The imported keys stay, and the owner's MIGRATING state points to them.
      */
-    static Optional<Order> endStaleImports(ClusterModel model, NodeSight target) {
-        if (!target.isUpAs(NodeRole.PRIMARY) || !model.news().has(target.node(), Capability.VALKEY_CLUSTER)) {
+    static Optional<AgentCommand> endStaleImports(ClusterModel model, ObservedNode target) {
+        if (!target.isUpAs(NodeRole.PRIMARY) || !model.heartbeats().hasCapability(target.node(), Capability.VALKEY_CLUSTER)) {
             return Optional.empty();
         }
-        SlotSet imported = target.view().orElseThrow().looseEnds().openSlots().stream()
+        SlotSet imported = target.reportedState().orElseThrow().anomalies().openSlots().stream()
                 .filter(open -> open.direction() == OpenSlotGroup.Direction.IMPORTING)
                 .map(open -> servedBySuccessor(model, open.peer()).intersect(open.slots()))
                 .reduce(SlotSet.empty(), SlotSet::union);
         // A bulk transfer clears the state when it deletes its keys, and slots that were handed over are the target's.
         SlotSet stale = model.state()
                 .operations()
-                .windows()
+                .batches()
                 .filter(batch ->
-                        batch.state() != MoveWindow.State.OPEN && batch.state() != MoveWindow.State.TAKING_BACK)
+                        batch.state() != SlotBatch.State.OPEN && batch.state() != SlotBatch.State.TAKING_BACK)
                 .map(batch -> batch.move().slots())
                 .reduce(imported, SlotSet::minus);
         // A command that names the target itself clears the state even if the slots hold keys.
         return stale.isEmpty()
                 ? Optional.empty()
-                : Optional.of(new SlotOrder.SetSlots(List.of(new SlotMark(SlotMark.Kind.STABLE, stale, target.id()))));
+                : Optional.of(new SlotCommand.SetSlots(List.of(new SlotStateChange(SlotStateChange.Kind.STABLE, stale, target.id()))));
     }
 
     private static SlotSet servedBySuccessor(ClusterModel model, NodeId source) {
         return model.state()
                 .map()
                 .shardOf(source)
-                .map(shard -> model.sight(shard.primary()))
+                .map(shard -> model.observed(shard.primary()))
                 .filter(owner -> !owner.id().equals(source) && owner.isUpAs(NodeRole.PRIMARY))
-                .flatMap(NodeSight::view)
-                .map(NodeView::slots)
+                .flatMap(ObservedNode::reportedState)
+                .map(ReportedNodeState::slots)
                 .orElse(SlotSet.empty());
     }
 
@@ -66,8 +66,8 @@ final class StaleSlotStates {
      * primary, and states whose end it has missed. It accepts slot commands only from its primary, so the command goes
      * there.
      */
-    static Optional<Order> closeOnReplicas(ShardView view) {
-        if (view.orphans().isEmpty()
+    static Optional<AgentCommand> closeOnReplicas(ShardView view) {
+        if (view.orphanedSlots().isEmpty()
                 || view.shard().state() != ShardState.ACTIVE
                 || !view.primary().isUpAs(NodeRole.PRIMARY)) {
             return Optional.empty();
@@ -82,10 +82,10 @@ final class StaleSlotStates {
         return stale.isEmpty()
                 ? Optional.empty()
                 : Optional.of(
-                        new SlotOrder.CloseSlots(SlotSet.ofSlots(stale.stream().limit(MAX_SLOTS_PER_COMMAND))));
+                        new SlotCommand.CloseSlots(SlotSet.ofSlots(stale.stream().limit(MAX_SLOTS_PER_COMMAND))));
     }
 
-    private static SlotSet open(NodeSight node) {
-        return node.view().orElseThrow().looseEnds().open();
+    private static SlotSet open(ObservedNode node) {
+        return node.reportedState().orElseThrow().anomalies().open();
     }
 }

@@ -1,6 +1,6 @@
 package io.slotkeeper.core.repair;
 
-import io.slotkeeper.core.analysis.NodeSight;
+import io.slotkeeper.core.analysis.ObservedNode;
 import io.slotkeeper.core.context.ClaimTable;
 import io.slotkeeper.core.context.CommandOutcome;
 import io.slotkeeper.core.context.Effect;
@@ -11,10 +11,10 @@ import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.map.ShardState;
 import io.slotkeeper.core.protocol.NodeRole;
-import io.slotkeeper.core.protocol.NodeView;
-import io.slotkeeper.core.protocol.Order;
-import io.slotkeeper.core.protocol.SlotMark;
-import io.slotkeeper.core.protocol.SlotOrder;
+import io.slotkeeper.core.protocol.ReportedNodeState;
+import io.slotkeeper.core.protocol.AgentCommand;
+import io.slotkeeper.core.protocol.SlotStateChange;
+import io.slotkeeper.core.protocol.SlotCommand;
 import io.slotkeeper.core.protocol.ViewDigest;
 import io.slotkeeper.core.slot.SlotSet;
 import java.util.Comparator;
@@ -41,7 +41,7 @@ import java.util.stream.Stream;
 final class StaleSlotViews {
     private static final long TURN_MILLIS = 1000;
     /** The backoff after a round that did not help. The operator has to investigate. */
-    private static final long REST_MILLIS = 600_000;
+    private static final long BACKOFF_MILLIS = 600_000;
 
     private final LoopContext context;
     private final RepairDispatcher dispatcher;
@@ -49,8 +49,8 @@ final class StaleSlotViews {
     private Optional<Long> sinceNanos = Optional.empty();
     private Optional<Long> turnNanos = Optional.empty();
     private final Set<NodeId> renewed = new HashSet<>();
-    private boolean ordering;
-    private boolean told;
+    private boolean commandPending;
+    private boolean reported;
     /** The number of complete rounds that did not help. */
     private int rounds;
 
@@ -61,34 +61,34 @@ final class StaleSlotViews {
     }
 
     void tick() {
-        Optional<Node> mistaken = mistaken();
-        if (mistaken.isEmpty()) {
-            forget();
+        Optional<Node> staleNode = staleNode();
+        if (staleNode.isEmpty()) {
+            reset();
             return;
         }
         long since = sinceNanos.orElseGet(context.now()::nanos);
         sinceNanos = Optional.of(since);
-        boolean rests = turnNanos
-                .filter(last -> context.now().millisSince(last) < (isOver() ? REST_MILLIS : TURN_MILLIS))
+        boolean backingOff = turnNanos
+                .filter(last -> context.now().millisSince(last) < (isRoundComplete() ? BACKOFF_MILLIS : TURN_MILLIS))
                 .isPresent();
-        if (ordering || rests || context.now().millisSince(since) < SlotRepair.RENEW_CLAIM.delayMillis()) {
+        if (commandPending || backingOff || context.now().millisSince(since) < SlotRepair.RENEW_CLAIM.delayMillis()) {
             return;
         }
-        if (isOver()) {
+        if (isRoundComplete()) {
             renewed.clear();
             if (rounds++ == 0) {
-                say(
-                        Effect.Note.Level.WARNING,
-                        mistaken.get(),
+                recordInHistory(
+                        Effect.ReportEvent.Level.WARNING,
+                        staleNode.get(),
                         "OLD_VIEW_KEPT",
                         " still attributes slots to their former owners, although all primaries have announced their slots again. Check that the other nodes can reach its cluster bus port.");
             }
         }
-        if (!told) {
-            told = true;
-            say(
-                    Effect.Note.Level.INFO,
-                    mistaken.get(),
+        if (!reported) {
+            reported = true;
+            recordInHistory(
+                    Effect.ReportEvent.Level.INFO,
+                    staleNode.get(),
                     "OLD_VIEW",
                     " attributes slots to their former owners. All primaries will announce their slots again with a higher config epoch.");
         }
@@ -98,7 +98,7 @@ final class StaleSlotViews {
                 .ifPresent(this::renew);
     }
 
-    private boolean isOver() {
+    private boolean isRoundComplete() {
         return renewed.size() >= context.state().map().shards().size();
     }
 
@@ -107,55 +107,55 @@ final class StaleSlotViews {
     }
 
     private long epochOf(Shard shard) {
-        return ClaimTable.epochOf(context.sight(shard.primary()));
+        return ClaimTable.epochOf(context.observed(shard.primary()));
     }
 
     /** Raises the primary's config epoch, and spreads it by a handshake with all nodes. */
     private void renew(Shard shard) {
         Node primary = shard.primary();
-        if (!mayOrder(primary)) {
+        if (!maySendCommand(primary)) {
             return;
         }
-        ordering = true;
-        order(shard, new Order.BumpEpoch(0), raised -> {
-            if (!raised.done() || !mayOrder(primary)) {
-                ended();
+        commandPending = true;
+        sendCommand(shard, new AgentCommand.BumpEpoch(0), raised -> {
+            if (!raised.done() || !maySendCommand(primary)) {
+                endTurn();
                 return;
             }
-            SlotMark own = new SlotMark(SlotMark.Kind.NODE, shard.slots(), primary.id());
-            order(shard, new SlotOrder.SetSlots(List.of(own)), heard -> {
-                ended();
+            SlotStateChange own = new SlotStateChange(SlotStateChange.Kind.NODE, shard.slots(), primary.id());
+            sendCommand(shard, new SlotCommand.SetSlots(List.of(own)), announced -> {
+                endTurn();
                 renewed.add(primary.id());
             });
         });
     }
 
     /** Returns whether the node is certain to still be the primary. A former primary must never raise its epoch. */
-    private boolean mayOrder(Node primary) {
-        return leases.mayOrder(primary)
+    private boolean maySendCommand(Node primary) {
+        return leases.maySendCommand(primary)
                 && leases.isLeadershipFresh()
                 && primaries().anyMatch(shard -> shard.primary().equals(primary) && isSettled(shard));
     }
 
-    private void ended() {
-        ordering = false;
+    private void endTurn() {
+        commandPending = false;
         turnNanos = Optional.of(context.now().nanos());
     }
 
-    private void say(Effect.Note.Level level, Node node, String code, String text) {
+    private void recordInHistory(Effect.ReportEvent.Level level, Node node, String code, String text) {
         String shard = context.state().map().shardOf(node.id()).orElseThrow().id();
-        context.note(level, shard, code, context.sight(node).name() + text);
+        context.recordEvent(level, shard, code, context.observed(node).name() + text);
     }
 
-    private void order(Shard shard, Order command, Consumer<CommandOutcome> then) {
-        dispatcher.send(SlotRepair.RENEW_CLAIM, RepairIntent.onPrimary(shard, command), then);
+    private void sendCommand(Shard shard, AgentCommand command, Consumer<CommandOutcome> callback) {
+        dispatcher.send(SlotRepair.RENEW_CLAIM, RepairIntent.onPrimary(shard, command), callback);
     }
 
     /**
      * Returns a node whose view of the slot owners differs from the primaries' own claims. The result is empty unless
      * those claims match the slot map and no operation is unfinished.
      */
-    private Optional<Node> mistaken() {
+    private Optional<Node> staleNode() {
         if (context.state().operations().hasLive() || allAgree() || !primaries().allMatch(this::isSettled)) {
             return Optional.empty();
         }
@@ -167,8 +167,8 @@ final class StaleSlotViews {
         primaries()
                 .filter(shard -> !shard.slots().isEmpty())
                 .forEach(shard -> claims.put(shard.primary().id(), shard.slots()));
-        Optional<Long> right = Optional.of(ViewDigest.of(claims));
-        return nodes.stream().filter(node -> !digest(node).equals(right)).findFirst();
+        Optional<Long> expected = Optional.of(ViewDigest.of(claims));
+        return nodes.stream().filter(node -> !digest(node).equals(expected)).findFirst();
     }
 
     private boolean allAgree() {
@@ -176,33 +176,33 @@ final class StaleSlotViews {
         return primaries()
                 .map(context::view)
                 .noneMatch(shard -> shard.anyNode(node -> {
-                    node.view().filter(view -> node.isUp()).ifPresent(view -> digests.add(view.viewDigest()));
+                    node.reportedState().filter(view -> node.isUp()).ifPresent(view -> digests.add(view.viewDigest()));
                     return digests.size() > 1;
                 }));
     }
 
     private boolean isSettled(Shard shard) {
-        NodeSight primary = context.sight(shard.primary());
+        ObservedNode primary = context.observed(shard.primary());
         return shard.state() == ShardState.ACTIVE
                 && context.state().election(shard.id()).isEmpty()
-                && !context.isBanned(shard.primary())
+                && !context.isBlacklisted(shard.primary())
                 && primary.isUpAs(NodeRole.PRIMARY)
-                && primary.view()
+                && primary.reportedState()
                         .filter(view -> view.slots().equals(shard.slots()))
                         .isPresent();
     }
 
     private Optional<Long> digest(Node node) {
-        NodeSight sight = context.sight(node);
-        return sight.isUp() ? sight.view().map(NodeView::viewDigest) : Optional.empty();
+        ObservedNode observed = context.observed(node);
+        return observed.isUp() ? observed.reportedState().map(ReportedNodeState::viewDigest) : Optional.empty();
     }
 
-    private void forget() {
+    private void reset() {
         sinceNanos = Optional.empty();
         turnNanos = Optional.empty();
         renewed.clear();
-        ordering = false;
-        told = false;
+        commandPending = false;
+        reported = false;
         rounds = 0;
     }
 }

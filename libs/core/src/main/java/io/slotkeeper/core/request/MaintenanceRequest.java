@@ -20,19 +20,19 @@ public sealed interface MaintenanceRequest extends Request<MaintenanceResult> {
         /** The default of {@link #forMillis()}: ten minutes. */
         public static final long DEFAULT_MILLIS = 600_000;
 
-        private static final long LEAST_MILLIS = 1000;
-        private static final long MOST_MILLIS = 86_400_000;
-        private static final int LONGEST_REASON = 200;
+        private static final long MIN_MILLIS = 1000;
+        private static final long MAX_MILLIS = 86_400_000;
+        private static final int MAX_REASON_LENGTH = 200;
 
         public Pause {
             Objects.requireNonNull(shard);
-            if (forMillis < LEAST_MILLIS || forMillis > MOST_MILLIS) {
+            if (forMillis < MIN_MILLIS || forMillis > MAX_MILLIS) {
                 throw new IllegalArgumentException(
                         "forMillis is " + forMillis + "; a pause lasts 1000 to 86400000 milliseconds (1 s to 24 h)");
             }
-            if (reason.length() > LONGEST_REASON || reason.chars().anyMatch(Character::isISOControl)) {
+            if (reason.length() > MAX_REASON_LENGTH || reason.chars().anyMatch(Character::isISOControl)) {
                 throw new IllegalArgumentException(
-                        "reason has " + reason.length() + " characters; give one line of at most " + LONGEST_REASON);
+                        "reason has " + reason.length() + " characters; give one line of at most " + MAX_REASON_LENGTH);
             }
         }
     }

@@ -5,7 +5,7 @@ import io.slotkeeper.core.codec.BinaryOutput;
 import io.slotkeeper.core.codec.FieldCodec;
 import io.slotkeeper.core.operation.MoveObstacle;
 import io.slotkeeper.core.operation.OperationPlan;
-import io.slotkeeper.core.protocol.ScanFigures;
+import io.slotkeeper.core.protocol.ScanStats;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -16,7 +16,7 @@ import java.util.TreeMap;
 /** Encodes operation requests and their results for forwarding between coordinators of the same release. Stateless. */
 public final class OperationCodec {
     private static final int START = 1;
-    private static final int STEER = 2;
+    private static final int CONTROL = 2;
     private static final int ACCEPTED = 1;
     private static final int PLANNED = 2;
     private static final int REFUSED = 3;
@@ -32,7 +32,7 @@ public final class OperationCodec {
     private OperationCodec() {}
 
     public static byte[] encode(OperationRequest request) {
-        BinaryOutput out = new BinaryOutput().putByte(request instanceof OperationRequest.Start ? START : STEER);
+        BinaryOutput out = new BinaryOutput().putByte(request instanceof OperationRequest.Start ? START : CONTROL);
         FieldCodec.write(out, (Record) request);
         return out.toByteArray();
     }
@@ -46,52 +46,52 @@ public final class OperationCodec {
         return new BinaryInput(bytes)
                 .getWhole(in -> in.getByte() == START
                         ? FieldCodec.read(in, OperationRequest.Start.class)
-                        : FieldCodec.read(in, OperationRequest.Steer.class));
+                        : FieldCodec.read(in, OperationRequest.Control.class));
     }
 
     /** Writes an unknown size as empty stats. The stats of a known size are never empty. */
-    private static void writeWeights(BinaryOutput out, OperationResult.Planned planned) {
-        List<Map<String, Long>> weights = new ArrayList<>();
+    private static void writeSizes(BinaryOutput out, OperationResult.Planned planned) {
+        List<Map<String, Long>> sizes = new ArrayList<>();
         for (int i = 0; i < planned.weights().size(); i++) {
-            Map<String, Long> figures = new TreeMap<>(
-                    planned.weights().get(i).map(ScanFigures::toMap).orElse(Map.of()));
-            if (!figures.isEmpty()) {
-                planned.memoryLeft().get(i).ifPresent(left -> figures.put(MEMORY_LEFT, left));
+            Map<String, Long> stats = new TreeMap<>(
+                    planned.weights().get(i).map(ScanStats::toMap).orElse(Map.of()));
+            if (!stats.isEmpty()) {
+                planned.memoryLeft().get(i).ifPresent(left -> stats.put(MEMORY_LEFT, left));
             }
-            weights.add(figures);
+            sizes.add(stats);
         }
         for (int i = 0; i < planned.obstacles().size(); i++) {
             MoveObstacle obstacle = planned.obstacles().get(i);
             String name = OBSTACLE + String.join("\n", obstacle.code(), obstacle.shard(), obstacle.text());
-            weights.get(0).put(name, (long) i);
+            sizes.get(0).put(name, (long) i);
         }
-        out.putList(weights, BinaryOutput::putNumbers);
+        out.putList(sizes, BinaryOutput::putNumbers);
     }
 
     private static OperationResult.Planned planned(BinaryInput in) {
         OperationPlan plan = FieldCodec.read(in, OperationPlan.class);
-        List<Map<String, Long>> weights = in.getList(BinaryInput::getNumbers);
+        List<Map<String, Long>> sizes = in.getList(BinaryInput::getNumbers);
         return new OperationResult.Planned(
                 plan,
-                weights.stream()
-                        .map(figures -> figures.keySet().stream().allMatch(name -> name.startsWith(OBSTACLE))
-                                ? Optional.<ScanFigures>empty()
-                                : Optional.of(ScanFigures.of(figures)))
+                sizes.stream()
+                        .map(stats -> stats.keySet().stream().allMatch(name -> name.startsWith(OBSTACLE))
+                                ? Optional.<ScanStats>empty()
+                                : Optional.of(ScanStats.of(stats)))
                         .toList(),
-                weights.stream()
-                        .map(figures -> figures.containsKey(MEMORY_LEFT)
-                                ? OptionalLong.of(figures.get(MEMORY_LEFT))
+                sizes.stream()
+                        .map(stats -> stats.containsKey(MEMORY_LEFT)
+                                ? OptionalLong.of(stats.get(MEMORY_LEFT))
                                 : OptionalLong.empty())
                         .toList(),
-                obstacles(weights));
+                obstacles(sizes));
     }
 
-    private static List<MoveObstacle> obstacles(List<Map<String, Long>> weights) {
-        return weights.stream()
-                .flatMap(figures -> figures.entrySet().stream())
-                .filter(figure -> figure.getKey().startsWith(OBSTACLE))
+    private static List<MoveObstacle> obstacles(List<Map<String, Long>> sizes) {
+        return sizes.stream()
+                .flatMap(stats -> stats.entrySet().stream())
+                .filter(stat -> stat.getKey().startsWith(OBSTACLE))
                 .sorted(Map.Entry.comparingByValue())
-                .map(figure -> figure.getKey().substring(OBSTACLE.length()).split("\n", 3))
+                .map(stat -> stat.getKey().substring(OBSTACLE.length()).split("\n", 3))
                 .map(parts -> new MoveObstacle(parts[0], parts[1], parts[2]))
                 .toList();
     }
@@ -104,7 +104,7 @@ public final class OperationCodec {
         } else if (result instanceof OperationResult.Planned planned) {
             out.putByte(PLANNED);
             FieldCodec.write(out, planned.plan());
-            writeWeights(out, planned);
+            writeSizes(out, planned);
         } else if (result instanceof Result.Refused refused) {
             out.putByte(REFUSED);
             FieldCodec.write(out, refused);

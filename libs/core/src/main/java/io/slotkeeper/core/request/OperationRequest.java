@@ -45,7 +45,7 @@ public sealed interface OperationRequest extends Request<OperationResult> {
         }
 
         /** Creates a dry run that only measures the size of the slots. */
-        public static Start weighing(SlotSet slots) {
+        public static Start sizeQuery(SlotSet slots) {
             return new Start(
                     OperationKind.MOVE,
                     slots,
@@ -58,7 +58,7 @@ public sealed interface OperationRequest extends Request<OperationResult> {
         }
 
         /** Returns whether this request only measures the size of the slots. */
-        public boolean isWeighing() {
+        public boolean isSizeQuery() {
             return kind == OperationKind.MOVE && dryRun && shard.isEmpty();
         }
     }
@@ -70,8 +70,8 @@ public sealed interface OperationRequest extends Request<OperationResult> {
      * @param action the action to apply
      * @param keysPerSecond for {@link Action#THROTTLE}: the maximum number of keys per second, or 0 for no limit
      */
-    record Steer(long id, Action action, long keysPerSecond) implements OperationRequest {
-        public Steer {
+    record Control(long id, Action action, long keysPerSecond) implements OperationRequest {
+        public Control {
             Objects.requireNonNull(action);
             MoveSettings.checkKeysPerSecond(keysPerSecond);
         }

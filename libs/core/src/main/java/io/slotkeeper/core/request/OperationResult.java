@@ -3,7 +3,7 @@ package io.slotkeeper.core.request;
 import io.slotkeeper.core.operation.MoveObstacle;
 import io.slotkeeper.core.operation.Operation;
 import io.slotkeeper.core.operation.OperationPlan;
-import io.slotkeeper.core.protocol.ScanFigures;
+import io.slotkeeper.core.protocol.ScanStats;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -32,7 +32,7 @@ public sealed interface OperationResult extends Result
      */
     record Planned(
             OperationPlan plan,
-            List<Optional<ScanFigures>> weights,
+            List<Optional<ScanStats>> weights,
             List<OptionalLong> memoryLeft,
             List<MoveObstacle> obstacles)
             implements OperationResult {
@@ -44,28 +44,28 @@ public sealed interface OperationResult extends Result
         }
 
         /** Creates a result without obstacles. */
-        public Planned(OperationPlan plan, List<Optional<ScanFigures>> weights, List<OptionalLong> memoryLeft) {
+        public Planned(OperationPlan plan, List<Optional<ScanStats>> weights, List<OptionalLong> memoryLeft) {
             this(plan, weights, memoryLeft, List.of());
         }
 
         /** Returns a warning for each target shard that would receive more data than it has memory for. */
-        public Map<String, String> tooLarge() {
-            Map<String, Long> coming = new TreeMap<>();
+        public Map<String, String> memoryWarnings() {
+            Map<String, Long> incoming = new TreeMap<>();
             Map<String, Long> left = new TreeMap<>();
             for (int i = 0; i < plan.moves().size(); i++) {
                 String target = plan.moves().get(i).to();
-                coming.merge(target, weights.get(i).map(ScanFigures::bytes).orElse(0L), Long::sum);
+                incoming.merge(target, weights.get(i).map(ScanStats::bytes).orElse(0L), Long::sum);
                 memoryLeft.get(i).ifPresent(bytes -> left.put(target, bytes));
             }
-            Map<String, String> tooLarge = new TreeMap<>();
+            Map<String, String> memoryWarnings = new TreeMap<>();
             left.forEach((shard, bytes) -> {
-                if (coming.get(shard) > bytes) {
-                    tooLarge.put(
+                if (incoming.get(shard) > bytes) {
+                    memoryWarnings.put(
                             shard,
-                            "Shard " + shard + " would receive " + coming.get(shard) + " bytes but has room for only " + bytes + ", so the operation would pause. Raise its maxmemory or free memory first.");
+                            "Shard " + shard + " would receive " + incoming.get(shard) + " bytes but has room for only " + bytes + ", so the operation would pause. Raise its maxmemory or free memory first.");
                 }
             });
-            return tooLarge;
+            return memoryWarnings;
         }
     }
 }

@@ -7,4 +7,4 @@ package io.slotkeeper.core.request;
  * @param <A> the type of the result
  */
 public sealed interface Request<A extends Result>
-        permits CustodyRequest, DrillRequest, MaintenanceRequest, OperationRequest, PromotionRequest {}
+        permits ManagementRequest, DrillRequest, MaintenanceRequest, OperationRequest, PromotionRequest {}

@@ -3,7 +3,7 @@ package io.slotkeeper.core.request;
 import java.util.Objects;
 
 /** The result of a {@link Request}. */
-public sealed interface Result permits CustodyResult, DrillResult, MaintenanceResult, OperationResult, PromotionResult {
+public sealed interface Result permits ManagementResult, DrillResult, MaintenanceResult, OperationResult, PromotionResult {
     /**
      * The request was refused. Nothing was changed, unless the code is {@link RefusalCode#OUTCOME_UNKNOWN}.
      *
@@ -11,7 +11,7 @@ public sealed interface Result permits CustodyResult, DrillResult, MaintenanceRe
      * @param text the problem, the violated rule and the remedy
      */
     record Refused(RefusalCode code, String text)
-            implements CustodyResult, DrillResult, MaintenanceResult, OperationResult, PromotionResult {
+            implements ManagementResult, DrillResult, MaintenanceResult, OperationResult, PromotionResult {
         public Refused {
             Objects.requireNonNull(code);
             Objects.requireNonNull(text);

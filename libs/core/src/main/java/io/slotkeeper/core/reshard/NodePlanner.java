@@ -1,12 +1,12 @@
 package io.slotkeeper.core.reshard;
 
-import io.slotkeeper.core.analysis.NodeSight;
+import io.slotkeeper.core.analysis.ObservedNode;
 import io.slotkeeper.core.context.ClusterModel;
 import io.slotkeeper.core.context.NodeNames;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.map.ShardState;
-import io.slotkeeper.core.membership.LastCopies;
+import io.slotkeeper.core.membership.LastCopyCheck;
 import io.slotkeeper.core.operation.OperationPlan;
 import io.slotkeeper.core.plan.ReplicaPlacement;
 import io.slotkeeper.core.request.OperationRequest;
@@ -41,14 +41,14 @@ final class NodePlanner {
     }
 
     private OperationPlan addReplica(OperationRequest.Start start) {
-        List<Node> given = start.nodes().isEmpty() ? spares.waiting() : spares.named(start.nodes());
+        List<Node> given = start.nodes().isEmpty() ? spares.available() : spares.named(start.nodes());
         Shard shard = start.shard().isEmpty()
-                ? ReplicaPlacement.neediest(context.state().map(), given)
+                ? ReplicaPlacement.shardWithFewestReplicas(context.state().map(), given)
                         .orElseThrow(() -> new RefusedException(
                                 RefusalCode.CLUSTER_NOT_FORMED,
                                 "no shard is active yet; wait until a shard is active, then add the replica"))
                 : shard(start.shard());
-        List<Node> nodes = start.nodes().isEmpty() ? List.of(best(shard, given)) : given;
+        List<Node> nodes = start.nodes().isEmpty() ? List.of(bestSpare(shard, given)) : given;
         String verb = nodes.size() == 1 ? " a replica of shard " : " replicas of shard ";
         return OperationPlan.ofNodes(start.kind(), shard.id(), "make " + names(nodes) + verb + shard.id() + ".", nodes);
     }
@@ -58,7 +58,7 @@ final class NodePlanner {
                 .map()
                 .shard(id)
                 .orElseThrow(() -> new RefusedException(
-                        RefusalCode.UNKNOWN_SHARD, context.state().map().noShard(id)));
+                        RefusalCode.UNKNOWN_SHARD, context.state().map().unknownShardMessage(id)));
         if (shard.state() == ShardState.LOST || shard.state() == ShardState.FORMING) {
             throw new RefusedException(
                     shard.state() == ShardState.LOST ? RefusalCode.SHARD_LOST : RefusalCode.SHARD_FORMING,
@@ -67,11 +67,11 @@ final class NodePlanner {
         return shard;
     }
 
-    private Node best(Shard shard, List<Node> waiting) {
-        return ReplicaPlacement.best(shard, waiting)
+    private Node bestSpare(Shard shard, List<Node> waiting) {
+        return ReplicaPlacement.bestSpare(shard, waiting)
                 .orElseThrow(() -> new RefusedException(
                         RefusalCode.NOT_ENOUGH_NODES,
-                        ReplicaPlacement.best(shard, spares.removed())
+                        ReplicaPlacement.bestSpare(shard, spares.removed())
                                 .map(node ->
                                         "the only available spare nodes were removed from the cluster earlier, and are reused only" + " when you name them: --nodes " + node.agent())
                                 .orElse("no spare node is available; start an empty node with its agent, then try" + " again")));
@@ -79,11 +79,11 @@ final class NodePlanner {
 
     private OperationPlan removeReplica(OperationRequest.Start start) {
         List<Node> nodes = start.nodes().stream()
-                .map(name -> names.leavingItsShard(name).orElseThrow(() -> names.unknown(name)))
+                .map(name -> names.resolveForRemovalFromShard(name).orElseThrow(() -> names.unknownNode(name)))
                 .distinct()
                 .toList();
         for (Node node : nodes) {
-            Optional<Shard> shard = refusePrimary(node);
+            Optional<Shard> shard = checkRemovable(node);
             if (shard.isEmpty()) {
                 throw new RefusedException(
                         RefusalCode.NOT_A_REPLICA,
@@ -95,15 +95,15 @@ final class NodePlanner {
                 .map(node -> node.agent() + " (" + node.address() + ") of shard "
                         + shardOf(node).orElseThrow().id())
                 .collect(Collectors.joining(", ", "remove ", nodes.size() == 1 ? " from the cluster and delete its data." : " from the cluster and delete their data."));
-        return OperationPlan.ofNodes(start.kind(), onlyShard(nodes), text, nodes);
+        return OperationPlan.ofNodes(start.kind(), commonShard(nodes), text, nodes);
     }
 
     private OperationPlan forget(OperationRequest.Start start) {
-        List<Node> nodes = start.nodes().stream().map(this::leaving).distinct().toList();
+        List<Node> nodes = start.nodes().stream().map(this::nodeToForget).distinct().toList();
         for (Node node : nodes) {
-            refusePrimary(node);
-            NodeSight sight = context.sight(node);
-            if (!sight.agentLost() && !sight.isSupplanted()) {
+            checkRemovable(node);
+            ObservedNode observed = context.observed(node);
+            if (!observed.agentLost() && !observed.isReplacedAtAddress()) {
                 throw new RefusedException(
                         RefusalCode.NODE_ALIVE,
                         "the agent of node '" + node.agent() + "' is still sending heartbeats, so the node would register again; stop the agent and" + " the node first, or use `slotkeeper remove-replica` to remove a running replica");
@@ -111,17 +111,17 @@ final class NodePlanner {
         }
         refuseLastCopy(nodes);
         String text = "forget " + names(nodes) + ".";
-        return OperationPlan.ofNodes(start.kind(), onlyShard(nodes), text, nodes);
+        return OperationPlan.ofNodes(start.kind(), commonShard(nodes), text, nodes);
     }
 
     private void refuseLastCopy(List<Node> nodes) {
-        LastCopies.among(context, nodes).ifPresent(why -> {
-            throw new RefusedException(RefusalCode.PRIMARY_DOWN, why);
+        LastCopyCheck.refusalFor(context, nodes).ifPresent(reason -> {
+            throw new RefusedException(RefusalCode.PRIMARY_DOWN, reason);
         });
     }
 
     /** Returns the node's shard. Refuses if the node is its primary, or the shard has an open election. */
-    private Optional<Shard> refusePrimary(Node node) {
+    private Optional<Shard> checkRemovable(Node node) {
         Optional<Shard> shard = shardOf(node);
         if (shard.filter(s -> s.primary().id().equals(node.id())).isPresent()) {
             String id = shard.get().id();
@@ -142,7 +142,7 @@ final class NodePlanner {
     }
 
     /** Returns the ID of the nodes' shard, or an empty string if they are in several shards or in none. */
-    private String onlyShard(List<Node> nodes) {
+    private String commonShard(List<Node> nodes) {
         List<String> shards = nodes.stream()
                 .flatMap(node -> shardOf(node).stream())
                 .map(Shard::id)
@@ -152,8 +152,8 @@ final class NodePlanner {
     }
 
     /** Resolves the name of a node to forget. If its agent has had several nodes, the lost node is preferred. */
-    private Node leaving(String name) {
-        return names.gone(name).orElseThrow(() -> names.unknown(name));
+    private Node nodeToForget(String name) {
+        return names.resolveForRemoval(name).orElseThrow(() -> names.unknownNode(name));
     }
 
     private static String names(List<Node> nodes) {

@@ -58,14 +58,14 @@ final class OperationPlanner {
     }
 
     private boolean isDead(Shard shard) {
-        return shard.nodes().map(context::sight).allMatch(node -> node.isGone() || node.agentLost());
+        return shard.nodes().map(context::observed).allMatch(node -> node.isDown() || node.agentLost());
     }
 
     /**
      * Refuses slots that another operation is going to migrate. Their owner is known only when that operation has
      * ended.
      */
-    private void checkFree(SlotSet slots) {
+    private void checkNotMigrating(SlotSet slots) {
         for (Operation operation : context.state().operations().all()) {
             SlotSet moving = operation.plan().slots().intersect(slots);
             if (operation.isLive() && !moving.isEmpty()) {
@@ -81,21 +81,21 @@ final class OperationPlanner {
         Spread spread = new Spread(start.placement(), start.weights());
         return switch (start.kind()) {
             case MOVE -> {
-                if (start.isWeighing()) {
-                    yield weighing(map, start.slots());
+                if (start.isSizeQuery()) {
+                    yield estimatePlan(map, start.slots());
                 }
-                checkFree(start.slots());
+                checkNotMigrating(start.slots());
                 yield MovePlans.move(map, start.slots(), start.shard());
             }
             case REBALANCE, DRAIN_SHARD, REMOVE_SHARD -> MovePlans.spread(map, start.kind(), start.shard(), spread);
-            case ADD_SHARD -> isAnyAlive(map) ? MovePlans.add(map, newShard(start), spread) : beside(newShard(start));
+            case ADD_SHARD -> isAnyAlive(map) ? MovePlans.add(map, newShard(start), spread) : planShardWithoutSlots(newShard(start));
             case ADD_REPLICA, REMOVE_REPLICA, FORGET_NODE -> nodes.plan(start);
             case REVERT -> throw new IllegalArgumentException(start.kind() + " operations cannot be requested");
         };
     }
 
     /** Builds a plan without targets, which only serves to estimate the size of the slots and is never run. */
-    private static OperationPlan weighing(SlotMap map, SlotSet slots) {
+    private static OperationPlan estimatePlan(SlotMap map, SlotSet slots) {
         List<SlotMove> moves = map.shards().stream()
                 .filter(shard -> shard.slots().intersects(slots))
                 .map(shard -> new SlotMove(shard.slots().intersect(slots), shard.id(), ""))
@@ -111,14 +111,14 @@ final class OperationPlanner {
      * Plans a shard without slots while all other shards are down. The operator can then reassign their slots to it,
      * without the keys.
      */
-    private static OperationPlan beside(Shard added) {
+    private static OperationPlan planShardWithoutSlots(Shard added) {
         String text = "form shard " + added.id() + " from " + added.nodes().map(Node::agent).collect(Collectors.joining(", ")) + ", without slots, because no node of any other shard responds.";
         return OperationPlan.adding(added, text, List.of(), Spread.EVEN);
     }
 
     private Shard newShard(OperationRequest.Start start) {
         int replicas = context.state().settings().orElseThrow().replicas();
-        List<Node> placed = start.nodes().isEmpty() ? chosen(replicas) : given(start.nodes(), replicas);
+        List<Node> placed = start.nodes().isEmpty() ? chooseSpares(replicas) : given(start.nodes(), replicas);
         String id = nextShardId();
         long epoch = 1 + context.state().electedEpochs().getOrDefault(id, 0L);
         return new Shard(
@@ -129,10 +129,10 @@ final class OperationPlanner {
      * Validates the named nodes of a new shard. The log has the replica count that the cluster was formed with, but
      * shards may have fewer replicas by now, so the smallest count is the minimum.
      */
-    private List<Node> given(List<String> names, int replicasAtFirst) {
+    private List<Node> given(List<String> names, int initialReplicas) {
         int replicas = context.state().map().shards().stream()
                 .mapToInt(shard -> shard.replicas().size())
-                .reduce(replicasAtFirst, Math::min);
+                .reduce(initialReplicas, Math::min);
         List<Node> given = spareNodes.named(names);
         if (given.size() < 1 + replicas) {
             throw new RefusedException(
@@ -142,18 +142,18 @@ final class OperationPlanner {
         return given;
     }
 
-    private List<Node> chosen(int replicas) {
-        List<Node> spares = spareNodes.waiting();
+    private List<Node> chooseSpares(int replicas) {
+        List<Node> spares = spareNodes.available();
         if (spares.size() < 1 + replicas) {
             throw new RefusedException(
                     RefusalCode.NOT_ENOUGH_NODES,
-                    "a shard needs " + (1 + replicas) + " spare nodes that are empty and reachable; found " + counted(spares) + remedy(replicas, spares));
+                    "a shard needs " + (1 + replicas) + " spare nodes that are empty and reachable; found " + countText(spares) + remedy(replicas, spares));
         }
-        return FormationPlacement.oneMore(replicas, spares, present());
+        return FormationPlacement.planAdditionalShard(replicas, spares, existingAndPlannedShards());
     }
 
     /** Returns the existing shards, and those that unfinished operations will add. */
-    private List<Shard> present() {
+    private List<Shard> existingAndPlannedShards() {
         return Stream.concat(
                         context.state().map().shards().stream(),
                         context.state().operations().all().stream()
@@ -171,13 +171,13 @@ final class OperationPlanner {
     private String remedy(int replicas, List<Node> spares) {
         List<Node> removed = spareNodes.removed();
         List<Node> all = Stream.concat(spares.stream(), removed.stream()).toList();
-        String others = removed.isEmpty() ? "" : ", plus " + counted(removed) + " removed from the cluster earlier";
+        String others = removed.isEmpty() ? "" : ", plus " + countText(removed) + " removed from the cluster earlier";
         return all.size() < 1 + replicas
                 ? others + "; start more nodes with their agents"
-                : others + "; removed nodes are reused only when you name them: --nodes " + agents(FormationPlacement.oneMore(replicas, all, present()));
+                : others + "; removed nodes are reused only when you name them: --nodes " + agents(FormationPlacement.planAdditionalShard(replicas, all, existingAndPlannedShards()));
     }
 
-    private static String counted(List<Node> nodes) {
+    private static String countText(List<Node> nodes) {
         return nodes.isEmpty() ? "0" : nodes.size() + " (" + agents(nodes) + ")";
     }
 

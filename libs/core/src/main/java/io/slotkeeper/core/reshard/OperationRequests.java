@@ -2,8 +2,8 @@ package io.slotkeeper.core.reshard;
 
 import io.slotkeeper.core.context.Effect;
 import io.slotkeeper.core.context.LoopContext;
-import io.slotkeeper.core.membership.LastCopies;
-import io.slotkeeper.core.migrate.PlanWeighing;
+import io.slotkeeper.core.membership.LastCopyCheck;
+import io.slotkeeper.core.migrate.PlanEstimator;
 import io.slotkeeper.core.operation.Operation;
 import io.slotkeeper.core.operation.OperationKind;
 import io.slotkeeper.core.operation.OperationPlan;
@@ -12,7 +12,7 @@ import io.slotkeeper.core.operation.OperationStatus;
 import io.slotkeeper.core.plan.PlanRefusedException;
 import io.slotkeeper.core.record.OperationChanged;
 import io.slotkeeper.core.record.OperationStarted;
-import io.slotkeeper.core.record.OperationTuned;
+import io.slotkeeper.core.record.OperationThrottled;
 import io.slotkeeper.core.record.SlotMapRecord;
 import io.slotkeeper.core.request.OperationRequest;
 import io.slotkeeper.core.request.OperationResult;
@@ -27,49 +27,49 @@ import java.util.Optional;
  * Handles requests for operations: plans and checks each request, commits it, and replies.
  *
  * <p>A request that lacks nodes while a spare is silent is planned again on every tick, for at most
- * {@link #SPARES_MILLIS}.
+ * {@link #SPARE_WAIT_MILLIS}.
  */
 public final class OperationRequests {
     /** How long a request waits for silent spares. */
-    public static final long SPARES_MILLIS = 3000;
+    public static final long SPARE_WAIT_MILLIS = 3000;
 
     private final LoopContext context;
     private final OperationPlanner planner;
-    private final PlanWeighing scales;
+    private final PlanEstimator estimator;
     private final SilentSpares silentSpares;
-    private final List<Asked> waiting = new ArrayList<>();
+    private final List<PendingRequest> waiting = new ArrayList<>();
 
-    private record Asked(long requestId, OperationRequest.Start start, long sinceNanos) {}
+    private record PendingRequest(long requestId, OperationRequest.Start start, long sinceNanos) {}
 
-    public OperationRequests(LoopContext context, PlanWeighing scales) {
+    public OperationRequests(LoopContext context, PlanEstimator estimator) {
         this.context = context;
-        this.scales = scales;
+        this.estimator = estimator;
         this.planner = new OperationPlanner(context);
         this.silentSpares = new SilentSpares(context);
     }
 
-    public void requested(long requestId, OperationRequest request) {
+    public void onRequest(long requestId, OperationRequest request) {
         if (request instanceof OperationRequest.Start start) {
-            start(new Asked(requestId, start, context.now().nanos()));
-        } else if (request instanceof OperationRequest.Steer steer) {
+            start(new PendingRequest(requestId, start, context.now().nanos()));
+        } else if (request instanceof OperationRequest.Control steer) {
             steer(requestId, steer);
         }
     }
 
     public void tick() {
-        List<Asked> due = List.copyOf(waiting);
+        List<PendingRequest> due = List.copyOf(waiting);
         waiting.clear();
         due.forEach(this::start);
     }
 
-    private void start(Asked asked) {
-        long requestId = asked.requestId();
-        OperationRequest.Start start = asked.start();
-        if (!context.inCharge()) {
+    private void start(PendingRequest pending) {
+        long requestId = pending.requestId();
+        OperationRequest.Start start = pending.start();
+        if (!context.isManaging()) {
             context.refuse(
                     requestId,
                     RefusalCode.NOT_IN_CHARGE,
-                    "Slotkeeper is " + context.custody().charge().label() + " and cannot run operations; adopt the cluster first with `slotkeeper adopt`");
+                    "Slotkeeper is " + context.management().mode().label() + " and cannot run operations; adopt the cluster first with `slotkeeper adopt`");
             return;
         }
         if (context.state().map().shards().isEmpty()) {
@@ -86,18 +86,18 @@ public final class OperationRequests {
             context.refuse(requestId, RefusalCode.valueOf(refused.refusal().name()), refused.getMessage());
             return;
         } catch (RefusedException refused) {
-            waitOrRefuse(asked, refused);
+            waitOrRefuse(pending, refused);
             return;
         }
         if (start.dryRun()) {
-            scales.weigh(
+            estimator.estimate(
                     plan,
                     start.settings(),
                     context.options().migration().atomic(),
-                    weights -> context.emit(new Effect.Answer(
+                    estimates -> context.emit(new Effect.Answer(
                             requestId,
                             new OperationResult.Planned(
-                                    plan, weights.held(), weights.memoryLeft(), weights.obstacles()))));
+                                    plan, estimates.slotStats(), estimates.memoryLeft(), estimates.obstacles()))));
         } else if (plan.isEmpty() && !mayChange(plan)) {
             context.refuse(
                     requestId,
@@ -113,12 +113,12 @@ public final class OperationRequests {
         }
     }
 
-    private void waitOrRefuse(Asked asked, RefusedException refused) {
-        if (silentSpares.mayMend(asked.start(), refused)
-                && context.now().millisSince(asked.sinceNanos()) < SPARES_MILLIS) {
-            waiting.add(asked);
+    private void waitOrRefuse(PendingRequest pending, RefusedException refused) {
+        if (silentSpares.maySucceedLater(pending.start(), refused)
+                && context.now().millisSince(pending.sinceNanos()) < SPARE_WAIT_MILLIS) {
+            waiting.add(pending);
         } else {
-            context.refuse(asked.requestId(), refused.code(), silentSpares.explain(asked.start(), refused));
+            context.refuse(pending.requestId(), refused.code(), silentSpares.explain(pending.start(), refused));
         }
     }
 
@@ -130,7 +130,7 @@ public final class OperationRequests {
         return plan.kind() != OperationKind.MOVE && context.state().operations().hasLive();
     }
 
-    private void steer(long requestId, OperationRequest.Steer steer) {
+    private void steer(long requestId, OperationRequest.Control steer) {
         Optional<Operation> found = context.state().operations().find(steer.id());
         if (found.isEmpty()) {
             context.refuse(
@@ -146,12 +146,12 @@ public final class OperationRequests {
                     requestId,
                     RefusalCode.WRONG_STATE,
                     "operation " + operation.id() + " is " + operation.state().label() + " and cannot be "
-                            + past(steer.action()));
+                            + pastParticiple(steer.action()));
             return;
         }
-        lastCopy(operation, steer)
+        lastCopyRisk(operation, steer)
                 .ifPresentOrElse(
-                        why -> context.refuse(requestId, RefusalCode.PRIMARY_DOWN, why),
+                        reason -> context.refuse(requestId, RefusalCode.PRIMARY_DOWN, reason),
                         () -> propose(requestId, operation.id(), record.get()));
     }
 
@@ -159,14 +159,14 @@ public final class OperationRequests {
      * Returns why an abort would risk the last copy of a shard's data. An abort removes the replicas that the operation
      * has added.
      */
-    private Optional<String> lastCopy(Operation operation, OperationRequest.Steer steer) {
+    private Optional<String> lastCopyRisk(Operation operation, OperationRequest.Control steer) {
         return steer.action() == OperationRequest.Action.ABORT
                         && operation.plan().kind() == OperationKind.ADD_REPLICA
-                ? LastCopies.among(context, operation.plan().nodes())
+                ? LastCopyCheck.refusalFor(context, operation.plan().nodes())
                 : Optional.empty();
     }
 
-    private Optional<SlotMapRecord> record(Operation operation, OperationRequest.Steer steer) {
+    private Optional<SlotMapRecord> record(Operation operation, OperationRequest.Control steer) {
         OperationState state = operation.state();
         return switch (steer.action()) {
             case PAUSE ->
@@ -180,7 +180,7 @@ public final class OperationRequests {
             case ABORT -> abort(operation);
             case THROTTLE ->
                 operation.isLive()
-                        ? Optional.of(new OperationTuned(
+                        ? Optional.of(new OperationThrottled(
                                 operation.id(),
                                 steer.keysPerSecond(),
                                 context.now().epochMillis()))
@@ -196,7 +196,7 @@ public final class OperationRequests {
         };
     }
 
-    private static String past(OperationRequest.Action action) {
+    private static String pastParticiple(OperationRequest.Action action) {
         return switch (action) {
             case PAUSE -> "paused";
             case RESUME -> "resumed";
@@ -216,7 +216,7 @@ public final class OperationRequests {
     private void propose(long requestId, long operation, SlotMapRecord record) {
         context.proposeFor(requestId, record, outcome -> {
             OperationResult result = outcome.rejection()
-                    .<OperationResult>map(why -> new Result.Refused(RefusalCode.WRONG_STATE, why.text()))
+                    .<OperationResult>map(reason -> new Result.Refused(RefusalCode.WRONG_STATE, reason.text()))
                     .orElseGet(() -> new OperationResult.Accepted(
                             outcome.state().operations().find(operation).orElseThrow()));
             context.emit(new Effect.Answer(requestId, result));

@@ -20,19 +20,19 @@ final class SilentSpares {
     }
 
     /** Returns whether the request might succeed once the silent spares report again. */
-    boolean mayMend(OperationRequest.Start start, RefusedException refused) {
-        return !missed(start, refused).isEmpty();
+    boolean maySucceedLater(OperationRequest.Start start, RefusedException refused) {
+        return !silentCandidates(start, refused).isEmpty();
     }
 
     /** Returns the text of the refusal, and names the nodes that were excluded only because they are silent. */
     String explain(OperationRequest.Start start, RefusedException refused) {
-        String missed = missed(start, refused).stream().map(Node::agent).collect(Collectors.joining(","));
-        return missed.isEmpty()
+        String silentCandidates = silentCandidates(start, refused).stream().map(Node::agent).collect(Collectors.joining(","));
+        return silentCandidates.isEmpty()
                 ? refused.getMessage()
-                : refused.getMessage() + "; " + missed + " could be used, but the node or its agent does not respond";
+                : refused.getMessage() + "; " + silentCandidates + " could be used, but the node or its agent does not respond";
     }
 
-    private List<Node> missed(OperationRequest.Start start, RefusedException refused) {
+    private List<Node> silentCandidates(OperationRequest.Start start, RefusedException refused) {
         boolean lacksNodes =
                 refused.code() == RefusalCode.NOT_ENOUGH_NODES || refused.code() == RefusalCode.NODE_IN_USE;
         return lacksNodes ? nodes.silent(start.nodes()) : List.of();

@@ -1,6 +1,6 @@
 package io.slotkeeper.core.reshard;
 
-import io.slotkeeper.core.analysis.NodeSight;
+import io.slotkeeper.core.analysis.ObservedNode;
 import io.slotkeeper.core.context.ClusterModel;
 import io.slotkeeper.core.context.NodeNames;
 import io.slotkeeper.core.map.Node;
@@ -8,7 +8,7 @@ import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.membership.Formation;
 import io.slotkeeper.core.operation.Operation;
 import io.slotkeeper.core.protocol.NodeRole;
-import io.slotkeeper.core.protocol.NodeView;
+import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.slotkeeper.core.protocol.ProcessState;
 import io.slotkeeper.core.request.RefusalCode;
 import io.slotkeeper.core.request.RefusedException;
@@ -45,7 +45,7 @@ final class SpareNodes {
     }
 
     /** Returns the usable spares, except those that the operator has removed from the cluster. */
-    List<Node> waiting() {
+    List<Node> available() {
         return usable().filter(node -> !isRetired(node)).toList();
     }
 
@@ -60,12 +60,12 @@ final class SpareNodes {
     /** Resolves nodes by agent name or node ID. Throws {@link RefusedException} if one is unknown or cannot be used. */
     List<Node> named(List<String> agents) {
         List<Node> nodes = agents.stream()
-                .map(name -> names.present(name).orElseThrow(() -> names.unknown(name)))
+                .map(name -> names.resolve(name).orElseThrow(() -> names.unknownNode(name)))
                 .distinct()
                 .toList();
         for (Node node : nodes) {
-            obstacle(node).ifPresent(why -> {
-                throw new RefusedException(RefusalCode.NODE_IN_USE, "node '" + node.agent() + "' " + why);
+            obstacle(node).ifPresent(reason -> {
+                throw new RefusedException(RefusalCode.NODE_IN_USE, "node '" + node.agent() + "' " + reason);
             });
         }
         return nodes;
@@ -78,14 +78,14 @@ final class SpareNodes {
     List<Node> silent(List<String> named) {
         Stream<Node> wanted = named.isEmpty()
                 ? context.state().nodes().values().stream().filter(node -> !isRetired(node))
-                : named.stream().flatMap(name -> names.present(name).stream());
-        return wanted.filter(node -> !isMember(node) && !isPromised(node))
-                .filter(node -> isSilentSpare(context.sight(node)))
+                : named.stream().flatMap(name -> names.resolve(name).stream());
+        return wanted.filter(node -> !isMember(node) && !isReserved(node))
+                .filter(node -> isSilentSpare(context.observed(node)))
                 .toList();
     }
 
-    private static boolean isSilentSpare(NodeSight sight) {
-        return Formation.wasFresh(sight) && (!sight.agentAlive() || sight.isIn(ProcessState.SILENT, ProcessState.BUSY));
+    private static boolean isSilentSpare(ObservedNode observed) {
+        return Formation.wasFresh(observed) && (!observed.agentAlive() || observed.isIn(ProcessState.SILENT, ProcessState.BUSY));
     }
 
     private Stream<Node> usable() {
@@ -98,21 +98,21 @@ final class SpareNodes {
         if (isMember(node)) {
             return Optional.of("already belongs to a shard; choose a spare node");
         }
-        if (isPromised(node)) {
+        if (isReserved(node)) {
             return Optional.of("is reserved for an operation that has not ended; choose another node");
         }
-        NodeSight sight = context.sight(node);
-        if (!sight.isUp() || sight.view().isEmpty()) {
+        ObservedNode observed = context.observed(node);
+        if (!observed.isUp() || observed.reportedState().isEmpty()) {
             return Optional.of("does not respond; start the node and its agent");
         }
-        if (Formation.isFresh(sight)) {
+        if (Formation.isFresh(observed)) {
             return Optional.empty();
         }
-        NodeView view = sight.view().get();
+        ReportedNodeState view = observed.reportedState().get();
         if (view.role() != NodeRole.PRIMARY || view.keys() > 0 || !view.slots().isEmpty()) {
             return Optional.of("holds keys or slots, or is a replica; choose an empty node");
         }
-        if (context.state().maintenance().membership().outside().anyMatch(node.id()::equals)) {
+        if (context.state().maintenance().membership().departed().anyMatch(node.id()::equals)) {
             return Optional.of("is still leaving the cluster; try again in a moment");
         }
         return mayKnowCluster && knowsThisCluster(view)
@@ -124,10 +124,10 @@ final class SpareNodes {
      * Returns whether the node reports the same slot owners as this cluster. Adding a node of another cluster would
      * merge the two clusters.
      */
-    private boolean knowsThisCluster(NodeView stranger) {
+    private boolean knowsThisCluster(ReportedNodeState candidate) {
         return context.state().map().shards().stream()
-                .flatMap(shard -> context.sight(shard.primary()).view().stream())
-                .anyMatch(member -> !member.slots().isEmpty() && member.viewDigest() == stranger.viewDigest());
+                .flatMap(shard -> context.observed(shard.primary()).reportedState().stream())
+                .anyMatch(member -> !member.slots().isEmpty() && member.viewDigest() == candidate.viewDigest());
     }
 
     private boolean isMember(Node node) {
@@ -138,7 +138,7 @@ final class SpareNodes {
         return context.state().maintenance().membership().retired().contains(node.id());
     }
 
-    private boolean isPromised(Node node) {
+    private boolean isReserved(Node node) {
         return context.state().operations().all().stream()
                 .filter(Operation::isLive)
                 .map(Operation::plan)

@@ -19,7 +19,7 @@ public final class KeySlot {
     /** Number of bytes that one iteration of the slicing-by-8 loop consumes. */
     private static final int SLICE = 8;
     /** {@code TABLES[256 * k + b]} is the checksum of byte {@code b} followed by {@code k} zero bytes. */
-    private static final char[] TABLES = tables();
+    private static final char[] TABLES = buildTables();
 
     private KeySlot() {}
 
@@ -80,19 +80,19 @@ public final class KeySlot {
         return crc;
     }
 
-    private static char[] tables() {
-        char[] tables = new char[SLICE * 256];
+    private static char[] buildTables() {
+        char[] buildTables = new char[SLICE * 256];
         for (int i = 0; i < 256; i++) {
             int crc = i << 8;
             for (int bit = 0; bit < 8; bit++) {
                 crc = (crc & 0x8000) != 0 ? (crc << 1) ^ POLYNOMIAL : crc << 1;
             }
-            tables[i] = (char) crc;
+            buildTables[i] = (char) crc;
         }
-        for (int i = 256; i < tables.length; i++) {
-            int shorter = tables[i - 256];
-            tables[i] = (char) ((shorter << 8) ^ tables[shorter >>> 8]);
+        for (int i = 256; i < buildTables.length; i++) {
+            int shorter = buildTables[i - 256];
+            buildTables[i] = (char) ((shorter << 8) ^ buildTables[shorter >>> 8]);
         }
-        return tables;
+        return buildTables;
     }
 }

@@ -24,7 +24,7 @@ import static io.slotkeeper.core.analysis.Views.refusing;
 import static io.slotkeeper.core.analysis.Views.resumed;
 import static io.slotkeeper.core.analysis.Views.seeing;
 import static io.slotkeeper.core.analysis.Views.shard;
-import static io.slotkeeper.core.analysis.Views.sight;
+import static io.slotkeeper.core.analysis.Views.observed;
 import static io.slotkeeper.core.analysis.Views.silent;
 import static io.slotkeeper.core.analysis.Views.supplanted;
 import static io.slotkeeper.core.analysis.Views.unguarded;
@@ -35,7 +35,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slotkeeper.core.fixture.Samples;
 import io.slotkeeper.core.map.ShardState;
-import io.slotkeeper.core.protocol.NodeView;
+import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.slotkeeper.core.protocol.ProcessState;
 import io.slotkeeper.core.protocol.WriteObstacle;
 import java.util.List;
@@ -47,11 +47,11 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Each row: what is seen, and exactly the codes that hold. Near misses stand beside the row that they miss. */
 class AnalysisCodeTest {
-    private static final NodeView EMPTY = with(view(1), "another", 0, 0);
+    private static final ReportedNodeState EMPTY = with(view(1), "another", 0, 0);
 
     static Stream<Arguments> rows() {
-        NodeSight unlinked2 = sight(2, ProcessState.UP, following(2, 1, false, true));
-        NodeSight unlinked3 = sight(3, ProcessState.UP, following(3, 1, false, true));
+        ObservedNode unlinked2 = observed(2, ProcessState.UP, following(2, 1, false, true));
+        ObservedNode unlinked3 = observed(3, ProcessState.UP, following(3, 1, false, true));
         return Stream.of(
                 row("all is well", shard(up(1), up(2), up(3))),
                 row("forming", shard(ShardState.FORMING, gone(1), gone(2), gone(3))),
@@ -67,15 +67,15 @@ class AnalysisCodeTest {
                 row("another node where the primary was", shard(supplanted(1), up(2), up(3)), PRIMARY_CRASHED),
                 row("the primary's agent guards another node elsewhere", shard(abandoned(1), up(2), up(3))),
                 row("primary gone, no replicas", shard(gone(1)), SHARD_LOST, PRIMARY_CRASHED),
-                row("primary hangs", shard(sight(1, ProcessState.HUNG, view(1)), up(2)), PRIMARY_HUNG),
-                row("primary is busy", shard(sight(1, ProcessState.BUSY, view(1)), up(2)), PRIMARY_BUSY),
-                row("primary is silent", shard(sight(1, ProcessState.SILENT, view(1)), up(2)), PRIMARY_BUSY),
-                row("primary loads", shard(sight(1, ProcessState.LOADING, view(1)), up(2)), PRIMARY_LOADING),
+                row("primary hangs", shard(observed(1, ProcessState.HUNG, view(1)), up(2)), PRIMARY_HUNG),
+                row("primary is busy", shard(observed(1, ProcessState.BUSY, view(1)), up(2)), PRIMARY_BUSY),
+                row("primary is silent", shard(observed(1, ProcessState.SILENT, view(1)), up(2)), PRIMARY_BUSY),
+                row("primary loads", shard(observed(1, ProcessState.LOADING, view(1)), up(2)), PRIMARY_LOADING),
                 row(
                         "primary loads what no replica has",
                         shard(
-                                sight(1, ProcessState.LOADING, view(1)),
-                                sight(2, ProcessState.UP, following(2, 1, false, false)))),
+                                observed(1, ProcessState.LOADING, view(1)),
+                                observed(2, ProcessState.UP, following(2, 1, false, false)))),
                 row(
                         "the primary's disk is full",
                         shard(hindered(up(1), WriteObstacle.LOG_FAILS), up(2)),
@@ -88,32 +88,32 @@ class AnalysisCodeTest {
                         "a replica's disk is full",
                         shard(up(1), hindered(up(2), WriteObstacle.DUMP_FAILS)),
                         REPLICA_REFUSES_WRITES),
-                row("restarted empty", shard(sight(1, ProcessState.UP, EMPTY), up(2)), PRIMARY_RESTARTED_EMPTY),
-                row("restarted with data", shard(sight(1, ProcessState.UP, with(view(1), "another", 1, 0)), up(2))),
-                row("flushed", shard(sight(1, ProcessState.UP, with(view(1), "history", 0, 900)), up(2))),
+                row("restarted empty", shard(observed(1, ProcessState.UP, EMPTY), up(2)), PRIMARY_RESTARTED_EMPTY),
+                row("restarted with data", shard(observed(1, ProcessState.UP, with(view(1), "another", 1, 0)), up(2))),
+                row("flushed", shard(observed(1, ProcessState.UP, with(view(1), "history", 0, 900)), up(2))),
                 row(
                         "replica empty too",
                         shard(
-                                sight(1, ProcessState.UP, EMPTY),
-                                sight(2, ProcessState.UP, with(view(2), "history", 0, 9)))),
+                                observed(1, ProcessState.UP, EMPTY),
+                                observed(2, ProcessState.UP, with(view(2), "history", 0, 9)))),
                 row(
                         "restarted empty together with a replica that has its data",
                         shard(
-                                sight(1, ProcessState.UP, resumed(EMPTY, "another", 1)),
-                                sight(2, ProcessState.UP, following(2, 1, true, false))),
+                                observed(1, ProcessState.UP, resumed(EMPTY, "another", 1)),
+                                observed(2, ProcessState.UP, following(2, 1, true, false))),
                         PRIMARY_RESTARTED_EMPTY),
                 row(
                         "emptied by right, and a replica that comes back with old data",
                         shard(
-                                sight(1, ProcessState.UP, EMPTY),
-                                sight(2, ProcessState.UP, following(2, 1, true, false)))),
+                                observed(1, ProcessState.UP, EMPTY),
+                                observed(2, ProcessState.UP, following(2, 1, true, false)))),
                 row(
                         "restarted from an old dump",
-                        shard(sight(1, ProcessState.UP, resumed(view(1), "history", 500)), up(2)),
+                        shard(observed(1, ProcessState.UP, resumed(view(1), "history", 500)), up(2)),
                         PRIMARY_RESTARTED_EMPTY),
                 row(
                         "restarted from a dump that lacks nothing",
-                        shard(sight(1, ProcessState.UP, resumed(view(1), "history", 5_000_000)), up(2))),
+                        shard(observed(1, ProcessState.UP, resumed(view(1), "history", 5_000_000)), up(2))),
                 row("primary unreachable", shard(silent(1, false), unlinked2, unlinked3), PRIMARY_UNREACHABLE),
                 row("all replicas looked in vain", shard(silent(1, false), seeing(2, false)), PRIMARY_UNREACHABLE),
                 row(
@@ -137,23 +137,23 @@ class AnalysisCodeTest {
                 row("a replica's agent is lost", shard(up(1), silent(2, false), up(3)), AGENT_LOST),
                 row(
                         "follows another",
-                        shard(up(1), sight(2, ProcessState.UP, following(2, 9, true, true)), up(3)),
+                        shard(up(1), observed(2, ProcessState.UP, following(2, 9, true, true)), up(3)),
                         WRONG_PRIMARY),
                 row("link down only", shard(up(1), unlinked2, up(3))),
                 row(
                         "claims the shard's slots",
-                        shard(up(1), sight(2, ProcessState.UP, Samples.primaryView(2)), up(3)),
+                        shard(up(1), observed(2, ProcessState.UP, Samples.primaryView(2)), up(3)),
                         SPLIT_CLAIM,
                         WRONG_PRIMARY),
                 row(
                         "claims them during an election",
-                        shard(ShardState.FAILING_OVER, up(1), sight(2, ProcessState.UP, Samples.primaryView(2)), up(3)),
+                        shard(ShardState.FAILING_OVER, up(1), observed(2, ProcessState.UP, Samples.primaryView(2)), up(3)),
                         WRONG_PRIMARY),
                 row("wrong password of the primary", shard(refusing(1), up(2)), NODE_UNUSABLE),
                 row("replica gone", shard(up(1), gone(2), up(3)), REPLICA_DOWN),
                 row("another node where a replica was", shard(up(1), supplanted(2), up(3)), REPLICA_DOWN),
-                row("replica hangs", shard(up(1), sight(2, ProcessState.SILENT, view(2)), up(3)), REPLICA_DOWN),
-                row("replica loads", shard(up(1), sight(2, ProcessState.LOADING, view(2)), up(3))),
+                row("replica hangs", shard(up(1), observed(2, ProcessState.SILENT, view(2)), up(3)), REPLICA_DOWN),
+                row("replica loads", shard(up(1), observed(2, ProcessState.LOADING, view(2)), up(3))),
                 row("no replica up", shard(up(1), gone(2), gone(3)), REPLICA_DOWN, SHARD_WITHOUT_REPLICA),
                 row("no replica wanted", shard(up(1))));
     }

@@ -1,21 +1,21 @@
 package io.slotkeeper.core.analysis;
 
-import static io.slotkeeper.core.analysis.Coverage.ALL;
-import static io.slotkeeper.core.analysis.Coverage.APART;
-import static io.slotkeeper.core.analysis.Coverage.AWAITED;
-import static io.slotkeeper.core.analysis.Coverage.LESS;
-import static io.slotkeeper.core.analysis.Coverage.UNKNOWN;
+import static io.slotkeeper.core.analysis.DataComparison.ALL;
+import static io.slotkeeper.core.analysis.DataComparison.DIVERGED;
+import static io.slotkeeper.core.analysis.DataComparison.AWAITED;
+import static io.slotkeeper.core.analysis.DataComparison.LESS;
+import static io.slotkeeper.core.analysis.DataComparison.UNKNOWN;
 import static io.slotkeeper.core.analysis.Views.awaited;
 import static io.slotkeeper.core.analysis.Views.following;
 import static io.slotkeeper.core.analysis.Views.resumed;
-import static io.slotkeeper.core.analysis.Views.sight;
+import static io.slotkeeper.core.analysis.Views.observed;
 import static io.slotkeeper.core.analysis.Views.view;
 import static io.slotkeeper.core.analysis.Views.with;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slotkeeper.core.protocol.DataReport;
-import io.slotkeeper.core.protocol.Lineage;
-import io.slotkeeper.core.protocol.NodeView;
+import io.slotkeeper.core.protocol.ReplicationHistory;
+import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.slotkeeper.core.protocol.ProcessState;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -28,13 +28,13 @@ class CoverageTest {
     private static final long MANY_BYTES = 50_000_000;
     private static final String OLD = "aaaaaaaaaaaa:500:1";
     private static final String NEW = "aaaaaaaaaaaa:900:1";
-    private static final NodeView REPLICA = following(2, 1, false, true);
+    private static final ReportedNodeState REPLICA = following(2, 1, false, true);
 
     static Stream<Arguments> rows() {
         return Stream.of(
                 row("linked again", primary("history", 900), replica(REPLICA), ALL),
                 row("a replica without data", primary("other", 0), replica(with(REPLICA, "history", 0, 0)), ALL),
-                row("no data", sight(1, ProcessState.UP, with(view(1), "other", 0, 0)), replica(REPLICA), LESS),
+                row("no data", observed(1, ProcessState.UP, with(view(1), "other", 0, 0)), replica(REPLICA), LESS),
                 row("the dump of a clean stop", dump(1001), replica(REPLICA), ALL),
                 row("an old dump", dump(500), replica(REPLICA), LESS),
                 row(
@@ -50,17 +50,17 @@ class CoverageTest {
                 row(
                         "dumps of one history, the replica's is later, and many writes",
                         told(
-                                sight(
+                                observed(
                                         1,
                                         ProcessState.UP,
                                         with(resumed(view(1), "history", 500), "new", 50, MANY_BYTES)),
                                 OLD,
                                 4),
                         told(alsoFromDump(900), OLD, 4),
-                        APART),
+                        DIVERGED),
                 row(
                         "a dump of before its promotion, which only the replica's offset shows",
-                        told(sight(1, ProcessState.UP, with(resumed(view(1), "before", 500), "new", 50, 499)), OLD, 4),
+                        told(observed(1, ProcessState.UP, with(resumed(view(1), "before", 500), "new", 50, 499)), OLD, 4),
                         told(replica(REPLICA), OLD, 5),
                         LESS),
                 row(
@@ -109,17 +109,17 @@ class CoverageTest {
                         "an old file and many writes",
                         told(primary("other", MANY_BYTES), OLD, 4),
                         told(replica(REPLICA), NEW, 5),
-                        APART),
+                        DIVERGED),
                 row(
                         "an old file, and maybe many writes while nobody counted",
                         told(primary("other", 900), OLD, 600),
                         told(replica(REPLICA), NEW, 605),
-                        APART),
+                        DIVERGED),
                 row(
                         "a file of another cluster",
                         told(primary("other", 0), "bbbbbbbbbbbb:1:1", 4),
                         told(replica(REPLICA), NEW, 5),
-                        APART),
+                        DIVERGED),
                 row(
                         "a replica whose agent has yet to say that the link broke",
                         told(primary("other", 0), OLD, 4),
@@ -177,57 +177,57 @@ class CoverageTest {
                 row("agents of an earlier release", primary("other", 0), replica(REPLICA), ALL),
                 row(
                         "agents of an earlier release, and far fewer keys",
-                        sight(1, ProcessState.UP, with(view(1), "other", 9, 0)),
+                        observed(1, ProcessState.UP, with(view(1), "other", 9, 0)),
                         replica(REPLICA),
                         LESS));
     }
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("rows")
-    void comparesThem(String what, NodeSight primary, NodeSight replica, Coverage expected) {
-        assertThat(Coverage.of(primary, replica)).isEqualTo(expected);
+    void comparesThem(String what, ObservedNode primary, ObservedNode replica, DataComparison expected) {
+        assertThat(DataComparison.of(primary, replica)).isEqualTo(expected);
     }
 
-    private static NodeSight primary(String history, long offset) {
-        return sight(1, ProcessState.UP, with(view(1), history, 50, offset));
+    private static ObservedNode primary(String history, long offset) {
+        return observed(1, ProcessState.UP, with(view(1), history, 50, offset));
     }
 
-    private static NodeSight fenced(long offset) {
-        return sight(1, ProcessState.UP, Views.fenced(with(view(1), "other", 50, offset)));
+    private static ObservedNode fenced(long offset) {
+        return observed(1, ProcessState.UP, Views.fenced(with(view(1), "other", 50, offset)));
     }
 
-    private static NodeSight untouched(NodeSight primary) {
+    private static ObservedNode untouched(ObservedNode primary) {
         return Views.withData(primary, primary.data().orElseThrow().with(false, true));
     }
 
-    private static NodeSight beyondNote(NodeSight replica) {
+    private static ObservedNode beyondNote(ObservedNode replica) {
         return Views.withData(replica, replica.data().orElseThrow().with(true, false));
     }
 
-    private static NodeSight elected(long keys) {
-        return sight(1, ProcessState.UP, Views.elected(with(view(1), "other", keys, 1000)));
+    private static ObservedNode elected(long keys) {
+        return observed(1, ProcessState.UP, Views.elected(with(view(1), "other", keys, 1000)));
     }
 
-    private static NodeSight replica(NodeView view) {
-        return sight(2, ProcessState.UP, view);
+    private static ObservedNode replica(ReportedNodeState view) {
+        return observed(2, ProcessState.UP, view);
     }
 
-    private static NodeSight dump(long offset) {
-        return sight(1, ProcessState.UP, resumed(view(1), "history", offset));
+    private static ObservedNode dump(long offset) {
+        return observed(1, ProcessState.UP, resumed(view(1), "history", offset));
     }
 
-    private static NodeSight alsoFromDump(long offset) {
+    private static ObservedNode alsoFromDump(long offset) {
         return replica(with(resumed(following(2, 1, false, false), "history", offset), "its own", 50, offset - 1));
     }
 
     /** @param seconds how long the process of a primary runs, or the link of a replica is down */
-    private static NodeSight told(NodeSight node, String lineage, long seconds) {
-        NodeView view = node.view().orElseThrow();
+    private static ObservedNode told(ObservedNode node, String lineage, long seconds) {
+        ReportedNodeState view = node.reportedState().orElseThrow();
         DataReport report = new DataReport(
                 node.node().agent(),
                 view.runId(),
                 view.replicationId(),
-                Optional.ofNullable(lineage).map(Lineage::parse),
+                Optional.ofNullable(lineage).map(ReplicationHistory::parse),
                 seconds,
                 seconds,
                 0,
@@ -235,7 +235,7 @@ class CoverageTest {
         return Views.withData(node, report);
     }
 
-    private static Arguments row(String what, NodeSight primary, NodeSight replica, Coverage expected) {
+    private static Arguments row(String what, ObservedNode primary, ObservedNode replica, DataComparison expected) {
         return Arguments.of(what, primary, replica, expected);
     }
 }

@@ -5,7 +5,7 @@ import static io.slotkeeper.core.analysis.AnalysisCode.SHARD_WITHOUT_REPLICA;
 import static io.slotkeeper.core.analysis.Views.following;
 import static io.slotkeeper.core.analysis.Views.gone;
 import static io.slotkeeper.core.analysis.Views.shard;
-import static io.slotkeeper.core.analysis.Views.sight;
+import static io.slotkeeper.core.analysis.Views.observed;
 import static io.slotkeeper.core.analysis.Views.up;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -16,7 +16,7 @@ class StatusFindingsTest {
     /** Whoever took the shard for whole and stopped its primary lost all that was written since the dumps. */
     @Test
     void aReplicaThatWaitsForItsFirstCopyDoesNotCount() {
-        var shard = shard(up(1), sight(2, ProcessState.UP, following(2, 1, false, false)));
+        var shard = shard(up(1), observed(2, ProcessState.UP, following(2, 1, false, false)));
 
         assertThat(ShardAnalyzer.forStatus(shard)).singleElement().satisfies(finding -> {
             assertThat(finding.code()).isEqualTo(SHARD_WITHOUT_REPLICA);
@@ -27,7 +27,7 @@ class StatusFindingsTest {
 
     @Test
     void oneThatIsInSyncIsEnough() {
-        var shard = shard(up(1), sight(2, ProcessState.UP, following(2, 1, false, false)), up(3));
+        var shard = shard(up(1), observed(2, ProcessState.UP, following(2, 1, false, false)), up(3));
         assertThat(ShardAnalyzer.forStatus(shard)).isEmpty();
     }
 

@@ -4,14 +4,14 @@ import io.slotkeeper.core.fixture.Samples;
 import io.slotkeeper.core.map.ShardState;
 import io.slotkeeper.core.protocol.AgentReport;
 import io.slotkeeper.core.protocol.DataReport;
-import io.slotkeeper.core.protocol.Guarding;
+import io.slotkeeper.core.protocol.GuardStatus;
 import io.slotkeeper.core.protocol.NodeCondition;
 import io.slotkeeper.core.protocol.NodeConfig;
 import io.slotkeeper.core.protocol.NodeProblem;
 import io.slotkeeper.core.protocol.NodeRole;
-import io.slotkeeper.core.protocol.NodeView;
+import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.slotkeeper.core.protocol.ProcessState;
-import io.slotkeeper.core.protocol.Resumed;
+import io.slotkeeper.core.protocol.ResumePoint;
 import io.slotkeeper.core.protocol.SyncGuard;
 import io.slotkeeper.core.protocol.WriteObstacle;
 import io.slotkeeper.core.slot.SlotSet;
@@ -22,34 +22,34 @@ import java.util.Optional;
 public final class Views {
     private Views() {}
 
-    public static NodeSight up(int number) {
-        return sight(number, ProcessState.UP, view(number));
+    public static ObservedNode up(int number) {
+        return observed(number, ProcessState.UP, view(number));
     }
 
-    public static NodeSight gone(int number) {
-        return sight(number, ProcessState.GONE, view(number));
+    public static ObservedNode gone(int number) {
+        return observed(number, ProcessState.GONE, view(number));
     }
 
     /** Its agent says that another node answers at its address. */
-    public static NodeSight supplanted(int number) {
-        return sight(number, ProcessState.UP, view(9));
+    public static ObservedNode supplanted(int number) {
+        return observed(number, ProcessState.UP, view(9));
     }
 
     /** Its agent guards another node now, at another address. */
-    public static NodeSight abandoned(int number) {
+    public static ObservedNode abandoned(int number) {
         AgentReport report = Samples.report(9, "i1", 1, ProcessState.UP, view(9));
-        return new NodeSight(
+        return new ObservedNode(
                 Samples.node(number), Optional.of(report), true, false, Optional.empty(), Optional.empty());
     }
 
-    public static NodeSight sight(int number, ProcessState process, NodeView view) {
+    public static ObservedNode observed(int number, ProcessState process, ReportedNodeState view) {
         AgentReport report = Samples.report(number, "i1", 1, process, view);
-        return new NodeSight(
+        return new ObservedNode(
                 Samples.node(number), Optional.of(report), true, false, Optional.empty(), Optional.empty());
     }
 
     /** It answers, but its agent has the wrong password, so it says nothing of itself. */
-    public static NodeSight refusing(int number) {
+    public static ObservedNode refusing(int number) {
         AgentReport r = up(number).report().orElseThrow();
         AgentReport refused = new AgentReport(
                 r.identity(),
@@ -59,14 +59,14 @@ public final class Views {
                 0,
                 0,
                 NodeProblem.WRONG_PASSWORD,
-                r.guarding(),
+                r.guardStatus(),
                 Optional.empty());
-        return new NodeSight(
+        return new ObservedNode(
                 Samples.node(number), Optional.of(refused), true, false, Optional.empty(), Optional.empty());
     }
 
-    public static NodeSight silent(int number, Boolean reachable) {
-        return new NodeSight(
+    public static ObservedNode silent(int number, Boolean reachable) {
+        return new ObservedNode(
                 Samples.node(number),
                 up(number).report(),
                 false,
@@ -76,11 +76,11 @@ public final class Views {
     }
 
     /** The same, but its agent had no lease yet when it was last heard. */
-    public static NodeSight unguarded(NodeSight s) {
+    public static ObservedNode unguarded(ObservedNode s) {
         AgentReport r = s.report().orElseThrow();
-        return new NodeSight(
+        return new ObservedNode(
                 s.node(),
-                Optional.of(r.with(r.guarding().doubted())),
+                Optional.of(r.with(r.guardStatus().withoutLeaseEnforcement())),
                 s.agentAlive(),
                 s.agentLost(),
                 s.reachable(),
@@ -88,20 +88,20 @@ public final class Views {
     }
 
     /** A replica that is up, and whose agent reached the primary, or did not. Its own link is up. */
-    public static NodeSight seeing(int number, boolean reached) {
-        NodeSight s = up(number);
-        return new NodeSight(s.node(), s.report(), true, false, Optional.empty(), Optional.of(reached));
+    public static ObservedNode seeing(int number, boolean reached) {
+        ObservedNode s = up(number);
+        return new ObservedNode(s.node(), s.report(), true, false, Optional.empty(), Optional.of(reached));
     }
 
     /** The same, but its agent may not kill its process. */
-    public static NodeSight unkillable(NodeSight s) {
-        AgentReport weak = s.report().orElseThrow().with(Guarding.NONE);
-        return new NodeSight(s.node(), Optional.of(weak), true, false, Optional.empty(), Optional.empty());
+    public static ObservedNode unkillable(ObservedNode s) {
+        AgentReport weak = s.report().orElseThrow().with(GuardStatus.NONE);
+        return new ObservedNode(s.node(), Optional.of(weak), true, false, Optional.empty(), Optional.empty());
     }
 
     /** The same, and its agent has told of its data. */
-    public static NodeSight withData(NodeSight s, DataReport data) {
-        return new NodeSight(
+    public static ObservedNode withData(ObservedNode s, DataReport data) {
+        return new ObservedNode(
                 s.node(),
                 s.report(),
                 s.agentAlive(),
@@ -112,14 +112,14 @@ public final class Views {
                 Optional.of(data),
                 false,
                 s.condition(),
-                s.killed(),
-                s.usurped(),
-                s.abandoned());
+                s.killReason(),
+                s.addressTaken(),
+                s.agentMoved());
     }
 
     /** The same, and its agent is about to tell of its data. */
-    public static NodeSight awaited(NodeSight s) {
-        return new NodeSight(
+    public static ObservedNode awaited(ObservedNode s) {
+        return new ObservedNode(
                 s.node(),
                 s.report(),
                 s.agentAlive(),
@@ -130,14 +130,14 @@ public final class Views {
                 Optional.empty(),
                 true,
                 s.condition(),
-                s.killed(),
-                s.usurped(),
-                s.abandoned());
+                s.killReason(),
+                s.addressTaken(),
+                s.agentMoved());
     }
 
     /** A replica that has received nothing for so long. */
-    public static NodeSight cutOff(NodeSight s, long millis) {
-        return new NodeSight(
+    public static ObservedNode cutOff(ObservedNode s, long millis) {
+        return new ObservedNode(
                 s.node(),
                 s.report(),
                 s.agentAlive(),
@@ -148,20 +148,20 @@ public final class Views {
                 s.data(),
                 s.dataAwaited(),
                 s.condition(),
-                s.killed(),
-                s.usurped(),
-                s.abandoned());
+                s.killReason(),
+                s.addressTaken(),
+                s.agentMoved());
     }
 
-    public static NodeView view(int number) {
+    public static ReportedNodeState view(int number) {
         return number == 1 ? Samples.primaryView(1) : Samples.replicaView(number, 1);
     }
 
     /** Its agent tells why clients get nothing done there. */
-    public static NodeSight hindered(NodeSight s, WriteObstacle obstacle) {
+    public static ObservedNode hindered(ObservedNode s, WriteObstacle obstacle) {
         NodeCondition condition =
                 NodeCondition.of(s.node().agent(), "i1", Optional.of(obstacle), Optional.empty(), Optional.empty());
-        return new NodeSight(
+        return new ObservedNode(
                 s.node(),
                 s.report(),
                 s.agentAlive(),
@@ -172,14 +172,14 @@ public final class Views {
                 s.data(),
                 s.dataAwaited(),
                 Optional.of(condition),
-                s.killed(),
-                s.usurped(),
-                s.abandoned());
+                s.killReason(),
+                s.addressTaken(),
+                s.agentMoved());
     }
 
     /** A view with another history, number of keys and offset. */
-    public static NodeView with(NodeView v, String history, long keys, long offset) {
-        return new NodeView(
+    public static ReportedNodeState with(ReportedNodeState v, String history, long keys, long offset) {
+        return new ReportedNodeState(
                 v.id(),
                 v.runId(),
                 v.serverVersion(),
@@ -194,39 +194,39 @@ public final class Views {
                 v.slots(),
                 v.viewDigest(),
                 v.knownNodes(),
-                v.looseEnds(),
+                v.anomalies(),
                 v.clusterOk(),
                 v.fenced(),
-                v.syncHeld(),
+                v.fullSyncBlocked(),
                 v.configured(),
                 v.config(),
-                v.redundancy(),
-                v.resumed());
+                v.replicaRequirement(),
+                v.resumePoint());
     }
 
     /** A primary that has just started from a dump of a history, which ended at this offset, and has written nothing since. */
-    public static NodeView resumed(NodeView v, String history, long offset) {
-        return holding(with(v, "new", v.keys(), offset - 1), v.config(), new Resumed(history, offset), true, false);
+    public static ReportedNodeState resumed(ReportedNodeState v, String history, long offset) {
+        return holding(with(v, "new", v.keys(), offset - 1), v.config(), new ResumePoint(history, offset), true, false);
     }
 
     /** A primary that was elected since it started, and holds back copies still. */
-    public static NodeView elected(NodeView v) {
+    public static ReportedNodeState elected(ReportedNodeState v) {
         NodeConfig config = new NodeConfig(true, false, false, 15_000, true, SyncGuard.ELECTED.delaySeconds(), 0, 10);
-        return holding(v, config, Resumed.UNKNOWN, true, false);
+        return holding(v, config, ResumePoint.UNKNOWN, true, false);
     }
 
     /** A primary that has started from a file which names no history, and was fenced at once. */
-    public static NodeView fenced(NodeView v) {
-        return holding(v, v.config(), Resumed.UNKNOWN, true, true);
+    public static ReportedNodeState fenced(ReportedNodeState v) {
+        return holding(v, v.config(), ResumePoint.UNKNOWN, true, true);
     }
 
     /** The same before its fence, while it refuses writes by itself. */
-    public static NodeView starting(NodeView v) {
-        return holding(v, v.config(), Resumed.UNKNOWN, false, false);
+    public static ReportedNodeState starting(ReportedNodeState v) {
+        return holding(v, v.config(), ResumePoint.UNKNOWN, false, false);
     }
 
-    private static NodeView holding(NodeView v, NodeConfig config, Resumed resumed, boolean clusterOk, boolean fenced) {
-        return new NodeView(
+    private static ReportedNodeState holding(ReportedNodeState v, NodeConfig config, ResumePoint resumed, boolean clusterOk, boolean fenced) {
+        return new ReportedNodeState(
                 v.id(),
                 v.runId(),
                 v.serverVersion(),
@@ -241,20 +241,20 @@ public final class Views {
                 v.slots(),
                 v.viewDigest(),
                 v.knownNodes(),
-                v.looseEnds(),
+                v.anomalies(),
                 clusterOk,
                 fenced,
                 true,
                 v.configured(),
                 config,
-                v.redundancy(),
+                v.replicaRequirement(),
                 resumed);
     }
 
     /** A replica's view that follows another node, with its link and sync as given. */
-    public static NodeView following(int number, int primary, boolean linkUp, boolean synced) {
-        NodeView v = Samples.replicaView(number, primary);
-        return new NodeView(
+    public static ReportedNodeState following(int number, int primary, boolean linkUp, boolean synced) {
+        ReportedNodeState v = Samples.replicaView(number, primary);
+        return new ReportedNodeState(
                 v.id(),
                 v.runId(),
                 v.serverVersion(),
@@ -269,21 +269,21 @@ public final class Views {
                 v.slots(),
                 v.viewDigest(),
                 v.knownNodes(),
-                v.looseEnds(),
+                v.anomalies(),
                 v.clusterOk(),
                 v.fenced(),
-                v.syncHeld(),
+                v.fullSyncBlocked(),
                 v.configured(),
                 v.config(),
-                v.redundancy(),
-                Resumed.UNKNOWN);
+                v.replicaRequirement(),
+                ResumePoint.UNKNOWN);
     }
 
-    public static ShardView shard(NodeSight primary, NodeSight... replicas) {
+    public static ShardView shard(ObservedNode primary, ObservedNode... replicas) {
         return shard(ShardState.ACTIVE, primary, replicas);
     }
 
-    public static ShardView shard(ShardState state, NodeSight primary, NodeSight... replicas) {
+    public static ShardView shard(ShardState state, ObservedNode primary, ObservedNode... replicas) {
         return new ShardView(
                 Samples.s1().withState(state), primary, List.of(replicas), SlotSet.empty(), SlotSet.empty(), false);
     }

@@ -44,12 +44,12 @@ class FieldCodecTest {
             SortedSet<NodeId> set,
             SortedMap<String, Double> map,
             Optional<String> maybe,
-            @Addition Optional<Address> added) {}
+            @AddedField Optional<Address> added) {}
 
     /** The same as an earlier release knew it. */
     record Earlier(Address address) {}
 
-    record Later(Address address, @Addition Optional<Address> added) {}
+    record Later(Address address, @AddedField Optional<Address> added) {}
 
     private static <T extends Record> T read(byte[] bytes, Class<T> type) {
         return new BinaryInput(bytes).getWhole(in -> FieldCodec.read(in, type));

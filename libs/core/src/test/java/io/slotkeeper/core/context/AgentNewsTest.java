@@ -19,11 +19,11 @@ class AgentNewsTest {
 
     private final FailureDetector detector =
             new FailureDetector(ControlOptions.of(new ClusterSettings(2, 1)).detection());
-    private final AgentNews news = new AgentNews(detector);
+    private final AgentHeartbeats news = new AgentHeartbeats(detector);
 
     private boolean receive(Heartbeat heartbeat, long millis) {
         Moment now = new Moment(millis * 1_000_000, millis);
-        detector.heard(heartbeat.report(), now);
+        detector.onReport(heartbeat.report(), now);
         return news.accept(heartbeat, now);
     }
 
@@ -37,7 +37,7 @@ class AgentNewsTest {
 
     @Test
     void aHeartbeatCountsAlsoAfterAReplyHasOvertakenIt() {
-        detector.heard(bare("i1", 2).report(), new Moment(0, 0));
+        detector.onReport(bare("i1", 2).report(), new Moment(0, 0));
         assertThat(receive(full("i1", 1, 60), 1)).isTrue();
     }
 
@@ -62,9 +62,9 @@ class AgentNewsTest {
     @Test
     void reportedCapabilitiesOverrideTheVersion() {
         receive(bare("i1", 1), 0);
-        assertThat(news.has(NODE, Capability.SLOT_RANGES)).isTrue();
-        assertThat(news.has(NODE, Capability.VALKEY_CLUSTER)).isFalse();
+        assertThat(news.hasCapability(NODE, Capability.SLOT_RANGES)).isTrue();
+        assertThat(news.hasCapability(NODE, Capability.VALKEY_CLUSTER)).isFalse();
         receive(full("i1", 2, 60), 100);
-        assertThat(news.has(NODE, Capability.VALKEY_CLUSTER)).isTrue();
+        assertThat(news.hasCapability(NODE, Capability.VALKEY_CLUSTER)).isTrue();
     }
 }

@@ -2,7 +2,7 @@ package io.slotkeeper.core.context;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.slotkeeper.core.analysis.NodeSight;
+import io.slotkeeper.core.analysis.ObservedNode;
 import io.slotkeeper.core.analysis.ShardView;
 import io.slotkeeper.core.analysis.Views;
 import io.slotkeeper.core.context.ClaimTable.MigrationState;
@@ -11,7 +11,7 @@ import io.slotkeeper.core.detect.Moment;
 import io.slotkeeper.core.fixture.Samples;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.map.SlotMove;
-import io.slotkeeper.core.operation.MoveWindow;
+import io.slotkeeper.core.operation.SlotBatch;
 import io.slotkeeper.core.options.ControlOptions;
 import io.slotkeeper.core.plan.ClusterSettings;
 import io.slotkeeper.core.protocol.ProcessState;
@@ -28,12 +28,12 @@ class ClaimTableTest {
         context.replaceState(Samples.formed());
     }
 
-    private static NodeSight claiming(int number, ProcessState process) {
-        return Views.sight(number, process, Samples.primaryView(number));
+    private static ObservedNode claiming(int number, ProcessState process) {
+        return Views.observed(number, process, Samples.primaryView(number));
     }
 
-    private ShardView update(long millis, NodeSight primary, NodeSight... replicas) {
-        context.begin(new Moment(millis * 1_000_000, Samples.AT + millis));
+    private ShardView update(long millis, ObservedNode primary, ObservedNode... replicas) {
+        context.beginStep(new Moment(millis * 1_000_000, Samples.AT + millis));
         ShardView view = Views.shard(primary, replicas);
         table.update(view);
         return view;
@@ -45,38 +45,38 @@ class ClaimTableTest {
 
         assertThat(SlotClaim.of(view, view.primary())).contains(new SlotClaim(Samples.id(1), 1, Status.SERVING, false));
         assertThat(SlotClaim.of(view, Views.up(2))).isEmpty();
-        assertThat(table.contested()).isEmpty();
+        assertThat(table.contestedShards()).isEmpty();
     }
 
     @Test
     void aStoppedClaimantWithAHigherEpochCanWin() {
-        NodeSight former = claiming(3, ProcessState.GONE);
+        ObservedNode former = claiming(3, ProcessState.GONE);
         ShardView view = update(0, Views.up(1), former);
 
         assertThat(SlotClaim.of(view, former)).contains(new SlotClaim(former.id(), 3, Status.STALE_STOPPED, true));
-        assertThat(table.epochToPass(view)).hasValue(3);
-        assertThat(table.isDangerous(view, former.id())).isTrue();
-        assertThat(table.contested()).containsExactly("s1");
+        assertThat(table.epochToExceed(view)).hasValue(3);
+        assertThat(table.couldTakeSlots(view, former.id())).isTrue();
+        assertThat(table.contestedShards()).containsExactly("s1");
     }
 
     @Test
     void aClaimantWithALowerEpochIsDangerousOnlyWhileItRuns() {
-        NodeSight primary = claiming(3, ProcessState.UP);
+        ObservedNode primary = claiming(3, ProcessState.UP);
 
         ShardView stopped = update(0, primary, claiming(1, ProcessState.GONE));
-        assertThat(table.isDangerous(stopped, Samples.id(1))).isFalse();
+        assertThat(table.couldTakeSlots(stopped, Samples.id(1))).isFalse();
 
         ShardView running = update(100, primary, claiming(1, ProcessState.UP));
-        assertThat(table.isDangerous(running, Samples.id(1))).isTrue();
-        assertThat(table.epochToPass(running)).isEmpty();
+        assertThat(table.couldTakeSlots(running, Samples.id(1))).isTrue();
+        assertThat(table.epochToExceed(running)).isEmpty();
     }
 
     @Test
     void aWithdrawnClaimCountsForFiveSeconds() {
         update(0, Views.up(1), claiming(3, ProcessState.UP));
 
-        assertThat(table.epochToPass(update(5000, Views.up(1), Views.up(3)))).hasValue(3);
-        assertThat(table.epochToPass(update(5001, Views.up(1), Views.up(3)))).isEmpty();
+        assertThat(table.epochToExceed(update(5000, Views.up(1), Views.up(3)))).hasValue(3);
+        assertThat(table.epochToExceed(update(5001, Views.up(1), Views.up(3)))).isEmpty();
     }
 
     @Test
@@ -84,8 +84,8 @@ class ClaimTableTest {
         context.replaceState(Samples.switched());
         SlotMove move = context.state()
                 .operations()
-                .windows()
-                .filter(batch -> batch.state() == MoveWindow.State.SWITCHED)
+                .batches()
+                .filter(batch -> batch.state() == SlotBatch.State.SWITCHED)
                 .findFirst()
                 .orElseThrow()
                 .move();

@@ -12,7 +12,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class PatienceTest {
-    private final Patience patience = new Patience(1000);
+    private final SilenceTolerance patience = new SilenceTolerance(1000);
     private final ClusterState usual = Samples.formed();
     private final List<Shard> shards = List.copyOf(usual.map().shards());
 
@@ -22,7 +22,7 @@ class PatienceTest {
     }
 
     private List<Long> times(Shard shard, ClusterState state) {
-        return shard.nodes().map(node -> patience.times(node.agent(), state)).toList();
+        return shard.nodes().map(node -> patience.factor(node.agent(), state)).toList();
     }
 
     @Test
@@ -32,7 +32,7 @@ class PatienceTest {
         ClusterState longer = withLease(usual, 4000);
         assertThat(times(shards.get(0), longer)).containsOnly(4L);
         assertThat(times(shards.get(1), longer)).containsOnly(1L);
-        assertThat(patience.times("a stranger", longer)).isOne();
+        assertThat(patience.factor("a stranger", longer)).isOne();
 
         assertThat(times(shards.get(0), withLease(longer, 0))).containsOnly(1L);
     }
@@ -40,7 +40,7 @@ class PatienceTest {
     @Test
     void itGoesToTheAgentThatANodeHasNow() {
         ClusterState longer = withLease(usual, 4000);
-        assertThat(patience.times("a2", longer)).isEqualTo(4);
+        assertThat(patience.factor("a2", longer)).isEqualTo(4);
         Node node = Samples.node(2);
 
         ClusterState renamed = Samples.after(
@@ -48,7 +48,7 @@ class PatienceTest {
                 new NodeRegistered(
                         new Node(node.id(), node.host(), node.port(), node.busPort(), node.zone(), "a7"), 0));
 
-        assertThat(patience.times("a7", renamed)).isEqualTo(4);
-        assertThat(patience.times("a2", renamed)).isOne();
+        assertThat(patience.factor("a7", renamed)).isEqualTo(4);
+        assertThat(patience.factor("a2", renamed)).isOne();
     }
 }

@@ -6,8 +6,8 @@ import io.slotkeeper.core.analysis.Views;
 import io.slotkeeper.core.detect.Moment;
 import io.slotkeeper.core.fixture.Samples;
 import io.slotkeeper.core.map.NodeId;
-import io.slotkeeper.core.protocol.LooseEnds;
-import io.slotkeeper.core.protocol.NodeView;
+import io.slotkeeper.core.protocol.TopologyAnomalies;
+import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.slotkeeper.core.protocol.Presence;
 import java.util.List;
 import java.util.Optional;
@@ -20,7 +20,7 @@ class SightingsTest {
     private static final NodeId PRIMARY = Samples.id(1);
     private static final NodeId REPLICA = Samples.id(2);
 
-    private final Sightings sightings = new Sightings();
+    private final ProbeResults sightings = new ProbeResults();
 
     @ParameterizedTest
     @CsvSource({
@@ -30,38 +30,38 @@ class SightingsTest {
         "NOBODY, false",
     })
     void onlyAStrangerIsNotTheNode(Presence found, boolean there) {
-        sightings.probed(PRIMARY, found, at(0));
-        sightings.looked(REPLICA, PRIMARY, found, Optional.of(linked()), at(0));
+        sightings.onProbe(PRIMARY, found, at(0));
+        sightings.onPeerProbe(REPLICA, PRIMARY, found, Optional.of(linked()), at(0));
         assertThat(isReachable(at(0))).contains(there);
-        assertThat(sightings.sees(REPLICA, PRIMARY, at(0))).contains(there);
+        assertThat(sightings.isReachableFrom(REPLICA, PRIMARY, at(0))).contains(there);
         assertThat(isReachable(at(3000))).as("old news").isEmpty();
-        assertThat(sightings.sees(REPLICA, PRIMARY, at(3000))).isEmpty();
+        assertThat(sightings.isReachableFrom(REPLICA, PRIMARY, at(3000))).isEmpty();
     }
 
     @Test
     void theLeaderBelievesTheAgentsThatMayLogIn() {
-        sightings.probed(PRIMARY, Presence.SOMEBODY, at(0));
-        sightings.looked(REPLICA, PRIMARY, Presence.ANOTHER, Optional.of(linked()), at(0));
+        sightings.onProbe(PRIMARY, Presence.SOMEBODY, at(0));
+        sightings.onPeerProbe(REPLICA, PRIMARY, Presence.ANOTHER, Optional.of(linked()), at(0));
         assertThat(isReachable(at(0))).contains(false);
     }
 
     @Test
     void anAgentLooksForSeveralNodesAtOnce() {
-        sightings.looked(REPLICA, PRIMARY, Presence.ANOTHER, Optional.of(linked()), at(0));
-        sightings.looked(REPLICA, Samples.id(3), Presence.ITSELF, Optional.of(linked()), at(0));
-        assertThat(sightings.sees(REPLICA, PRIMARY, at(0))).contains(false);
-        assertThat(sightings.sees(REPLICA, Samples.id(3), at(0))).contains(true);
+        sightings.onPeerProbe(REPLICA, PRIMARY, Presence.ANOTHER, Optional.of(linked()), at(0));
+        sightings.onPeerProbe(REPLICA, Samples.id(3), Presence.ITSELF, Optional.of(linked()), at(0));
+        assertThat(sightings.isReachableFrom(REPLICA, PRIMARY, at(0))).contains(false);
+        assertThat(sightings.isReachableFrom(REPLICA, Samples.id(3), at(0))).contains(true);
     }
 
     /** It wants a password that nobody knows: then the cluster's own connections tell. */
     @Test
     void whoHasNoConnectionToItsReplicasForLongIsNotTheNode() {
         for (int millis = 0; millis <= 6000; millis += 500) {
-            sightings.probed(PRIMARY, Presence.SOMEBODY, at(millis));
-            sightings.looked(REPLICA, PRIMARY, Presence.SOMEBODY, Optional.of(apart()), at(millis));
+            sightings.onProbe(PRIMARY, Presence.SOMEBODY, at(millis));
+            sightings.onPeerProbe(REPLICA, PRIMARY, Presence.SOMEBODY, Optional.of(apart()), at(millis));
             assertThat(isReachable(at(millis))).as("after %s ms", millis).contains(millis <= 5000);
         }
-        sightings.looked(REPLICA, PRIMARY, Presence.SOMEBODY, Optional.of(linked()), at(6100));
+        sightings.onPeerProbe(REPLICA, PRIMARY, Presence.SOMEBODY, Optional.of(linked()), at(6100));
         assertThat(isReachable(at(6100))).contains(true);
     }
 
@@ -69,13 +69,13 @@ class SightingsTest {
         return sightings.isReachable(PRIMARY, Samples.formed().map(), now);
     }
 
-    private static NodeView linked() {
+    private static ReportedNodeState linked() {
         return Views.view(2);
     }
 
-    private static NodeView apart() {
-        NodeView v = Views.following(2, 1, false, true);
-        return new NodeView(
+    private static ReportedNodeState apart() {
+        ReportedNodeState v = Views.following(2, 1, false, true);
+        return new ReportedNodeState(
                 v.id(),
                 v.runId(),
                 v.serverVersion(),
@@ -90,14 +90,14 @@ class SightingsTest {
                 v.slots(),
                 v.viewDigest(),
                 v.knownNodes(),
-                new LooseEnds(List.of(), List.of(PRIMARY)),
+                new TopologyAnomalies(List.of(), List.of(PRIMARY)),
                 v.clusterOk(),
                 v.fenced(),
-                v.syncHeld(),
+                v.fullSyncBlocked(),
                 v.configured(),
                 v.config(),
-                v.redundancy(),
-                v.resumed());
+                v.replicaRequirement(),
+                v.resumePoint());
     }
 
     private static Moment at(long millis) {

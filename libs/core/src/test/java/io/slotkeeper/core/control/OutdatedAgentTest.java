@@ -10,7 +10,7 @@ import io.slotkeeper.core.options.ControlOptions;
 import io.slotkeeper.core.plan.ClusterSettings;
 import io.slotkeeper.core.protocol.FeatureLevel;
 import io.slotkeeper.core.protocol.Heartbeat;
-import io.slotkeeper.core.protocol.Order;
+import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.ProcessState;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -20,12 +20,12 @@ class OutdatedAgentTest {
 
     private final ControlLoop loop = new ControlLoop(ControlOptions.of(new ClusterSettings(2, 1)));
 
-    private List<Order> commandsFor(int level) {
+    private List<AgentCommand> commandsFor(int level) {
         loop.step(new ControlEvent.LeadershipGained(1, Samples.formed(), "c-1"), NOW);
         Heartbeat heartbeat = Heartbeat.of(level, Samples.report(1, "i1", 1, ProcessState.UP, Samples.primaryView(1)));
         return loop.step(new ControlEvent.HeartbeatReceived(heartbeat), NOW).stream()
                 .filter(Effect.Send.class::isInstance)
-                .map(effect -> ((Effect.Send) effect).command().order())
+                .map(effect -> ((Effect.Send) effect).command().command())
                 .toList();
     }
 
@@ -33,7 +33,7 @@ class OutdatedAgentTest {
     void anAgentOfTheFirstReleaseIsDismissedWithTheUpgradePath() {
         assertThat(commandsFor(FeatureLevel.V0_1))
                 .singleElement()
-                .isInstanceOfSatisfying(Order.Dismiss.class, dismiss -> {
+                .isInstanceOfSatisfying(AgentCommand.Dismiss.class, dismiss -> {
                     assertThat(dismiss.code()).isEqualTo("AGENT_TOO_OLD");
                     assertThat(dismiss.text()).contains("upgrade all coordinators and agents to 0.2.0 first");
                 });
@@ -41,6 +41,6 @@ class OutdatedAgentTest {
 
     @Test
     void anAgentOfThePreviousReleaseStays() {
-        assertThat(commandsFor(FeatureLevel.V0_2)).noneMatch(Order.Dismiss.class::isInstance);
+        assertThat(commandsFor(FeatureLevel.V0_2)).noneMatch(AgentCommand.Dismiss.class::isInstance);
     }
 }

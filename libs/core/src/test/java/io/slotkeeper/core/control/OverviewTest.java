@@ -10,9 +10,9 @@ import io.slotkeeper.core.overview.NodeStatus;
 import io.slotkeeper.core.plan.ClusterSettings;
 import io.slotkeeper.core.protocol.FeatureLevel;
 import io.slotkeeper.core.protocol.Heartbeat;
-import io.slotkeeper.core.protocol.NodeView;
+import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.slotkeeper.core.protocol.ProcessState;
-import io.slotkeeper.core.protocol.Resumed;
+import io.slotkeeper.core.protocol.ResumePoint;
 import org.junit.jupiter.api.Test;
 
 /** What people and probes are told of the whole. */
@@ -51,19 +51,19 @@ class OverviewTest {
                 .containsExactly("a1", "a2", "a4");
     }
 
-    private void report(NodeView view, int agent) {
+    private void report(ReportedNodeState view, int agent) {
         report(view, agent, ProcessState.UP);
     }
 
-    private void report(NodeView view, int agent, ProcessState process) {
+    private void report(ReportedNodeState view, int agent, ProcessState process) {
         loop.step(
                 new ControlEvent.HeartbeatReceived(Heartbeat.of(
                         FeatureLevel.LATEST, Samples.report(agent, "i" + agent, ++sequence, process, view))),
                 NOW);
     }
 
-    private static NodeView withoutMajority(NodeView view) {
-        return new NodeView(
+    private static ReportedNodeState withoutMajority(ReportedNodeState view) {
+        return new ReportedNodeState(
                 view.id(),
                 view.runId(),
                 view.serverVersion(),
@@ -78,13 +78,13 @@ class OverviewTest {
                 view.slots(),
                 view.viewDigest(),
                 view.knownNodes(),
-                view.looseEnds(),
+                view.anomalies(),
                 false,
                 view.fenced(),
-                view.syncHeld(),
+                view.fullSyncBlocked(),
                 view.configured(),
                 view.config(),
-                view.redundancy(),
-                Resumed.UNKNOWN);
+                view.replicaRequirement(),
+                ResumePoint.UNKNOWN);
     }
 }

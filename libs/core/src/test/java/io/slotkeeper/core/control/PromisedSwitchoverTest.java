@@ -13,8 +13,8 @@ import io.slotkeeper.core.protocol.CommandReply;
 import io.slotkeeper.core.protocol.CommandReply.Result;
 import io.slotkeeper.core.protocol.FeatureLevel;
 import io.slotkeeper.core.protocol.Heartbeat;
-import io.slotkeeper.core.protocol.NodeView;
-import io.slotkeeper.core.protocol.Order;
+import io.slotkeeper.core.protocol.ReportedNodeState;
+import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.ProcessState;
 import io.slotkeeper.core.record.ApplyOutcome;
 import io.slotkeeper.core.record.ClusterState;
@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Test;
 /** A switchover soon after another one: the candidate's agent may still be bound by what it promised to the primary before. */
 class PromisedSwitchoverTest {
     private final ControlLoop loop = new ControlLoop(ControlOptions.of(new ClusterSettings(2, 1)));
-    private final List<Order> orders = new ArrayList<>();
+    private final List<AgentCommand> commands = new ArrayList<>();
     private final List<SlotMapRecord> proposed = new ArrayList<>();
     private ClusterState state = Samples.formed();
     private long nowMillis;
@@ -52,12 +52,12 @@ class PromisedSwitchoverTest {
         askForSwitchover();
         passMillis(300);
 
-        assertThat(orders).hasSize(5);
-        assertThat(orders.get(0)).isInstanceOf(Order.PauseWrites.class);
-        assertThat(orders.subList(1, 4))
-                .allMatch(Order.Promote.class::isInstance)
-                .containsOnly(orders.get(1));
-        assertThat(orders.get(4)).isEqualTo(new Order.ResumeWrites(true));
+        assertThat(commands).hasSize(5);
+        assertThat(commands.get(0)).isInstanceOf(AgentCommand.PauseWrites.class);
+        assertThat(commands.subList(1, 4))
+                .allMatch(AgentCommand.Promote.class::isInstance)
+                .containsOnly(commands.get(1));
+        assertThat(commands.get(4)).isEqualTo(new AgentCommand.ResumeWrites(true));
     }
 
     @Test
@@ -65,9 +65,9 @@ class PromisedSwitchoverTest {
         refusals = Integer.MAX_VALUE;
         askForSwitchover();
         passMillis(1900);
-        assertThat(orders).noneMatch(Order.ResumeWrites.class::isInstance);
+        assertThat(commands).noneMatch(AgentCommand.ResumeWrites.class::isInstance);
         passMillis(100);
-        assertThat(orders).contains(new Order.ResumeWrites(false));
+        assertThat(commands).contains(new AgentCommand.ResumeWrites(false));
         assertThat(proposed).anyMatch(ElectionAborted.class::isInstance);
     }
 
@@ -89,7 +89,7 @@ class PromisedSwitchoverTest {
                 Heartbeat.of(FeatureLevel.LATEST, report(3, Samples.replicaView(3, 1)))));
     }
 
-    private AgentReport report(int number, NodeView view) {
+    private AgentReport report(int number, ReportedNodeState view) {
         return Samples.report(number, "i", sequence, ProcessState.UP, view);
     }
 
@@ -116,11 +116,11 @@ class PromisedSwitchoverTest {
 
     /** Agents obey, but a promise lasts. */
     private void carryOut(Effect.Send send) {
-        Order order = send.command().order();
-        boolean promotes = order instanceof Order.Promote;
+        AgentCommand command = send.command().command();
+        boolean promotes = command instanceof AgentCommand.Promote;
         Result result = Result.DONE;
-        if (promotes || order instanceof Order.PauseWrites || order instanceof Order.ResumeWrites) {
-            orders.add(order);
+        if (promotes || command instanceof AgentCommand.PauseWrites || command instanceof AgentCommand.ResumeWrites) {
+            commands.add(command);
             result = promotes && refusals-- > 0 ? Result.REFUSED_PROMISED : Result.DONE;
         }
         AgentReport report = promotes ? report(2, Samples.replicaView(2, 1)) : report(1, Samples.primaryView(1));

@@ -10,9 +10,9 @@ import io.slotkeeper.core.options.ControlOptions;
 import io.slotkeeper.core.plan.ClusterSettings;
 import io.slotkeeper.core.protocol.FeatureLevel;
 import io.slotkeeper.core.protocol.Heartbeat;
-import io.slotkeeper.core.protocol.Order;
+import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.ProcessState;
-import io.slotkeeper.core.record.LeaderPresent;
+import io.slotkeeper.core.record.LeaderNoOp;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
@@ -37,7 +37,7 @@ class StandbyTest {
 
     @Test
     void asksEveryAgentInTurnWithTheTermOfTheLeader() {
-        LeaderPresent present = new LeaderPresent(TERM);
+        LeaderNoOp present = new LeaderNoOp(TERM);
         step(new ControlEvent.RecordApplied(present, present.applyTo(Samples.formed())));
         List<Effect.Send> effects = ticks(60).stream()
                 .filter(Effect.Send.class::isInstance)
@@ -45,7 +45,7 @@ class StandbyTest {
                 .toList();
 
         assertThat(effects).allSatisfy(send -> {
-            assertThat(send.command().order()).isInstanceOf(Order.Report.class);
+            assertThat(send.command().command()).isInstanceOf(AgentCommand.Report.class);
             assertThat(send.command().guard().term()).isEqualTo(TERM);
         });
         assertThat(effects).hasSizeBetween(11, 13);
@@ -55,7 +55,7 @@ class StandbyTest {
     /** What this coordinator says of the cluster is to be right too. */
     @Test
     void looksForPrimariesWhoseAgentsAreSilent() {
-        LeaderPresent present = new LeaderPresent(TERM);
+        LeaderNoOp present = new LeaderNoOp(TERM);
         step(new ControlEvent.RecordApplied(present, present.applyTo(Samples.formed())));
         assertThat(ticks(5)).noneMatch(Effect.Probe.class::isInstance);
         assertThat(ticks(60)).anyMatch(Effect.Probe.class::isInstance);

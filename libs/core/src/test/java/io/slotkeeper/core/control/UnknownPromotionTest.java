@@ -10,7 +10,7 @@ import io.slotkeeper.core.options.ControlOptions;
 import io.slotkeeper.core.plan.ClusterSettings;
 import io.slotkeeper.core.protocol.FeatureLevel;
 import io.slotkeeper.core.protocol.Heartbeat;
-import io.slotkeeper.core.protocol.NodeView;
+import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.slotkeeper.core.protocol.ProcessState;
 import io.slotkeeper.core.record.PrimaryActivated;
 import io.slotkeeper.core.record.PrimaryElected;
@@ -55,7 +55,7 @@ class UnknownPromotionTest {
                 .toList();
     }
 
-    private static ControlEvent report(int number, long sequence, NodeView view) {
+    private static ControlEvent report(int number, long sequence, ReportedNodeState view) {
         return new ControlEvent.HeartbeatReceived(
                 Heartbeat.of(FeatureLevel.LATEST, Samples.report(number, "i", sequence, ProcessState.UP, view)));
     }

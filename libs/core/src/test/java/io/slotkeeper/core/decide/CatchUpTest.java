@@ -13,7 +13,7 @@ class CatchUpTest {
 
     @Test
     void aLinkThatIsDownHoldsNothing() {
-        assertThat(catchUp.isOverAfter(false, 7, 300 * MILLIS)).isTrue();
+        assertThat(catchUp.checkCaughtUp(false, 7, 300 * MILLIS)).isTrue();
     }
 
     @Test
@@ -24,28 +24,28 @@ class CatchUpTest {
     @Test
     void oneThatWasBusyIsWatchedForLonger() {
         assertThat(answersUntilOver(catchUp, CatchUp.PROMPT_NANOS + 1, answer -> 7))
-                .isEqualTo(1 + CatchUp.STILL_ANSWERS);
+                .isEqualTo(1 + CatchUp.STABLE_REPLIES);
     }
 
     @Test
     void soIsOneThatHasRefusedAQuestion() {
-        assertThat(catchUp.isOverAfter(true, 7, 0)).isFalse();
-        assertThat(catchUp.isInVainAfterRefusal(MILLIS)).isFalse();
+        assertThat(catchUp.checkCaughtUp(true, 7, 0)).isFalse();
+        assertThat(catchUp.checkTimedOutAfterRefusal(MILLIS)).isFalse();
 
-        assertThat(answersUntilOver(catchUp, 2 * MILLIS, answer -> 7)).isEqualTo(1 + CatchUp.STILL_ANSWERS);
+        assertThat(answersUntilOver(catchUp, 2 * MILLIS, answer -> 7)).isEqualTo(1 + CatchUp.STABLE_REPLIES);
     }
 
     @Test
     void oneThatRefusesForASecondIsGivenUp() {
-        assertThat(catchUp.isInVainAfterRefusal(CatchUp.LONGEST_NANOS - 1)).isFalse();
-        assertThat(catchUp.isInVainAfterRefusal(CatchUp.LONGEST_NANOS)).isTrue();
+        assertThat(catchUp.checkTimedOutAfterRefusal(CatchUp.MAX_WAIT_NANOS - 1)).isFalse();
+        assertThat(catchUp.checkTimedOutAfterRefusal(CatchUp.MAX_WAIT_NANOS)).isTrue();
     }
 
     @Test
     void aGapInTheStreamIsNotItsEnd() {
         IntToLongFunction withAGap = answer -> answer < 15 ? Math.min(answer, 2) : 3;
 
-        assertThat(answersUntilOver(catchUp, 0, withAGap)).isEqualTo(15 + CatchUp.STILL_ANSWERS);
+        assertThat(answersUntilOver(catchUp, 0, withAGap)).isEqualTo(15 + CatchUp.STABLE_REPLIES);
     }
 
     @Test
@@ -63,7 +63,7 @@ class CatchUpTest {
     private static int answersUntilOver(CatchUp catchUp, long firstNanos, IntToLongFunction offset) {
         return IntStream.range(1, 10_000)
                 .filter(answer ->
-                        catchUp.isOverAfter(true, offset.applyAsLong(answer), firstNanos + (answer - 1) * MILLIS))
+                        catchUp.checkCaughtUp(true, offset.applyAsLong(answer), firstNanos + (answer - 1) * MILLIS))
                 .findFirst()
                 .orElseThrow();
     }

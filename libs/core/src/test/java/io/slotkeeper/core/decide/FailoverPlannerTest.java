@@ -4,7 +4,7 @@ import static io.slotkeeper.core.analysis.Views.following;
 import static io.slotkeeper.core.analysis.Views.gone;
 import static io.slotkeeper.core.analysis.Views.seeing;
 import static io.slotkeeper.core.analysis.Views.shard;
-import static io.slotkeeper.core.analysis.Views.sight;
+import static io.slotkeeper.core.analysis.Views.observed;
 import static io.slotkeeper.core.analysis.Views.silent;
 import static io.slotkeeper.core.analysis.Views.unkillable;
 import static io.slotkeeper.core.analysis.Views.up;
@@ -12,7 +12,7 @@ import static io.slotkeeper.core.analysis.Views.view;
 import static io.slotkeeper.core.analysis.Views.with;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.slotkeeper.core.analysis.NodeSight;
+import io.slotkeeper.core.analysis.ObservedNode;
 import io.slotkeeper.core.analysis.ShardAnalyzer;
 import io.slotkeeper.core.analysis.ShardView;
 import io.slotkeeper.core.analysis.Views;
@@ -35,7 +35,7 @@ class FailoverPlannerTest {
 
     @Test
     void nothingWrongMeansStay() {
-        assertThat(decide(shard(up(1), up(2)), CALM)).isInstanceOf(Decision.Stay.class);
+        assertThat(decide(shard(up(1), up(2)), CALM)).isInstanceOf(Decision.NoAction.class);
     }
 
     @Test
@@ -50,7 +50,7 @@ class FailoverPlannerTest {
     /** It may be full because it has got the last writes. */
     @Test
     void aReplicaThatRefusesWritesGivesWayOnlyWhereNothingIsLostByThat() {
-        NodeSight full = Views.hindered(at(2, 990), WriteObstacle.MEMORY_FULL);
+        ObservedNode full = Views.hindered(at(2, 990), WriteObstacle.MEMORY_FULL);
         assertThat(ranking(shard(gone(1), full, at(3, 980)), Map.of()).eligible())
                 .startsWith(full);
         assertThat(ranking(shard(gone(1), full, at(3, 990)), Map.of()).eligible())
@@ -64,10 +64,10 @@ class FailoverPlannerTest {
     /** As with {@code repl-diskless-load flushdb}, when the primary's host is lost during a full copy. Its disk may hold everything. */
     @Test
     void aLeaderThatNeverHeardThePrimaryPromotesNoEmptiedReplica() {
-        NodeSight unheard =
-                new NodeSight(Samples.node(1), Optional.empty(), false, true, Optional.of(false), Optional.empty());
-        NodeSight emptied = sight(2, ProcessState.UP, with(view(2), "history", 0, 1));
-        NodeSight neverWrittenTo = sight(2, ProcessState.UP, with(view(2), "history", 0, 0));
+        ObservedNode unheard =
+                new ObservedNode(Samples.node(1), Optional.empty(), false, true, Optional.of(false), Optional.empty());
+        ObservedNode emptied = observed(2, ProcessState.UP, with(view(2), "history", 0, 1));
+        ObservedNode neverWrittenTo = observed(2, ProcessState.UP, with(view(2), "history", 0, 0));
 
         assertThat(ranking(shard(unheard, emptied), Map.of()).exclusion(emptied))
                 .contains(Exclusion.NOT_SYNCED);
@@ -77,8 +77,8 @@ class FailoverPlannerTest {
 
     @Test
     void aNewLeaderHearsAllReplicasUnlessOneHasEverything() {
-        NodeSight unheard =
-                new NodeSight(Samples.node(3), Optional.empty(), false, false, Optional.empty(), Optional.empty());
+        ObservedNode unheard =
+                new ObservedNode(Samples.node(3), Optional.empty(), false, false, Optional.empty(), Optional.empty());
 
         assertThat(skip(shard(gone(1), at(2, 990), unheard), CALM)).isEqualTo(SkipReason.REPLICA_AWAITED);
         assertThat(decide(shard(gone(1), at(2, 1000), unheard), CALM)).isInstanceOf(Decision.Promote.class);
@@ -107,7 +107,7 @@ class FailoverPlannerTest {
 
     @Test
     void guardsOfSilence() {
-        ShardView silence = shard(silent(1, false), sight(2, ProcessState.UP, following(2, 1, false, true)));
+        ShardView silence = shard(silent(1, false), observed(2, ProcessState.UP, following(2, 1, false, true)));
 
         assertThat(skip(silence, leader(0, 0, false, 0))).isEqualTo(SkipReason.LEADER_ISOLATED);
         assertThat(skip(silence, leader(1, 251, true, 0))).isEqualTo(SkipReason.LEADER_OVERLOADED);
@@ -132,13 +132,13 @@ class FailoverPlannerTest {
 
     @Test
     void hungPrimaryIsKilledFirstOrLeftAlone() {
-        NodeSight hung = sight(1, ProcessState.HUNG, view(1));
+        ObservedNode hung = observed(1, ProcessState.HUNG, view(1));
         Decision.Promote promote = (Decision.Promote) decide(shard(hung, up(2)), CALM);
         assertThat(promote.fenceFirst()).isTrue();
 
         assertThat(skip(shard(unkillable(hung), up(2)), CALM)).isEqualTo(SkipReason.CANNOT_FENCE);
-        assertThat(decide(shard(sight(1, ProcessState.BUSY, view(1)), up(2)), CALM))
-                .isInstanceOf(Decision.Stay.class);
+        assertThat(decide(shard(observed(1, ProcessState.BUSY, view(1)), up(2)), CALM))
+                .isInstanceOf(Decision.NoAction.class);
     }
 
     @Test
@@ -153,12 +153,12 @@ class FailoverPlannerTest {
     void everyExclusion() {
         assertThat(exclusion(silent(2, true))).isEqualTo(Exclusion.AGENT_SILENT);
         assertThat(exclusion(gone(2))).isEqualTo(Exclusion.NOT_UP);
-        assertThat(exclusion(sight(2, ProcessState.UP, Samples.primaryView(2)))).isEqualTo(Exclusion.NOT_A_REPLICA);
-        assertThat(exclusion(sight(2, ProcessState.UP, following(2, 9, true, true))))
+        assertThat(exclusion(observed(2, ProcessState.UP, Samples.primaryView(2)))).isEqualTo(Exclusion.NOT_A_REPLICA);
+        assertThat(exclusion(observed(2, ProcessState.UP, following(2, 9, true, true))))
                 .isEqualTo(Exclusion.FOLLOWS_ANOTHER);
-        assertThat(exclusion(sight(2, ProcessState.UP, following(2, 1, true, false))))
+        assertThat(exclusion(observed(2, ProcessState.UP, following(2, 1, true, false))))
                 .isEqualTo(Exclusion.NOT_SYNCED);
-        assertThat(exclusion(sight(2, ProcessState.UP, with(view(2), "another", 0, 1))))
+        assertThat(exclusion(observed(2, ProcessState.UP, with(view(2), "another", 0, 1))))
                 .as("emptied for a copy that did not come")
                 .isEqualTo(Exclusion.NOT_SYNCED);
         assertThat(exclusion(at(2, 899))).isEqualTo(Exclusion.LAGGING);
@@ -176,16 +176,16 @@ class FailoverPlannerTest {
         assertThat(skip(shard(gone(1), up(2)), paused)).isEqualTo(SkipReason.MAINTENANCE_PAUSE);
         assertThat(((Decision.Skip) decide(shard(gone(1), up(2)), paused)).text())
                 .contains("`slotkeeper failover s1`", "`slotkeeper resume`", "`slotkeeper resume --shard s1`");
-        assertThat(decide(shard(up(1), up(2)), paused)).isInstanceOf(Decision.Stay.class);
-        NodeSight emptied = sight(1, ProcessState.UP, with(view(1), "another history", 0, 0));
+        assertThat(decide(shard(up(1), up(2)), paused)).isInstanceOf(Decision.NoAction.class);
+        ObservedNode emptied = observed(1, ProcessState.UP, with(view(1), "another history", 0, 0));
         assertThat(decide(shard(emptied, up(2)), paused)).isInstanceOf(Decision.Promote.class);
     }
 
-    private static NodeSight at(int number, long offset) {
-        return sight(number, ProcessState.UP, with(view(number), "history", 50, offset));
+    private static ObservedNode at(int number, long offset) {
+        return observed(number, ProcessState.UP, with(view(number), "history", 50, offset));
     }
 
-    private static Exclusion exclusion(NodeSight replica) {
+    private static Exclusion exclusion(ObservedNode replica) {
         return ranking(shard(gone(1), replica), Map.of()).exclusion(replica).orElseThrow();
     }
 

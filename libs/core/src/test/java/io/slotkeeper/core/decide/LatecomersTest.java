@@ -4,12 +4,12 @@ import static io.slotkeeper.core.analysis.Views.awaited;
 import static io.slotkeeper.core.analysis.Views.following;
 import static io.slotkeeper.core.analysis.Views.gone;
 import static io.slotkeeper.core.analysis.Views.shard;
-import static io.slotkeeper.core.analysis.Views.sight;
+import static io.slotkeeper.core.analysis.Views.observed;
 import static io.slotkeeper.core.analysis.Views.silent;
 import static io.slotkeeper.core.analysis.Views.view;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.slotkeeper.core.analysis.NodeSight;
+import io.slotkeeper.core.analysis.ObservedNode;
 import io.slotkeeper.core.protocol.ProcessState;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -18,18 +18,18 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** Replica 2 has started from its disk, and the primary's first minute is over. */
 class LatecomersTest {
-    private final NodeSight candidate = sight(2, ProcessState.UP, following(2, 1, false, false));
+    private final ObservedNode candidate = observed(2, ProcessState.UP, following(2, 1, false, false));
 
     /** A server that reads a big key, or waits for its disk, does not even say that it loads. */
     @ParameterizedTest
     @EnumSource(names = {"UNKNOWN", "LOADING", "SILENT", "BUSY", "HUNG"})
     void oneThatMayBeLoadingIsWaitedFor(ProcessState state) {
-        assertThat(objectionBeside(sight(3, state, view(3)))).contains(SkipReason.REPLICA_AWAITED);
+        assertThat(objectionBeside(observed(3, state, view(3)))).contains(SkipReason.REPLICA_AWAITED);
     }
 
     @Test
     void oneThatHasLoadedIsWaitedForUntilItHasToldOfItsData() {
-        NodeSight loaded = sight(3, ProcessState.UP, following(3, 1, false, false));
+        ObservedNode loaded = observed(3, ProcessState.UP, following(3, 1, false, false));
 
         assertThat(objectionBeside(awaited(loaded))).contains(SkipReason.REPLICA_AWAITED);
         assertThat(objectionBeside(loaded)).isEmpty();
@@ -42,7 +42,7 @@ class LatecomersTest {
         assertThat(objectionBeside(gone(3))).isEmpty();
     }
 
-    private Optional<SkipReason> objectionBeside(NodeSight other) {
-        return Latecomers.objection(shard(gone(1), candidate, other), candidate);
+    private Optional<SkipReason> objectionBeside(ObservedNode other) {
+        return PendingReplicas.reasonToWait(shard(gone(1), candidate, other), candidate);
     }
 }

@@ -2,20 +2,20 @@ package io.slotkeeper.core.declare;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.slotkeeper.core.protocol.Belongings;
+import io.slotkeeper.core.protocol.NodeLocalConfig;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 class AgreementTest {
-    private static Belongings node(Map<String, String> values) {
-        return Belongings.ofText(new Belongings(new TreeMap<>(values)).toText());
+    private static NodeLocalConfig node(Map<String, String> values) {
+        return NodeLocalConfig.ofText(new NodeLocalConfig(new TreeMap<>(values)).toText());
     }
 
     @Test
     void onlyWhatEveryNodeHasAlikeIsDeclared() {
-        Agreement agreement = Agreement.of(
+        CommonNodeConfig agreement = CommonNodeConfig.of(
                 List.of(
                         node(Map.of(
                                 "user:app",
@@ -32,7 +32,7 @@ class AgreementTest {
                                 "setting:timeout",
                                 "9"))),
                 (name, value) -> true);
-        assertThat(agreement.alike())
+        assertThat(agreement.identical())
                 .containsOnlyKeys("user:app", "setting:notify-keyspace-events")
                 .containsEntry("setting:notify-keyspace-events", "");
         assertThat(agreement.text())
@@ -43,9 +43,9 @@ class AgreementTest {
 
     @Test
     void whatCannotBeDeclaredIsNamedAndLeft() {
-        List<Belongings> nodes = List.of(node(Map.of("user:app", "on (+get)")), node(Map.of("user:app", "on (+get)")));
-        assertThat(Agreement.of(nodes, (name, value) -> !value.contains("(")))
-                .satisfies(agreement -> assertThat(agreement.alike()).isEmpty())
-                .satisfies(agreement -> assertThat(agreement.others()).containsExactly("user:app"));
+        List<NodeLocalConfig> nodes = List.of(node(Map.of("user:app", "on (+get)")), node(Map.of("user:app", "on (+get)")));
+        assertThat(CommonNodeConfig.of(nodes, (name, value) -> !value.contains("(")))
+                .satisfies(agreement -> assertThat(agreement.identical()).isEmpty())
+                .satisfies(agreement -> assertThat(agreement.unmanaged()).containsExactly("user:app"));
     }
 }

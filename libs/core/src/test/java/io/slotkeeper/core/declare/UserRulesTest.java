@@ -40,9 +40,9 @@ class UserRulesTest {
         "on +get !12, does not have",
     })
     void whatCannotBeMeantIsRefused(String rules, String complaint) {
-        assertThat(UserRules.complaint(rules))
+        assertThat(UserRules.validationError(rules))
                 .hasValueSatisfying(text -> assertThat(text).contains(complaint));
-        assertThat(UserRules.complaint("on ~* +@all " + HASH)).isEmpty();
-        assertThat(UserRules.complaint("on (+get ~a) " + HASH)).isEmpty();
+        assertThat(UserRules.validationError("on ~* +@all " + HASH)).isEmpty();
+        assertThat(UserRules.validationError("on (+get ~a) " + HASH)).isEmpty();
     }
 }

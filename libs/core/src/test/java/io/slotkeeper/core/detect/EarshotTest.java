@@ -10,18 +10,18 @@ import org.junit.jupiter.api.Test;
 class EarshotTest {
     private static final int AGENTS = 6;
 
-    private final Earshot earshot = new Earshot();
+    private final LeaderConnectivityCheck earshot = new LeaderConnectivityCheck();
 
     @Test
     void halfOfTheAgentsIsEnoughToStay() {
-        assertThat(Earshot.isPoor(3, AGENTS)).isFalse();
-        assertThat(Earshot.isPoor(2, AGENTS)).isTrue();
-        assertThat(Earshot.isPoor(0, 0)).isFalse();
+        assertThat(LeaderConnectivityCheck.isPoor(3, AGENTS)).isFalse();
+        assertThat(LeaderConnectivityCheck.isPoor(2, AGENTS)).isTrue();
+        assertThat(LeaderConnectivityCheck.isPoor(0, 0)).isFalse();
     }
 
     @Test
     void whoHearsMostLeadsOnceThatHasLasted() {
-        assertThat(heirs(Earshot.ROUNDS - 1, Map.of("c2", 6, "c3", 4))).isEmpty();
+        assertThat(heirs(LeaderConnectivityCheck.ROUNDS - 1, Map.of("c2", 6, "c3", 4))).isEmpty();
         assertThat(heirs(2, Map.of("c2", 6, "c3", 4))).containsExactly("c2");
     }
 
@@ -33,15 +33,15 @@ class EarshotTest {
 
     @Test
     void aRoundWithoutAnAnswerBeginsTheCountAnew() {
-        heirs(Earshot.ROUNDS - 1, Map.of("c2", 6));
+        heirs(LeaderConnectivityCheck.ROUNDS - 1, Map.of("c2", 6));
         heirs(1, Map.of());
-        assertThat(heirs(Earshot.ROUNDS - 1, Map.of("c2", 6))).isEmpty();
+        assertThat(heirs(LeaderConnectivityCheck.ROUNDS - 1, Map.of("c2", 6))).isEmpty();
     }
 
     private List<String> heirs(int rounds, Map<String, Integer> others) {
         return IntStream.range(0, rounds)
                 .boxed()
-                .flatMap(round -> earshot.round(others, AGENTS).stream())
+                .flatMap(round -> earshot.onRound(others, AGENTS).stream())
                 .toList();
     }
 }

@@ -2,7 +2,7 @@ package io.slotkeeper.core.detect;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.slotkeeper.core.detect.FailureDetector.Hearing;
+import io.slotkeeper.core.detect.FailureDetector.Verdict;
 import io.slotkeeper.core.fixture.Samples;
 import io.slotkeeper.core.protocol.ProcessState;
 import org.junit.jupiter.api.Test;
@@ -30,10 +30,10 @@ class FailureDetectorTest {
     @Test
     void departedAgentIsLostAtOnceAndItsNextReportRevokesThat() {
         hear("i1", 1, 0);
-        detector.departed("a1");
+        detector.onDeparted("a1");
         assertThat(detector.isLost("a1", 0, at(1))).isTrue();
 
-        assertThat(hear("i1", 2, 2)).isEqualTo(Hearing.ACCEPTED);
+        assertThat(hear("i1", 2, 2)).isEqualTo(Verdict.ACCEPTED);
         assertThat(detector.isAlive("a1", at(3))).isTrue();
     }
 
@@ -41,22 +41,22 @@ class FailureDetectorTest {
     void olderReportsAreIgnored() {
         hear("i1", 5, 0);
 
-        assertThat(hear("i1", 5, 10)).isEqualTo(Hearing.IGNORED);
-        assertThat(hear("i1", 4, 10)).isEqualTo(Hearing.IGNORED);
-        assertThat(detector.session("a1").orElseThrow().heardNanos()).isZero();
+        assertThat(hear("i1", 5, 10)).isEqualTo(Verdict.IGNORED);
+        assertThat(hear("i1", 4, 10)).isEqualTo(Verdict.IGNORED);
+        assertThat(detector.session("a1").orElseThrow().receivedNanos()).isZero();
     }
 
     @Test
     void secondProcessIsAnImpostorOnceTheFirstHasGoneOnSpeaking() {
         hear("i1", 1, 0);
-        assertThat(hear("i2", 1, 50)).isEqualTo(Hearing.IGNORED);
+        assertThat(hear("i2", 1, 50)).isEqualTo(Verdict.IGNORED);
         for (int millis = 100; millis <= 1000; millis += 100) {
             hear("i1", 1 + millis, millis);
-            assertThat(hear("i2", millis, millis)).isEqualTo(Hearing.IGNORED);
+            assertThat(hear("i2", millis, millis)).isEqualTo(Verdict.IGNORED);
         }
         hear("i1", 1101, 1100);
 
-        assertThat(hear("i2", 2000, 1100)).isEqualTo(Hearing.IMPOSTOR);
+        assertThat(hear("i2", 2000, 1100)).isEqualTo(Verdict.IMPOSTOR);
         assertThat(detector.session("a1").orElseThrow().report().identity().instance())
                 .isEqualTo("i1");
     }
@@ -64,11 +64,11 @@ class FailureDetectorTest {
     @Test
     void lateReportOfTheFormerProcessDoesNotSendTheNewOneAway() {
         hear("i1", 1, 0);
-        assertThat(hear("i2", 1, 50)).isEqualTo(Hearing.IGNORED);
+        assertThat(hear("i2", 1, 50)).isEqualTo(Verdict.IGNORED);
         hear("i1", 45, 480);
 
-        assertThat(hear("i2", 2, 500)).isEqualTo(Hearing.IGNORED);
-        assertThat(hear("i2", 3, 1181)).isEqualTo(Hearing.ACCEPTED);
+        assertThat(hear("i2", 2, 500)).isEqualTo(Verdict.IGNORED);
+        assertThat(hear("i2", 3, 1181)).isEqualTo(Verdict.ACCEPTED);
     }
 
     /** The new one has had no lease, and who had one is gone: nobody fences the node. */
@@ -83,24 +83,24 @@ class FailureDetectorTest {
     }
 
     private boolean isGuarded() {
-        return detector.session("a1").orElseThrow().report().guarding().guards();
+        return detector.session("a1").orElseThrow().report().guardStatus().enforcesLease();
     }
 
     @Test
     void restartedAgentTakesItsNameOverAfterTheSilence() {
         hear("i1", 100, 0);
 
-        assertThat(hear("i2", 1, 700)).isEqualTo(Hearing.IGNORED);
-        assertThat(hear("i2", 2, 701)).isEqualTo(Hearing.ACCEPTED);
-        assertThat(hear("i2", 3, 710)).isEqualTo(Hearing.ACCEPTED);
+        assertThat(hear("i2", 1, 700)).isEqualTo(Verdict.IGNORED);
+        assertThat(hear("i2", 2, 701)).isEqualTo(Verdict.ACCEPTED);
+        assertThat(hear("i2", 3, 710)).isEqualTo(Verdict.ACCEPTED);
     }
 
     @Test
     void restartedAgentTakesItsNameOverAtOnceWhenTheFormerDeparted() {
         hear("i1", 100, 0);
-        detector.departed("a1");
+        detector.onDeparted("a1");
 
-        assertThat(hear("i2", 1, 1)).isEqualTo(Hearing.ACCEPTED);
+        assertThat(hear("i2", 1, 1)).isEqualTo(Verdict.ACCEPTED);
     }
 
     @Test
@@ -109,11 +109,11 @@ class FailureDetectorTest {
         detector.forget("a1");
 
         assertThat(detector.session("a1")).isEmpty();
-        assertThat(hear("i2", 1, 1)).isEqualTo(Hearing.ACCEPTED);
+        assertThat(hear("i2", 1, 1)).isEqualTo(Verdict.ACCEPTED);
     }
 
-    private Hearing hear(String instance, long sequence, long millis) {
-        return detector.heard(
+    private Verdict hear(String instance, long sequence, long millis) {
+        return detector.onReport(
                 Samples.report(1, instance, sequence, ProcessState.UP, Samples.primaryView(1)), at(millis));
     }
 

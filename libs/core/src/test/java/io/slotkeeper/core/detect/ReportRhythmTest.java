@@ -9,7 +9,7 @@ import io.slotkeeper.core.protocol.ProcessState;
 import org.junit.jupiter.api.Test;
 
 class ReportRhythmTest {
-    private final ReportRhythm rhythm = new ReportRhythm(100);
+    private final HeartbeatPacer rhythm = new HeartbeatPacer(100);
 
     @Test
     void aNodeAtRestIsReportedHalfAsOften() {
@@ -23,7 +23,7 @@ class ReportRhythmTest {
     @Test
     void afterHalfAMinuteAThirdAsOften() {
         report(1, ProcessState.UP);
-        rhythm.beaten(49, 20_000_000_000L);
+        rhythm.onHeartbeatSent(49, 20_000_000_000L);
 
         assertThat(millis(LeaseTiming.defaults(), 30_000)).isEqualTo(200);
         assertThat(millis(LeaseTiming.defaults(), 30_001)).isEqualTo(300);
@@ -33,14 +33,14 @@ class ReportRhythmTest {
     void onlyThenAReportDoesNotWaitLongForTheNode() {
         report(1, ProcessState.UP);
 
-        assertThat(rhythm.patienceMillis(30_000_000_000L)).isEmpty();
-        assertThat(rhythm.patienceMillis(30_001_000_000L)).hasValue(50);
+        assertThat(rhythm.probeTimeoutMillis(30_000_000_000L)).isEmpty();
+        assertThat(rhythm.probeTimeoutMillis(30_001_000_000L)).hasValue(50);
     }
 
     @Test
     void notOnAMachineThatLetsBeatsWait() {
         report(1, ProcessState.UP);
-        rhythm.beaten(50, 40_000_000_000L);
+        rhythm.onHeartbeatSent(50, 40_000_000_000L);
 
         assertThat(millis(LeaseTiming.defaults(), 69_999)).isEqualTo(200);
         assertThat(millis(LeaseTiming.defaults(), 70_000)).isEqualTo(300);
@@ -67,7 +67,7 @@ class ReportRhythmTest {
     @Test
     void oneThatAReportHasWaitedForInVainIs() {
         report(1, ProcessState.UP);
-        reportUnanswered(40_000, 1000 * rhythm.patienceMillis(40_000_000_000L).orElseThrow());
+        reportUnanswered(40_000, 1000 * rhythm.probeTimeoutMillis(40_000_000_000L).orElseThrow());
 
         assertThat(millis(LeaseTiming.defaults(), 40_100)).isEqualTo(100);
     }
@@ -91,12 +91,12 @@ class ReportRhythmTest {
     }
 
     private long millis(LeaseTiming lease, long nowMillis) {
-        return rhythm.millis(lease, nowMillis * 1_000_000);
+        return rhythm.intervalMillis(lease, nowMillis * 1_000_000);
     }
 
     private void reportUnanswered(long atMillis, long silentMicros) {
         AgentReport up = Samples.report(1, "i1", atMillis, ProcessState.UP, Samples.primaryView(1));
-        rhythm.reported(new AgentReport(
+        rhythm.onReportSent(new AgentReport(
                 up.identity(),
                 up.sequence(),
                 up.sentNanos(),
@@ -104,11 +104,11 @@ class ReportRhythmTest {
                 0,
                 silentMicros,
                 up.problem(),
-                up.guarding(),
-                up.view()));
+                up.guardStatus(),
+                up.nodeState()));
     }
 
     private void report(long atMillis, ProcessState process) {
-        rhythm.reported(Samples.report(1, "i1", atMillis, process, Samples.primaryView(1)));
+        rhythm.onReportSent(Samples.report(1, "i1", atMillis, process, Samples.primaryView(1)));
     }
 }

@@ -5,15 +5,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.slotkeeper.core.analysis.Views;
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.protocol.DataReport;
-import io.slotkeeper.core.protocol.EndorseRequest;
-import io.slotkeeper.core.protocol.Lineage;
-import io.slotkeeper.core.protocol.LooseEnds;
+import io.slotkeeper.core.protocol.PeerLeaseRequest;
+import io.slotkeeper.core.protocol.ReplicationHistory;
+import io.slotkeeper.core.protocol.TopologyAnomalies;
 import io.slotkeeper.core.protocol.NodeConfig;
 import io.slotkeeper.core.protocol.NodeRole;
-import io.slotkeeper.core.protocol.NodeView;
-import io.slotkeeper.core.protocol.Order;
-import io.slotkeeper.core.protocol.Redundancy;
-import io.slotkeeper.core.protocol.Resumed;
+import io.slotkeeper.core.protocol.ReportedNodeState;
+import io.slotkeeper.core.protocol.AgentCommand;
+import io.slotkeeper.core.protocol.ReplicaRequirement;
+import io.slotkeeper.core.protocol.ResumePoint;
 import io.slotkeeper.core.slot.SlotSet;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -32,65 +32,65 @@ class DataMemoryTest {
         "a file that names no history,  '',           -1,  false",
     })
     void knowsAProcessThatBeganWithLess(String what, String dump, long firstMissing, boolean older) {
-        DataMemory memory = new DataMemory();
-        memory.seen(view("run-1", HISTORY, Resumed.UNKNOWN));
-        memory.seen(view("run-2", "cccccccccccc", new Resumed(dump, firstMissing)));
-        assertThat(memory.isOlder("run-2")).isEqualTo(older);
-        assertThat(memory.isOlder("run-3")).isFalse();
+        DataTracker memory = new DataTracker();
+        memory.onProbe(view("run-1", HISTORY, ResumePoint.UNKNOWN));
+        memory.onProbe(view("run-2", "cccccccccccc", new ResumePoint(dump, firstMissing)));
+        assertThat(memory.mayHaveLostData("run-2")).isEqualTo(older);
+        assertThat(memory.mayHaveLostData("run-3")).isFalse();
     }
 
     /** Redis 6.2 has no functions, and names no history in the dump of a primary. */
     @ParameterizedTest(name = "{0}")
     @CsvSource({"a file that names no history, '', -1, true", "a dump of a clean stop, aaaaaaaaaaaa, 901, false"})
     void withoutALineageOnlyTheDumpCanVouchForARestart(String what, String dump, long firstMissing, boolean older) {
-        DataMemory memory = new DataMemory();
-        memory.seen(view("run-1", HISTORY, Resumed.UNKNOWN));
-        memory.told(new DataReport("a1", "run-1", HISTORY, Optional.empty(), 1, -1, 0, ""), 900);
-        assertThat(memory.isOlder("run-1")).isFalse();
+        DataTracker memory = new DataTracker();
+        memory.onProbe(view("run-1", HISTORY, ResumePoint.UNKNOWN));
+        memory.onDataRead(new DataReport("a1", "run-1", HISTORY, Optional.empty(), 1, -1, 0, ""), 900);
+        assertThat(memory.mayHaveLostData("run-1")).isFalse();
 
-        memory.seen(view("run-2", "cccccccccccc", new Resumed(dump, firstMissing)));
+        memory.onProbe(view("run-2", "cccccccccccc", new ResumePoint(dump, firstMissing)));
 
-        assertThat(memory.isOlder("run-2")).isEqualTo(older);
+        assertThat(memory.mayHaveLostData("run-2")).isEqualTo(older);
     }
 
     @Test
     void notesTheElectionThatMadeTheDataCount() {
-        DataMemory memory = new DataMemory();
-        memory.ordered(new Order.Fence(), 9);
-        assertThat(memory.next(HISTORY, 5).text()).isEqualTo(HISTORY + ":5:0");
-        memory.ordered(new Order.AllowSync(), 4);
-        assertThat(memory.next(HISTORY, 5).text())
+        DataTracker memory = new DataTracker();
+        memory.onCommand(new AgentCommand.Fence(), 9);
+        assertThat(memory.nextHistory(HISTORY, 5).text()).isEqualTo(HISTORY + ":5:0");
+        memory.onCommand(new AgentCommand.AllowSync(), 4);
+        assertThat(memory.nextHistory(HISTORY, 5).text())
                 .as("an order between two elections has the number of the next")
                 .isEqualTo(HISTORY + ":5:3");
     }
 
     @Test
     void aNodeTakesNoElectionIntoItsNextShard() {
-        DataMemory memory = new DataMemory();
-        memory.ordered(new Order.AllowSync(), 9);
-        memory.ordered(new Order.Unfence(), 11);
-        memory.ordered(new Order.Retire(), 0);
-        memory.ordered(new Order.AllowSync(), 2);
-        assertThat(memory.next(HISTORY, 5).text()).isEqualTo(HISTORY + ":5:1");
+        DataTracker memory = new DataTracker();
+        memory.onCommand(new AgentCommand.AllowSync(), 9);
+        memory.onCommand(new AgentCommand.Unfence(), 11);
+        memory.onCommand(new AgentCommand.Retire(), 0);
+        memory.onCommand(new AgentCommand.AllowSync(), 2);
+        assertThat(memory.nextHistory(HISTORY, 5).text()).isEqualTo(HISTORY + ":5:1");
     }
 
     /** Both nodes may die in the next moment, and then only the data tells whose counts. */
     @Test
     void aPrimaryThatGoesOnAfterAnotherElectionNotesThatSoon() {
-        DataMemory memory = new DataMemory();
-        NodeView view = view("run-1", HISTORY, Resumed.UNKNOWN);
-        memory.seen(view);
-        memory.told(report(memory.next(HISTORY, 5)), 900);
+        DataTracker memory = new DataTracker();
+        ReportedNodeState view = view("run-1", HISTORY, ResumePoint.UNKNOWN);
+        memory.onProbe(view);
+        memory.onDataRead(report(memory.nextHistory(HISTORY, 5)), 900);
         assertThat(memory.isUnmarked()).isFalse();
 
-        memory.ordered(new Order.ResumeWrites(false), 7);
+        memory.onCommand(new AgentCommand.ResumeWrites(false), 7);
 
         assertThat(memory.isUnmarked()).isTrue();
         assertThat(memory.isDue(view, 300_000_000)).isTrue();
-        memory.told(report(memory.next(HISTORY, 5)), 900);
+        memory.onDataRead(report(memory.nextHistory(HISTORY, 5)), 900);
         assertThat(memory.isUnmarked()).isFalse();
         assertThat(memory.isDue(view, 300_000_000)).isFalse();
-        assertThat(memory.next(HISTORY, 5).outlived()).isEqualTo(7);
+        assertThat(memory.nextHistory(HISTORY, 5).survivedElection()).isEqualTo(7);
     }
 
     @ParameterizedTest(name = "{0}")
@@ -102,12 +102,12 @@ class DataMemoryTest {
         "a replica notes none, REPLICA, 950, 900,  false",
     })
     void writesAreNotedWithinHalfASecond(String what, NodeRole role, long offset, long millis, boolean due) {
-        DataMemory memory = new DataMemory();
-        memory.seen(view("run-1", HISTORY, Resumed.UNKNOWN, role, 900));
-        memory.told(report(memory.next(HISTORY, 900)), 900);
+        DataTracker memory = new DataTracker();
+        memory.onProbe(view("run-1", HISTORY, ResumePoint.UNKNOWN, role, 900));
+        memory.onDataRead(report(memory.nextHistory(HISTORY, 900)), 900);
 
-        NodeView later = view("run-1", HISTORY, Resumed.UNKNOWN, role, offset);
-        memory.seen(later);
+        ReportedNodeState later = view("run-1", HISTORY, ResumePoint.UNKNOWN, role, offset);
+        memory.onProbe(later);
 
         assertThat(memory.isDue(later, millis * 1_000_000)).isEqualTo(due);
     }
@@ -115,17 +115,17 @@ class DataMemoryTest {
     /** It draws another history when its replica connects, and is asked about its data only afterwards. */
     @Test
     void aRestartedPrimarySaysSoWhateverItsHistory() {
-        DataMemory memory = new DataMemory();
-        memory.seen(Views.starting(Views.with(Views.view(1), "first", 50, 0)));
-        assertThat(memory.restart()).contains(new EndorseRequest.Restart("first", ""));
+        DataTracker memory = new DataTracker();
+        memory.onProbe(Views.starting(Views.with(Views.view(1), "first", 50, 0)));
+        assertThat(memory.restart()).contains(new PeerLeaseRequest.Restart("first", ""));
 
-        Lineage file = Lineage.NONE.reached(HISTORY, 900, 1);
-        memory.told(new DataReport("a1", Views.view(1).runId(), "first", Optional.of(file), 1, -1, 0, ""), 0);
-        memory.seen(Views.fenced(Views.with(Views.view(1), "second", 50, 0)));
-        assertThat(memory.restart()).contains(new EndorseRequest.Restart("second", file.text()));
+        ReplicationHistory file = ReplicationHistory.NONE.advancedTo(HISTORY, 900, 1);
+        memory.onDataRead(new DataReport("a1", Views.view(1).runId(), "first", Optional.of(file), 1, -1, 0, ""), 0);
+        memory.onProbe(Views.fenced(Views.with(Views.view(1), "second", 50, 0)));
+        assertThat(memory.restart()).contains(new PeerLeaseRequest.Restart("second", file.text()));
 
-        memory.seen(Views.with(Views.view(1), "second", 50, 0));
-        memory.seen(Views.fenced(Views.with(Views.view(1), "second", 50, 0)));
+        memory.onProbe(Views.with(Views.view(1), "second", 50, 0));
+        memory.onProbe(Views.fenced(Views.with(Views.view(1), "second", 50, 0)));
         assertThat(memory.restart()).as("once it has served").isEmpty();
     }
 
@@ -138,29 +138,29 @@ class DataMemoryTest {
         "the link was up again since it was asked,     2000,  0, 40, true",
     })
     void aReplicaKnowsWhetherAFileMayLackItsWrites(String what, long fileAt, long asked, long now, boolean more) {
-        Lineage noted = Lineage.NONE.reached(HISTORY, 900, 1);
-        long end = 900 + LineageNote.bytes(noted);
-        NodeView cutOff = Views.following(2, 1, false, true);
-        DataMemory memory = new DataMemory();
-        memory.seen(Views.with(cutOff, HISTORY, 50, end + asked));
-        memory.told(new DataReport("a2", cutOff.runId(), HISTORY, Optional.of(noted), 60, 1, 0, ""), end + asked);
-        memory.seen(Views.with(cutOff, HISTORY, 50, end + now));
+        ReplicationHistory noted = ReplicationHistory.NONE.advancedTo(HISTORY, 900, 1);
+        long end = 900 + HistoryMarker.bytes(noted);
+        ReportedNodeState cutOff = Views.following(2, 1, false, true);
+        DataTracker memory = new DataTracker();
+        memory.onProbe(Views.with(cutOff, HISTORY, 50, end + asked));
+        memory.onDataRead(new DataReport("a2", cutOff.runId(), HISTORY, Optional.of(noted), 60, 1, 0, ""), end + asked);
+        memory.onProbe(Views.with(cutOff, HISTORY, 50, end + now));
 
-        String file = Lineage.NONE.reached(HISTORY, fileAt, 1).text();
-        assertThat(memory.mayHoldMoreThan(new EndorseRequest.Restart("other", file)))
+        String file = ReplicationHistory.NONE.advancedTo(HISTORY, fileAt, 1).text();
+        assertThat(memory.mayHoldMoreThan(new PeerLeaseRequest.Restart("other", file)))
                 .isEqualTo(more);
     }
 
-    private static DataReport report(Lineage lineage) {
-        return new DataReport("a1", "run-1", HISTORY, Optional.of(lineage), 1, -1, 0, "");
+    private static DataReport report(ReplicationHistory history) {
+        return new DataReport("a1", "run-1", HISTORY, Optional.of(history), 1, -1, 0, "");
     }
 
-    private static NodeView view(String runId, String history, Resumed resumed) {
+    private static ReportedNodeState view(String runId, String history, ResumePoint resumed) {
         return view(runId, history, resumed, NodeRole.PRIMARY, 900);
     }
 
-    private static NodeView view(String runId, String history, Resumed resumed, NodeRole role, long offset) {
-        return new NodeView(
+    private static ReportedNodeState view(String runId, String history, ResumePoint resumed, NodeRole role, long offset) {
+        return new ReportedNodeState(
                 new NodeId("0".repeat(39) + "1"),
                 runId,
                 "7.0.15",
@@ -175,13 +175,13 @@ class DataMemoryTest {
                 SlotSet.all(),
                 0,
                 2,
-                LooseEnds.NONE,
+                TopologyAnomalies.NONE,
                 true,
                 false,
                 false,
                 true,
                 NodeConfig.DEFAULTS,
-                new Redundancy(0, 0),
+                new ReplicaRequirement(0, 0),
                 resumed);
     }
 }

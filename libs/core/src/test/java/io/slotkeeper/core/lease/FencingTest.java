@@ -18,7 +18,7 @@ class FencingTest extends KeptNode {
         assertThat(tick(299)).noneMatch(LeaseEffect.Fence.class::isInstance);
         assertThat(tick(300)).contains(new LeaseEffect.Fence());
         assertThat(keeper.mayServe(301_000_000L)).isFalse();
-        step(new LeaseEvent.FenceEnded(true), 310);
+        step(new LeaseEvent.FenceCompleted(true), 310);
 
         assertThat(grant(1, "x", 300, 320)).noneMatch(LeaseEffect.Unfence.class::isInstance);
         assertThat(keeper.isFenced()).isTrue();
@@ -29,7 +29,7 @@ class FencingTest extends KeptNode {
     void orderThatWasSentBeforeTheFenceDoesNotLiftIt() {
         primary("x", 0);
         grant(1, "x", 0, 10);
-        step(new LeaseEvent.FenceOrdered(2), 100);
+        step(new LeaseEvent.FenceCommanded(2), 100);
 
         assertThat(keeper.mayUnfence(2, 110_000_000L)).isFalse();
         assertThat(keeper.mayUnfence(3, 110_000_000L)).isTrue();
@@ -40,7 +40,7 @@ class FencingTest extends KeptNode {
     void primaryThatHangsBeforeTheLeadersFenceIsKilledWhenItsLeaseIsOver() {
         primary("x", 0);
         grant(1, "x", 0, 10);
-        assertThat(step(new LeaseEvent.FenceOrdered(2), 100)).contains(new LeaseEffect.WakeAt(1_000_000_000L));
+        assertThat(step(new LeaseEvent.FenceCommanded(2), 100)).contains(new LeaseEffect.WakeAt(1_000_000_000L));
         tick(1000);
 
         assertThat(tick(1125)).contains(new LeaseEffect.Kill("x", KillReason.LEASE_OVER));
@@ -67,8 +67,8 @@ class FencingTest extends KeptNode {
     void fenceEndsTheGraceOfAPause() {
         pauseWithoutReplicas();
         run(300, 5000);
-        assertThat(step(new LeaseEvent.FenceEnded(false), 5000)).doesNotContain(new LeaseEffect.Unpause());
-        assertThat(step(new LeaseEvent.FenceEnded(true), 5020)).contains(new LeaseEffect.Unpause());
+        assertThat(step(new LeaseEvent.FenceCompleted(false), 5000)).doesNotContain(new LeaseEffect.Unpause());
+        assertThat(step(new LeaseEvent.FenceCompleted(true), 5020)).contains(new LeaseEffect.Unpause());
         assertThat(keeper.isFenced()).isTrue();
     }
 
@@ -84,10 +84,10 @@ class FencingTest extends KeptNode {
         primary("x", 0);
         grant(1, "x", 0, 10);
         step(new LeaseEvent.WritesPaused(300_000_000), 50);
-        step(new LeaseEvent.NodeGone(), 60);
+        step(new LeaseEvent.NodeDown(), 60);
 
         assertThat(primary("y", 100)).contains(new LeaseEffect.Fence());
-        step(new LeaseEvent.FenceEnded(true), 101);
+        step(new LeaseEvent.FenceCompleted(true), 101);
         assertThat(grant(1, "y", 100, 110)).noneMatch(LeaseEffect.Unfence.class::isInstance);
         assertThat(keeper.mayUnfence(3, 120_000_000L)).isTrue();
     }
@@ -98,10 +98,10 @@ class FencingTest extends KeptNode {
         grant(1, "x", 0, 10);
         step(new LeaseEvent.WritesPaused(300_000_000), 50);
         primary("y", 100);
-        step(new LeaseEvent.FenceEnded(true), 101);
+        step(new LeaseEvent.FenceCompleted(true), 101);
 
         assertThat(primary("z", 200)).contains(new LeaseEffect.Fence());
-        step(new LeaseEvent.FenceEnded(true), 201);
+        step(new LeaseEvent.FenceCompleted(true), 201);
         assertThat(grant(1, "z", 200, 210)).noneMatch(LeaseEffect.Unfence.class::isInstance);
     }
 
@@ -109,7 +109,7 @@ class FencingTest extends KeptNode {
     void fenceForAPauseOutlastsASecondPauseAndARestart() {
         pauseWithoutReplicas();
         tick(300);
-        step(new LeaseEvent.FenceEnded(true), 301);
+        step(new LeaseEvent.FenceCompleted(true), 301);
         step(new LeaseEvent.WritesPaused(500_000_000), 310);
         tick(500);
 
@@ -121,7 +121,7 @@ class FencingTest extends KeptNode {
         primary("x", 0);
         grant(1, "x", 0, 10);
         step(new LeaseEvent.WritesPaused(300_000_000), 50);
-        step(new LeaseEvent.NodeGone(), 60);
+        step(new LeaseEvent.NodeDown(), 60);
         step(new LeaseEvent.WritesResumed(), 70);
         primary("y", 100);
 
@@ -190,7 +190,7 @@ class FencingTest extends KeptNode {
     void processThatHasJustRestartedGetsASecondToConfirmItsFence() {
         primary("x", 0);
         grant(1, "x", 0, 10);
-        step(new LeaseEvent.NodeGone(), 500);
+        step(new LeaseEvent.NodeDown(), 500);
         assertThat(primary("y", 600)).contains(new LeaseEffect.Fence());
         run(600, 1599);
 
@@ -203,7 +203,7 @@ class FencingTest extends KeptNode {
         primary("x", 0);
         grant(1, "x", 0, 10);
         tick(1000);
-        step(new LeaseEvent.FenceEnded(true), 1003);
+        step(new LeaseEvent.FenceCompleted(true), 1003);
 
         assertThat(tick(5000)).noneMatch(LeaseEffect.Kill.class::isInstance);
     }
@@ -212,12 +212,12 @@ class FencingTest extends KeptNode {
     void fenceOfTheLeaderIsNotLiftedByALease() {
         primary("x", 0);
         grant(1, "x", 0, 10);
-        step(new LeaseEvent.FenceOrdered(2), 100);
-        step(new LeaseEvent.NodeSeen(Samples.id(1), "x", true, true, false), 101);
+        step(new LeaseEvent.FenceCommanded(2), 100);
+        step(new LeaseEvent.NodeProbed(Samples.id(1), "x", true, true, false), 101);
 
         assertThat(grant(1, "x", 90, 110)).isEmpty();
         assertThat(tick(5000)).isEmpty();
-        assertThat(step(new LeaseEvent.UnfenceOrdered(), 5001))
+        assertThat(step(new LeaseEvent.UnfenceCommanded(), 5001))
                 .as("the order comes too late: there is no lease any more")
                 .contains(new LeaseEffect.Fence());
     }
@@ -226,7 +226,7 @@ class FencingTest extends KeptNode {
     @Test
     void processAfterOneThatWasFencedByOrderNeedsALease() {
         primary("x", 0);
-        step(new LeaseEvent.FenceOrdered(2), 10);
+        step(new LeaseEvent.FenceCommanded(2), 10);
 
         assertThat(primary("y", 20)).contains(new LeaseEffect.Fence());
     }
@@ -244,7 +244,7 @@ class FencingTest extends KeptNode {
     void orderToUnfenceAPrimaryIsNotTrustedBeforeTheFirstLease() {
         primary("x", 0);
         assertThat(keeper.mayUnfence(3, 1)).isFalse();
-        step(new LeaseEvent.NodeSeen(Samples.id(1), "x", false, true, false), 2);
+        step(new LeaseEvent.NodeProbed(Samples.id(1), "x", false, true, false), 2);
         assertThat(keeper.mayUnfence(3, 3))
                 .as("a replica accepts no writes anyway")
                 .isTrue();

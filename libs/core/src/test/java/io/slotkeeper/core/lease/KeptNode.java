@@ -3,7 +3,7 @@ package io.slotkeeper.core.lease;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slotkeeper.core.fixture.Samples;
-import io.slotkeeper.core.protocol.Endorser;
+import io.slotkeeper.core.protocol.LeasePeer;
 import io.slotkeeper.core.protocol.LeaseGrant;
 import io.slotkeeper.core.protocol.LeaseTiming;
 import java.util.ArrayList;
@@ -15,15 +15,15 @@ import java.util.List;
  */
 abstract class KeptNode {
     static final LeaseTiming TIMING = LeaseTiming.defaults();
-    static final Endorser R2 = new Endorser(Samples.id(2), "10.0.0.2", 4711);
-    static final Endorser R3 = new Endorser(Samples.id(3), "10.0.0.3", 4711);
+    static final LeasePeer R2 = new LeasePeer(Samples.id(2), "10.0.0.2", 4711);
+    static final LeasePeer R3 = new LeasePeer(Samples.id(3), "10.0.0.3", 4711);
 
     final LeaseKeeper keeper = new LeaseKeeper(TIMING);
     /** For how long the node's process has waited for a processor since its start. */
     long waitedMillis = 5000;
 
     List<LeaseEffect> primary(String run, long millis) {
-        return step(new LeaseEvent.NodeSeen(Samples.id(1), run, true, false, false), millis);
+        return step(new LeaseEvent.NodeProbed(Samples.id(1), run, true, false, false), millis);
     }
 
     List<LeaseEffect> grant(long term, String run, long sentMillis, long millis) {
@@ -33,14 +33,14 @@ abstract class KeptNode {
                 millis);
     }
 
-    void answer(long round, Endorser by, boolean promised, long millis) {
-        step(new LeaseEvent.Answered(round, by.node(), promised), millis);
+    void answer(long round, LeasePeer by, boolean promised, long millis) {
+        step(new LeaseEvent.PeerReplied(round, by.node(), promised), millis);
     }
 
-    static LeaseEffect.Ask ask(List<LeaseEffect> effects) {
+    static LeaseEffect.RequestPeerLease ask(List<LeaseEffect> effects) {
         return effects.stream()
-                .filter(LeaseEffect.Ask.class::isInstance)
-                .map(LeaseEffect.Ask.class::cast)
+                .filter(LeaseEffect.RequestPeerLease.class::isInstance)
+                .map(LeaseEffect.RequestPeerLease.class::cast)
                 .findFirst()
                 .orElseThrow();
     }
@@ -60,10 +60,10 @@ abstract class KeptNode {
     List<LeaseEffect> step(LeaseEvent event, long millis) {
         List<LeaseEffect> effects = new ArrayList<>(keeper.step(event, millis * 1_000_000));
         List.copyOf(effects).stream()
-                .filter(LeaseEffect.Examine.class::isInstance)
-                .map(examine -> ((LeaseEffect.Examine) examine).runId())
+                .filter(LeaseEffect.MeasureCpuWait.class::isInstance)
+                .map(examine -> ((LeaseEffect.MeasureCpuWait) examine).runId())
                 .forEach(run -> effects.addAll(
-                        keeper.step(new LeaseEvent.Examined(run, waitedMillis * 1_000_000), millis * 1_000_000)));
+                        keeper.step(new LeaseEvent.CpuWaitMeasured(run, waitedMillis * 1_000_000), millis * 1_000_000)));
         return effects;
     }
 }

@@ -2,15 +2,15 @@ package io.slotkeeper.core.lease;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.slotkeeper.core.protocol.Lineage;
+import io.slotkeeper.core.protocol.ReplicationHistory;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class LastWriteTest {
     private static final String HISTORY = "aaaaaaaaaaaa0123";
-    private static final Lineage NOTED = Lineage.NONE.reached(HISTORY, 900, 1);
-    private static final long END_OF_NOTE = 900 + LineageNote.bytes(NOTED);
+    private static final ReplicationHistory NOTED = ReplicationHistory.NONE.advancedTo(HISTORY, 900, 1);
+    private static final long END_OF_NOTE = 900 + HistoryMarker.bytes(NOTED);
 
     private final LastWrite last = new LastWrite();
 
@@ -27,16 +27,16 @@ class LastWriteTest {
     })
     void tellsSignsOfLifeFromWrites(String what, String bytesBehindTheNote, boolean isNote) {
         for (String bytes : bytesBehindTheNote.split(" ", -1)) {
-            last.reached(HISTORY, END_OF_NOTE + Long.parseLong(bytes));
+            last.onOffset(HISTORY, END_OF_NOTE + Long.parseLong(bytes));
         }
-        assertThat(last.isNoteOf(NOTED)).isEqualTo(isNote);
+        assertThat(last.isMarkerOf(NOTED)).isEqualTo(isNote);
     }
 
     @Test
     void offsetsOfAnotherHistorySayNothing() {
-        last.reached(HISTORY, END_OF_NOTE);
-        last.reached("bbbbbbbbbbbb0123", END_OF_NOTE);
-        assertThat(last.isNoteOf(NOTED)).isFalse();
-        assertThat(last.isNoteOf(Lineage.NONE)).isFalse();
+        last.onOffset(HISTORY, END_OF_NOTE);
+        last.onOffset("bbbbbbbbbbbb0123", END_OF_NOTE);
+        assertThat(last.isMarkerOf(NOTED)).isFalse();
+        assertThat(last.isMarkerOf(ReplicationHistory.NONE)).isFalse();
     }
 }

@@ -23,18 +23,18 @@ class LeaseGrantsTest {
     void onlyWhatArrivedBeforeTheRoundIsCovered() {
         long round = grants.begin(++number, List.of(session(1, 10)), at(20));
 
-        assertThat(grants.confirmed(round)).containsExactly(session(1, 10));
-        assertThat(grants.confirmed(round)).as("a second time").isEmpty();
+        assertThat(grants.onConfirmed(round)).containsExactly(session(1, 10));
+        assertThat(grants.onConfirmed(round)).as("a second time").isEmpty();
     }
 
     @Test
     void confirmationOfAnotherRoundCoversNothing() {
         long first = grants.begin(++number, List.of(session(1, 10)), at(20));
-        grants.doubted(first);
+        grants.onUnconfirmed(first);
         long second = grants.begin(++number, List.of(session(1, 110)), at(120));
 
-        assertThat(grants.confirmed(first)).isEmpty();
-        assertThat(grants.confirmed(second)).hasSize(1);
+        assertThat(grants.onConfirmed(first)).isEmpty();
+        assertThat(grants.onConfirmed(second)).hasSize(1);
     }
 
     @Test
@@ -43,21 +43,21 @@ class LeaseGrantsTest {
         grants = new LeaseGrants(USUAL, at(30));
         grants.begin(++number, List.of(session(1, 10)), at(40));
 
-        assertThat(grants.confirmed(round)).isEmpty();
+        assertThat(grants.onConfirmed(round)).isEmpty();
     }
 
     @Test
     void onlyProcessesHeardBeforeAConfirmationAreKnown() {
         AgentSession heard = session(1, 10);
         long round = grants.begin(++number, List.of(heard), at(20));
-        assertThat(grants.knows(heard)).isFalse();
-        grants.confirmed(round);
-        assertThat(grants.knows(heard)).isTrue();
+        assertThat(grants.isConfirmedFor(heard)).isFalse();
+        grants.onConfirmed(round);
+        assertThat(grants.isConfirmedFor(heard)).isTrue();
         AgentSession restarted = new AgentSession(
                 Samples.report(1, "i2", 1, ProcessState.UP, Samples.primaryView(1)), at(30).nanos(), 0, false);
-        assertThat(grants.knows(restarted)).isFalse();
+        assertThat(grants.isConfirmedFor(restarted)).isFalse();
         grants = new LeaseGrants(USUAL, at(40));
-        assertThat(grants.knows(heard)).as("by the next leadership").isFalse();
+        assertThat(grants.isConfirmedFor(heard)).as("by the next leadership").isFalse();
     }
 
     @Test
@@ -66,7 +66,7 @@ class LeaseGrantsTest {
         long round = grants.begin(++number, List.of(), at(1));
         assertThat(grants.mayBegin(at(2001))).isFalse();
         assertThat(grants.mayBegin(at(2002))).as("it was lost").isTrue();
-        grants.confirmed(round);
+        grants.onConfirmed(round);
         assertThat(grants.mayBegin(at(2))).isTrue();
     }
 
@@ -74,39 +74,39 @@ class LeaseGrantsTest {
     void newLeaderTakesEveryLeaseForValid() {
         grants = new LeaseGrants(USUAL, at(5000));
 
-        assertThat(grants.isOver("a1", at(5000 + OVER_MILLIS - 1))).isFalse();
-        assertThat(grants.isOver("a1", at(5000 + OVER_MILLIS))).isTrue();
+        assertThat(grants.isExpired("a1", at(5000 + OVER_MILLIS - 1))).isFalse();
+        assertThat(grants.isExpired("a1", at(5000 + OVER_MILLIS))).isTrue();
     }
 
     @Test
     void leaseIsOverLongEnoughAfterItsHeartbeatWasHeard() {
-        grants.granted(session(1, 9000), USUAL);
-        grants.granted(session(1, 8000), USUAL);
+        grants.onGranted(session(1, 9000), USUAL);
+        grants.onGranted(session(1, 8000), USUAL);
 
-        assertThat(grants.isOver("a1", at(9000 + OVER_MILLIS - 1))).isFalse();
+        assertThat(grants.isExpired("a1", at(9000 + OVER_MILLIS - 1))).isFalse();
         assertThat(grants.remainingMillis("a1", at(9000 + OVER_MILLIS - 1))).isEqualTo(1);
-        assertThat(grants.isOver("a1", at(9000 + OVER_MILLIS))).isTrue();
-        assertThat(grants.isOver("a2", at(9000))).as("it never got one").isTrue();
+        assertThat(grants.isExpired("a1", at(9000 + OVER_MILLIS))).isTrue();
+        assertThat(grants.isExpired("a2", at(9000))).as("it never got one").isTrue();
     }
 
     /** That of four seconds is over after 4 s and 1 s to fence, and what the clocks may differ by. */
     @Test
     void everyLeaseIsWaitedForAsLongAsItLasts() {
-        grants.granted(session(1, 9000), USUAL.atLeast(4000));
-        grants.granted(session(1, 9100), USUAL);
-        assertThat(grants.isOver("a1", at(9000 + 5100))).isFalse();
-        assertThat(grants.isOver("a1", at(9000 + 5102))).isTrue();
+        grants.onGranted(session(1, 9000), USUAL.atLeast(4000));
+        grants.onGranted(session(1, 9100), USUAL);
+        assertThat(grants.isExpired("a1", at(9000 + 5100))).isFalse();
+        assertThat(grants.isExpired("a1", at(9000 + 5102))).isTrue();
 
         grants = new LeaseGrants(USUAL.atLeast(4000), at(20_000));
-        assertThat(grants.isOver("a1", at(20_000 + 5100))).isFalse();
-        assertThat(grants.isOver("a1", at(20_000 + 5102))).isTrue();
+        assertThat(grants.isExpired("a1", at(20_000 + 5100))).isFalse();
+        assertThat(grants.isExpired("a1", at(20_000 + 5102))).isTrue();
     }
 
     @Test
     void promotedPrimaryServesWithoutALeaseAtFirst() {
-        grants.holdsFrom("a2", at(7000).nanos(), USUAL);
+        grants.recordLease("a2", at(7000).nanos(), USUAL);
 
-        assertThat(grants.isOver("a2", at(7000 + OVER_MILLIS - 1))).isFalse();
+        assertThat(grants.isExpired("a2", at(7000 + OVER_MILLIS - 1))).isFalse();
     }
 
     private static Moment at(long millis) {

@@ -3,7 +3,7 @@ package io.slotkeeper.core.lease;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slotkeeper.core.fixture.Samples;
-import io.slotkeeper.core.protocol.Endorser;
+import io.slotkeeper.core.protocol.LeasePeer;
 import io.slotkeeper.core.protocol.Guard;
 import io.slotkeeper.core.protocol.LeaseGrant;
 import io.slotkeeper.core.protocol.LeaseTiming;
@@ -44,8 +44,8 @@ class LeaseKeeperTest extends KeptNode {
     void allEndorsementsCarryOnFromTheQuestion() {
         primary("x", 0);
         grant(1, "x", 0, 10);
-        LeaseEffect.Ask ask = ask(tick(600));
-        assertThat(ask.endorsers()).containsExactly(R2, R3);
+        LeaseEffect.RequestPeerLease ask = ask(tick(600));
+        assertThat(ask.peers()).containsExactly(R2, R3);
 
         answer(ask.round(), R2, true, 650);
         answer(ask.round(), R3, true, 900);
@@ -58,17 +58,17 @@ class LeaseKeeperTest extends KeptNode {
     void replicaWhoseAgentANewLeaderHasNotHeardIsAskedWhereItWas() {
         primary("x", 0);
         grant(1, "x", 0, 10);
-        Endorser unheard = new Endorser(R3.node(), "", 0);
+        LeasePeer unheard = new LeasePeer(R3.node(), "", 0);
         step(new LeaseEvent.Granted(new LeaseGrant(2, "s1", 200_000_000, "x", TIMING, List.of(R2, unheard))), 210);
 
-        assertThat(ask(tick(800)).endorsers()).containsExactly(R2, R3);
+        assertThat(ask(tick(800)).peers()).containsExactly(R2, R3);
     }
 
     @Test
     void oneMissingEndorsementIsOneTooFew() {
         primary("x", 0);
         grant(1, "x", 0, 10);
-        LeaseEffect.Ask ask = ask(tick(600));
+        LeaseEffect.RequestPeerLease ask = ask(tick(600));
         answer(ask.round(), R2, true, 650);
         answer(ask.round(), R3, false, 650);
 
@@ -79,9 +79,9 @@ class LeaseKeeperTest extends KeptNode {
     void answersOfDifferentRoundsAreNotPutTogether() {
         primary("x", 0);
         grant(1, "x", 0, 10);
-        LeaseEffect.Ask first = ask(tick(600));
+        LeaseEffect.RequestPeerLease first = ask(tick(600));
         answer(first.round(), R2, true, 610);
-        LeaseEffect.Ask second = ask(tick(800));
+        LeaseEffect.RequestPeerLease second = ask(tick(800));
         answer(second.round(), R3, true, 820);
 
         assertThat(tick(1000)).contains(new LeaseEffect.Fence());
@@ -91,7 +91,7 @@ class LeaseKeeperTest extends KeptNode {
     void answersThatComeAfterTheNextQuestionCountFromTheirOwn() {
         primary("x", 0);
         grant(1, "x", 0, 10);
-        LeaseEffect.Ask first = ask(tick(600));
+        LeaseEffect.RequestPeerLease first = ask(tick(600));
         ask(tick(800));
         answer(first.round(), R2, true, 900);
         answer(first.round(), R3, true, 910);
@@ -104,7 +104,7 @@ class LeaseKeeperTest extends KeptNode {
     void endorsementsLastAsLongAsTheyWereAskedFor() {
         primary("x", 0);
         grant(1, "x", 0, 10);
-        LeaseEffect.Ask ask = ask(tick(600));
+        LeaseEffect.RequestPeerLease ask = ask(tick(600));
         LeaseTiming longer = TIMING.atLeast(8000);
         step(new LeaseEvent.Granted(new LeaseGrant(1, "s1", -7_000_000_000L, "x", longer, List.of(R2, R3))), 610);
         answer(ask.round(), R2, true, 700);
@@ -119,7 +119,7 @@ class LeaseKeeperTest extends KeptNode {
         primary("x", 0);
         grant(1, "x", 0, 10);
         List<LeaseEffect> effects = tick(1250);
-        LeaseEffect.Ask ask = ask(effects);
+        LeaseEffect.RequestPeerLease ask = ask(effects);
         assertThat(effects).noneMatch(LeaseEffect.Fence.class::isInstance);
         answer(ask.round(), R2, true, 1260);
         answer(ask.round(), R3, true, 1260);
@@ -159,7 +159,7 @@ class LeaseKeeperTest extends KeptNode {
 
     @Test
     void promotionOrderedIsALeaseOfItsOwn() {
-        step(new LeaseEvent.NodeSeen(Samples.id(1), "x", false, false, false), 0);
+        step(new LeaseEvent.NodeProbed(Samples.id(1), "x", false, false, false), 0);
         step(promotion(100, 2000), 100);
         primary("x", 105);
 
@@ -179,7 +179,7 @@ class LeaseKeeperTest extends KeptNode {
     @Test
     void butNotThatOfALeader() {
         followFenced();
-        step(new LeaseEvent.FenceOrdered(1), 1060);
+        step(new LeaseEvent.FenceCommanded(1), 1060);
 
         assertThat(step(promotion(1100, 3000), 1100)).isEmpty();
     }
@@ -188,14 +188,14 @@ class LeaseKeeperTest extends KeptNode {
         primary("x", 0);
         grant(1, "x", 0, 10);
         assertThat(tick(1000)).contains(new LeaseEffect.Fence());
-        step(new LeaseEvent.FenceEnded(true), 1005);
-        step(new LeaseEvent.NodeSeen(Samples.id(1), "x", false, true, false), 1050);
+        step(new LeaseEvent.FenceCompleted(true), 1005);
+        step(new LeaseEvent.NodeProbed(Samples.id(1), "x", false, true, false), 1050);
     }
 
     /** The leader had an answer to the newest one, and counts from there. */
     @Test
     void aPromotionThatComesOnceMoreProlongsNothing() {
-        step(new LeaseEvent.NodeSeen(Samples.id(1), "x", false, false, false), 0);
+        step(new LeaseEvent.NodeProbed(Samples.id(1), "x", false, false, false), 0);
         step(promotion(100, 2000), 100);
         primary("x", 105);
         step(promotion(700, 2000), 700);
@@ -230,14 +230,14 @@ class LeaseKeeperTest extends KeptNode {
     void primaryThatRestartedWithoutItsDataWaitsForALeader() {
         primary("x", 0);
         grant(1, "x", 0, 10);
-        step(new LeaseEvent.NodeGone(), 500);
-        step(new LeaseEvent.NodeSeen(Samples.id(1), "y", true, false, true), 600);
+        step(new LeaseEvent.NodeDown(), 500);
+        step(new LeaseEvent.NodeProbed(Samples.id(1), "y", true, false, true), 600);
 
-        assertThat(tick(900)).noneMatch(LeaseEffect.Ask.class::isInstance);
+        assertThat(tick(900)).noneMatch(LeaseEffect.RequestPeerLease.class::isInstance);
         assertThat(keeper.isFenced()).isTrue();
 
         grant(2, "y", 1000, 1010);
-        assertThat(ask(tick(1600)).endorsers()).containsExactly(R2, R3);
+        assertThat(ask(tick(1600)).peers()).containsExactly(R2, R3);
     }
 
     /** The third process has all that the second had, which a container that is restarted again and again will. */
@@ -245,11 +245,11 @@ class LeaseKeeperTest extends KeptNode {
     void anotherRestartDoesNotMakeOldDataCount() {
         primary("x", 0);
         grant(1, "x", 0, 10);
-        step(new LeaseEvent.NodeSeen(Samples.id(1), "y", true, false, true), 600);
+        step(new LeaseEvent.NodeProbed(Samples.id(1), "y", true, false, true), 600);
 
-        assertThat(step(new LeaseEvent.NodeSeen(Samples.id(1), "z", true, false, false), 700))
-                .noneMatch(LeaseEffect.Ask.class::isInstance);
-        assertThat(tick(900)).noneMatch(LeaseEffect.Ask.class::isInstance);
+        assertThat(step(new LeaseEvent.NodeProbed(Samples.id(1), "z", true, false, false), 700))
+                .noneMatch(LeaseEffect.RequestPeerLease.class::isInstance);
+        assertThat(tick(900)).noneMatch(LeaseEffect.RequestPeerLease.class::isInstance);
         assertThat(keeper.isFenced()).isTrue();
     }
 
@@ -257,12 +257,12 @@ class LeaseKeeperTest extends KeptNode {
     void oldDataThatALeaderHasLetCountIsGuardedLikeAnyOther() {
         primary("x", 0);
         grant(1, "x", 0, 10);
-        step(new LeaseEvent.NodeSeen(Samples.id(1), "y", true, false, true), 100);
+        step(new LeaseEvent.NodeProbed(Samples.id(1), "y", true, false, true), 100);
         grant(1, "y", 200, 210);
 
-        assertThat(step(new LeaseEvent.NodeSeen(Samples.id(1), "z", true, false, true), 600))
-                .noneMatch(LeaseEffect.Ask.class::isInstance);
-        assertThat(tick(900)).noneMatch(LeaseEffect.Ask.class::isInstance);
+        assertThat(step(new LeaseEvent.NodeProbed(Samples.id(1), "z", true, false, true), 600))
+                .noneMatch(LeaseEffect.RequestPeerLease.class::isInstance);
+        assertThat(tick(900)).noneMatch(LeaseEffect.RequestPeerLease.class::isInstance);
         assertThat(keeper.isFenced()).isTrue();
     }
 
@@ -270,7 +270,7 @@ class LeaseKeeperTest extends KeptNode {
     void demotedNodeIsNobodysBusiness() {
         primary("x", 0);
         grant(1, "x", 0, 10);
-        step(new LeaseEvent.NodeSeen(Samples.id(1), "x", false, false, false), 500);
+        step(new LeaseEvent.NodeProbed(Samples.id(1), "x", false, false, false), 500);
 
         assertThat(tick(5000)).isEmpty();
     }
@@ -279,7 +279,7 @@ class LeaseKeeperTest extends KeptNode {
     void goneProcessIsNotFenced() {
         primary("x", 0);
         grant(1, "x", 0, 10);
-        step(new LeaseEvent.NodeGone(), 500);
+        step(new LeaseEvent.NodeDown(), 500);
 
         assertThat(tick(5000)).isEmpty();
     }
@@ -288,7 +288,7 @@ class LeaseKeeperTest extends KeptNode {
     void clockMayStartAnywhere() {
         LeaseKeeper late = new LeaseKeeper(TIMING);
         long start = Long.MAX_VALUE - 500_000_000;
-        late.step(new LeaseEvent.NodeSeen(Samples.id(1), "x", true, false, false), start);
+        late.step(new LeaseEvent.NodeProbed(Samples.id(1), "x", true, false, false), start);
         late.step(new LeaseEvent.Granted(new LeaseGrant(1, "s1", start, "x", TIMING, List.of(R2))), start);
 
         assertThat(late.mayServe(start + 999_999_999)).isTrue();

@@ -20,7 +20,7 @@ class LeaseTimingTest {
         refused(1000, 701, 250, 10, "ask-before");
         refused(1000, 400, 250, 101, "clock-drift");
         refused(1000, 400, 250, -1, "clock-drift");
-        assertThat(new LeaseTiming(1000, 700, 1000, 0).elsewhereNanos()).isEqualTo(1_000_000_000);
+        assertThat(new LeaseTiming(1000, 700, 1000, 0).expiredAfterNanos()).isEqualTo(1_000_000_000);
     }
 
     @Test
@@ -41,7 +41,7 @@ class LeaseTimingTest {
             int waiter = input.draw("waiter", ints(-100, 100));
             LeaseTiming timing = new LeaseTiming(lease, 150, 50, drift);
             double slowestHolder = timing.leaseNanos() / rate(Math.max(-drift, Math.min(drift, holder)));
-            double shortestWait = timing.elsewhereNanos() / rate(Math.max(-drift, Math.min(drift, waiter)));
+            double shortestWait = timing.expiredAfterNanos() / rate(Math.max(-drift, Math.min(drift, waiter)));
 
             assertThat(shortestWait).isGreaterThanOrEqualTo(slowestHolder - 1);
         });

@@ -28,7 +28,7 @@ class LiftedFenceTest extends KeptNode {
         grant(1, "x", 0, 10);
         tick(1000);
         seenFenced(1001);
-        step(new LeaseEvent.FenceEnded(true), 1001);
+        step(new LeaseEvent.FenceCompleted(true), 1001);
 
         assertThat(primary("x", 1100)).contains(REFENCE);
         seenFenced(1101);
@@ -59,7 +59,7 @@ class LiftedFenceTest extends KeptNode {
         orderFence();
         seenFenced(110);
 
-        assertThat(step(new LeaseEvent.NodeSeen(Samples.id(1), "x", false, false, false), 200))
+        assertThat(step(new LeaseEvent.NodeProbed(Samples.id(1), "x", false, false, false), 200))
                 .isEmpty();
         assertThat(keeper.isFenced()).isFalse();
     }
@@ -67,10 +67,10 @@ class LiftedFenceTest extends KeptNode {
     private void orderFence() {
         primary("x", 0);
         grant(1, "x", 0, 10);
-        step(new LeaseEvent.FenceOrdered(2), 100);
+        step(new LeaseEvent.FenceCommanded(2), 100);
     }
 
     private List<LeaseEffect> seenFenced(long millis) {
-        return step(new LeaseEvent.NodeSeen(Samples.id(1), "x", true, true, false), millis);
+        return step(new LeaseEvent.NodeProbed(Samples.id(1), "x", true, true, false), millis);
     }
 }

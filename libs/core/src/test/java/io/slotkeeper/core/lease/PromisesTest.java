@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.slotkeeper.core.analysis.Views;
 import io.slotkeeper.core.fixture.Samples;
 import io.slotkeeper.core.protocol.DataReport;
-import io.slotkeeper.core.protocol.EndorseReply;
-import io.slotkeeper.core.protocol.EndorseRequest;
+import io.slotkeeper.core.protocol.PeerLeaseReply;
+import io.slotkeeper.core.protocol.PeerLeaseRequest;
 import io.slotkeeper.core.protocol.LeaseTiming;
-import io.slotkeeper.core.protocol.Lineage;
-import io.slotkeeper.core.protocol.NodeView;
-import io.slotkeeper.core.protocol.Order;
+import io.slotkeeper.core.protocol.ReplicationHistory;
+import io.slotkeeper.core.protocol.ReportedNodeState;
+import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.slot.SlotSet;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -19,12 +19,12 @@ import org.junit.jupiter.api.Test;
 class PromisesTest {
     private static final LeaseTiming TIMING = LeaseTiming.defaults();
 
-    private final DataMemory data = new DataMemory();
-    private final Promises promises = new Promises(0);
+    private final DataTracker data = new DataTracker();
+    private final PeerLeaseGranter promises = new PeerLeaseGranter(0);
 
     @Test
     void promiseIsKeptUntilItEnds() {
-        assertThat(endorse("x", 10_000).promised()).isTrue();
+        assertThat(endorse("x", 10_000).granted()).isTrue();
 
         assertThat(objection("", 11_275)).isPresent();
         assertThat(objection("", 11_276)).isEmpty();
@@ -51,11 +51,11 @@ class PromisesTest {
         endorse("x", 10_000);
         objection("", 10_100);
 
-        EndorseReply second = endorse("x", 10_600);
-        assertThat(second.promised()).isFalse();
+        PeerLeaseReply second = endorse("x", 10_600);
+        assertThat(second.granted()).isFalse();
         assertThat(second.text()).contains("promotion");
         assertThat(objection("", 11_276)).isEmpty();
-        assertThat(endorse("x", 12_552).promised()).isTrue();
+        assertThat(endorse("x", 12_552).granted()).isTrue();
     }
 
     @Test
@@ -63,53 +63,53 @@ class PromisesTest {
         assertThat(objection("", 1275)).isPresent();
         assertThat(objection("x", 1275)).isPresent();
         assertThat(objection("", 1276)).isEmpty();
-        assertThat(new Promises(0).objection(promote("x", 17), 1_000_000))
+        assertThat(new PeerLeaseGranter(0).checkPromote(promote("x", 17), 1_000_000))
                 .as("a switchover waits for an offset of a primary that is paused")
                 .isEmpty();
     }
 
     @Test
     void onlyTheFollowedPrimaryIsEndorsed() {
-        NodeView other = Samples.replicaView(2, 9);
-        assertThat(answer("x", Optional.of(other), 10_000).promised()).isFalse();
-        assertThat(answer("x", Optional.of(Samples.primaryView(2)), 10_000).promised())
+        ReportedNodeState other = Samples.replicaView(2, 9);
+        assertThat(answer("x", Optional.of(other), 10_000).granted()).isFalse();
+        assertThat(answer("x", Optional.of(Samples.primaryView(2)), 10_000).granted())
                 .isFalse();
-        assertThat(answer("x", Optional.empty(), 10_000).promised()).isFalse();
+        assertThat(answer("x", Optional.empty(), 10_000).granted()).isFalse();
         assertThat(objection("", 10_001)).isEmpty();
     }
 
     @Test
     void aFencedPrimaryIsNotEndorsedByALaterOneThatHasYetToCopyIt() {
-        NodeView linked = Views.following(2, 1, true, true);
-        NodeView waiting = Views.following(2, 1, false, false);
+        ReportedNodeState linked = Views.following(2, 1, true, true);
+        ReportedNodeState waiting = Views.following(2, 1, false, false);
 
         assertThat(answerFenced(2, waiting, 3).text()).contains("later primary");
-        assertThat(answerFenced(3, waiting, 3).promised()).isTrue();
-        assertThat(answerFenced(2, linked, 3).promised()).isTrue();
+        assertThat(answerFenced(3, waiting, 3).granted()).isTrue();
+        assertThat(answerFenced(2, linked, 3).granted()).isTrue();
     }
 
-    private EndorseReply answerFenced(long theirs, NodeView view, long own) {
-        EndorseRequest request =
-                new EndorseRequest(1, Samples.id(2), Samples.id(1), "x", TIMING, Optional.of(theirs), Optional.empty());
-        Optional<Lineage> lineage = Optional.of(Lineage.parse("aaaaaaaaaaaa:900:" + own));
-        data.told(new DataReport("a2", view.runId(), view.replicationId(), lineage, 60, 1, 0, ""), view.offset());
-        return promises.answer(EndorseRequest.decode(request.encode()), Optional.of(view), data, 0);
+    private PeerLeaseReply answerFenced(long theirs, ReportedNodeState view, long own) {
+        PeerLeaseRequest request =
+                new PeerLeaseRequest(1, Samples.id(2), Samples.id(1), "x", TIMING, Optional.of(theirs), Optional.empty());
+        Optional<ReplicationHistory> history = Optional.of(ReplicationHistory.parse("aaaaaaaaaaaa:900:" + own));
+        data.onDataRead(new DataReport("a2", view.runId(), view.replicationId(), history, 60, 1, 0, ""), view.offset());
+        return promises.answer(PeerLeaseRequest.decode(request.encode()), Optional.of(view), data, 0);
     }
 
-    private EndorseReply endorse(String run, long millis) {
+    private PeerLeaseReply endorse(String run, long millis) {
         return answer(run, Optional.of(Samples.replicaView(2, 1)), millis);
     }
 
-    private EndorseReply answer(String run, Optional<NodeView> view, long millis) {
+    private PeerLeaseReply answer(String run, Optional<ReportedNodeState> view, long millis) {
         return promises.answer(
-                new EndorseRequest(1, Samples.id(2), Samples.id(1), run, TIMING), view, data, millis * 1_000_000);
+                new PeerLeaseRequest(1, Samples.id(2), Samples.id(1), run, TIMING), view, data, millis * 1_000_000);
     }
 
     private Optional<String> objection(String harmlessRun, long millis) {
-        return promises.objection(promote(harmlessRun, 0), millis * 1_000_000);
+        return promises.checkPromote(promote(harmlessRun, 0), millis * 1_000_000);
     }
 
-    private static Order.Promote promote(String harmlessRun, long minOffset) {
-        return new Order.Promote(SlotSet.all(), minOffset, harmlessRun, TIMING);
+    private static AgentCommand.Promote promote(String harmlessRun, long minOffset) {
+        return new AgentCommand.Promote(SlotSet.all(), minOffset, harmlessRun, TIMING);
     }
 }

@@ -13,29 +13,29 @@ class RenewalsTest {
     private long now = 10_000;
     private long sequence;
     private long lagMillis;
-    private final Renewals renewals = new Renewals(1000, 0, at(0), at(now));
+    private final LeaseLengthEstimator renewals = new LeaseLengthEstimator(1000, 0, at(0), at(now));
 
     @Test
     void inTimeNothingChanges() {
         for (int i = 0; i < 5000; i++) {
             renew("i1", 100);
         }
-        assertThat(renewals.wantedMillis()).isEqualTo(1000);
+        assertThat(renewals.desiredMillis()).isEqualTo(1000);
     }
 
     @Test
     void lateRenewalsDoubleItUpToEightTimes() {
         renew("i1", 100);
         renew("i1", 500);
-        assertThat(renewals.wantedMillis()).isEqualTo(1000);
+        assertThat(renewals.desiredMillis()).isEqualTo(1000);
         renew("i1", 501);
-        assertThat(renewals.wantedMillis()).isEqualTo(2000);
+        assertThat(renewals.desiredMillis()).isEqualTo(2000);
         renew("i1", 900);
-        assertThat(renewals.wantedMillis()).as("in time for two seconds").isEqualTo(2000);
+        assertThat(renewals.desiredMillis()).as("in time for two seconds").isEqualTo(2000);
         for (int i = 0; i < 10; i++) {
             renew("i1", 5000);
         }
-        assertThat(renewals.wantedMillis()).isEqualTo(8000);
+        assertThat(renewals.desiredMillis()).isEqualTo(8000);
     }
 
     @Test
@@ -43,13 +43,13 @@ class RenewalsTest {
         renew("i1", 100);
         renew("i1", 600);
         renew("i1", 1100);
-        assertThat(renewals.wantedMillis()).isEqualTo(4000);
-        renewSteadily(Renewals.STEADY_MILLIS - 200);
-        assertThat(renewals.wantedMillis()).isEqualTo(4000);
+        assertThat(renewals.desiredMillis()).isEqualTo(4000);
+        renewSteadily(LeaseLengthEstimator.STEADY_MILLIS - 200);
+        assertThat(renewals.desiredMillis()).isEqualTo(4000);
         renewSteadily(400);
-        assertThat(renewals.wantedMillis()).isEqualTo(2000);
-        renewSteadily(Renewals.STEADY_MILLIS + 200);
-        assertThat(renewals.wantedMillis()).isEqualTo(1000);
+        assertThat(renewals.desiredMillis()).isEqualTo(2000);
+        renewSteadily(LeaseLengthEstimator.STEADY_MILLIS + 200);
+        assertThat(renewals.desiredMillis()).isEqualTo(1000);
     }
 
     @Test
@@ -57,7 +57,7 @@ class RenewalsTest {
         renew("i1", 100);
         sequence += 29;
         renew("i1", 3000);
-        assertThat(renewals.wantedMillis()).isEqualTo(1000);
+        assertThat(renewals.desiredMillis()).isEqualTo(1000);
     }
 
     /** The heartbeats were there, and nobody to read them. */
@@ -67,7 +67,7 @@ class RenewalsTest {
         sequence += 29;
         lagMillis = 2900;
         renew("i1", 3000);
-        assertThat(renewals.wantedMillis()).isEqualTo(2000);
+        assertThat(renewals.desiredMillis()).isEqualTo(2000);
     }
 
     @Test
@@ -75,12 +75,12 @@ class RenewalsTest {
         renew("i1", 100);
         renew("i2", 700);
         renew("i3", 700);
-        assertThat(renewals.wantedMillis()).isEqualTo(1000);
+        assertThat(renewals.desiredMillis()).isEqualTo(1000);
     }
 
     @Test
     void aNewLeaderBeginsWithWhatTheLogHas() {
-        assertThat(new Renewals(1000, 4000, at(0), at(0)).wantedMillis()).isEqualTo(4000);
+        assertThat(new LeaseLengthEstimator(1000, 4000, at(0), at(0)).desiredMillis()).isEqualTo(4000);
     }
 
     private void renewSteadily(long millis) {
@@ -92,7 +92,7 @@ class RenewalsTest {
     /** A heartbeat is heard and acknowledged at once. */
     private void renew(String instance, long afterMillis) {
         now += afterMillis;
-        renewals.renewed(
+        renewals.onRenewal(
                 new AgentSession(
                         Samples.report(1, instance, ++sequence, ProcessState.UP, Samples.primaryView(1)),
                         at(now).nanos(),

@@ -13,9 +13,9 @@ import io.slotkeeper.core.plan.ClusterSettings;
 import io.slotkeeper.core.protocol.AgentReport;
 import io.slotkeeper.core.protocol.FeatureLevel;
 import io.slotkeeper.core.protocol.Heartbeat;
-import io.slotkeeper.core.protocol.OutsideReport;
+import io.slotkeeper.core.protocol.ExternalAddressReport;
 import io.slotkeeper.core.protocol.ProcessState;
-import io.slotkeeper.core.record.OutsideAddressChanged;
+import io.slotkeeper.core.record.ExternalAddressChanged;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -29,7 +29,7 @@ class OutsideReportsTest {
 
     private long sequence;
 
-    private List<OutsideAddressChanged> proposedAfter(String agent, Optional<Address> address) {
+    private List<ExternalAddressChanged> proposedAfter(String agent, Optional<Address> address) {
         AgentReport report =
                 Samples.report(Integer.parseInt(agent.substring(1)), "i1", ++sequence, ProcessState.UNKNOWN, null);
         Heartbeat heartbeat = new Heartbeat(
@@ -38,14 +38,14 @@ class OutsideReportsTest {
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
-                Optional.of(new OutsideReport(agent, address)),
+                Optional.of(new ExternalAddressReport(agent, address)),
                 Optional.empty(),
                 Optional.empty());
         return loop.step(new ControlEvent.HeartbeatReceived(heartbeat), NOW).stream()
                 .filter(Effect.Propose.class::isInstance)
                 .map(effect -> ((Effect.Propose) effect).record())
-                .filter(OutsideAddressChanged.class::isInstance)
-                .map(OutsideAddressChanged.class::cast)
+                .filter(ExternalAddressChanged.class::isInstance)
+                .map(ExternalAddressChanged.class::cast)
                 .toList();
     }
 
@@ -57,11 +57,11 @@ class OutsideReportsTest {
     @Test
     void aNewAddressIsProposedOnce() {
         lead();
-        assertThat(proposedAfter("a1", OUTSIDE)).containsExactly(new OutsideAddressChanged("a1", OUTSIDE, Samples.AT));
+        assertThat(proposedAfter("a1", OUTSIDE)).containsExactly(new ExternalAddressChanged("a1", OUTSIDE, Samples.AT));
         assertThat(proposedAfter("a1", OUTSIDE))
                 .as("while the first one is under way")
                 .isEmpty();
-        OutsideAddressChanged record = new OutsideAddressChanged("a1", OUTSIDE, Samples.AT);
+        ExternalAddressChanged record = new ExternalAddressChanged("a1", OUTSIDE, Samples.AT);
         loop.step(new ControlEvent.RecordApplied(record, record.applyTo(loop.state())), NOW);
         assertThat(proposedAfter("a1", OUTSIDE)).as("once it is known").isEmpty();
         assertThat(proposedAfter("a1", Optional.empty()))

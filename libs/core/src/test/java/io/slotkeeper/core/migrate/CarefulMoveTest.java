@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.slotkeeper.core.fixture.Samples;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.operation.MoveSettings;
-import io.slotkeeper.core.operation.MoveWindow;
+import io.slotkeeper.core.operation.SlotBatch;
 import io.slotkeeper.core.operation.Operation;
 import io.slotkeeper.core.operation.OperationKind;
 import io.slotkeeper.core.operation.OperationPlan;
@@ -37,7 +37,7 @@ class CarefulMoveTest {
 
     private void go(int steps) {
         for (int i = 0; i < steps; i++) {
-            migrator.attend();
+            migrator.reconcile();
             port.step(random, 0);
         }
     }
@@ -52,14 +52,14 @@ class CarefulMoveTest {
         port.replicaInTime = false;
         go(400);
         assertThat(operation().journal().progress().slotsDone()).isZero();
-        assertThat(port.hasWindow(MoveWindow.State.COPYING)).isTrue();
+        assertThat(port.hasWindow(SlotBatch.State.COPYING)).isTrue();
         assertThat(port.trace).as("nobody's writes have waited").noneMatch(line -> line.contains("FINISH"));
         // The control loop attends to an answer at once; here that is a step of its own.
-        for (int i = 0; i < 10 && migrator.trouble().isEmpty(); i++) {
+        for (int i = 0; i < 10 && migrator.waitReason().isEmpty(); i++) {
             go(1);
         }
-        assertThat(migrator.isHandingOver("s1")).as("nobody's writes wait").isFalse();
-        assertThat(migrator.trouble().orElse("")).contains("no replica of shard s2 keeps up");
+        assertThat(migrator.isInCutover("s1")).as("nobody's writes wait").isFalse();
+        assertThat(migrator.waitReason().orElse("")).contains("no replica of shard s2 keeps up");
 
         port.replicaInTime = true;
         go(400);
@@ -73,7 +73,7 @@ class CarefulMoveTest {
         port.unproven.add(shard);
         go(400);
         assertThat(port.trace).noneMatch(line -> line.contains("CopySlots") || line.contains("SetSlots"));
-        assertThat(migrator.trouble().orElse("")).contains("shard " + shard + " has just started");
+        assertThat(migrator.waitReason().orElse("")).contains("shard " + shard + " has just started");
 
         port.unproven.clear();
         go(400);
@@ -111,7 +111,7 @@ class CarefulMoveTest {
         assertThat(operation().status().code()).isEqualTo("TARGET_OUT_OF_MEMORY");
         assertThat(operation().status().text()).contains("shard s2 has room for 50", "maxmemory");
         assertThat(port.trace).noneMatch(line -> line.contains("CopySlots"));
-        assertThat(operation().journal().windows()).isEmpty();
+        assertThat(operation().journal().batches()).isEmpty();
 
         port.memoryLeft = Optional.of(1000L);
         port.apply(new OperationChanged(

@@ -2,7 +2,7 @@ package io.slotkeeper.core.migrate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.slotkeeper.core.migrate.CopyPace.Side;
+import io.slotkeeper.core.migrate.CopyFlowControl.Side;
 import io.slotkeeper.core.protocol.MoveLimits;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -12,15 +12,15 @@ class CopyPaceTest {
 
     private static final long MILLI = 1_000_000;
 
-    private final CopyPace pace = underWay(false, 2);
+    private final CopyFlowControl pace = underWay(false, 2);
 
-    private static CopyPace underWay(boolean oneHost, int processors) {
-        CopyPace pace = new CopyPace(oneHost, processors);
-        pace.tolerate(new MoveLimits(0, 250, 20, 0).toleratedWaitNanos());
-        for (int key = 0; key < CopyPace.MOST_KEYS; key++) {
-            pace.arrived();
+    private static CopyFlowControl underWay(boolean oneHost, int processors) {
+        CopyFlowControl pace = new CopyFlowControl(oneHost, processors);
+        pace.setTolerance(new MoveLimits(0, 250, 20, 0).toleratedWaitNanos());
+        for (int key = 0; key < CopyFlowControl.MAX_KEYS; key++) {
+            pace.onKeyArrived();
         }
-        pace.answered(Side.SOURCE, MILLI, 0);
+        pace.onReply(Side.SOURCE, MILLI, 0);
         return pace;
     }
 
@@ -39,58 +39,58 @@ class CopyPaceTest {
             true,  3,  0, 9000000,  1
             """)
     void takesWholeParts(boolean oneHost, int processors, int onTheirWay, int bytes, int part) {
-        assertThat(underWay(oneHost, processors).nextPart(onTheirWay, bytes)).isEqualTo(part);
+        assertThat(underWay(oneHost, processors).nextChunk(onTheirWay, bytes)).isEqualTo(part);
     }
 
     @Test
     void aCrowdedHostDoesNotSlowDownAHurryOrFullSpeed() {
-        CopyPace hurried = underWay(true, 2);
-        hurried.hurry();
-        CopyPace atFullSpeed = underWay(true, 2);
-        atFullSpeed.tolerate(new MoveLimits(0, 250, MoveLimits.LONGEST_BLOCK_MILLIS, 0).toleratedWaitNanos());
+        CopyFlowControl hurried = underWay(true, 2);
+        hurried.runAtFullSpeed();
+        CopyFlowControl atFullSpeed = underWay(true, 2);
+        atFullSpeed.setTolerance(new MoveLimits(0, 250, MoveLimits.LONGEST_BLOCK_MILLIS, 0).toleratedWaitNanos());
 
-        assertThat(hurried.nextPart(32, 100)).isEqualTo(32);
-        assertThat(atFullSpeed.nextPart(32, 100)).isEqualTo(32);
+        assertThat(hurried.nextChunk(32, 100)).isEqualTo(32);
+        assertThat(atFullSpeed.nextChunk(32, 100)).isEqualTo(32);
     }
 
     @Test
     void oneLateAnswerHalvesTheKeysAndBringsARest() {
-        pace.answered(Side.SOURCE, 8 * MILLI, 0);
+        pace.onReply(Side.SOURCE, 8 * MILLI, 0);
 
         assertThat(pace.keys()).isEqualTo(32);
-        assertThat(pace.restNanos(0)).isEqualTo(2 * MILLI);
-        assertThat(pace.restNanos(2 * MILLI)).isZero();
+        assertThat(pace.backoffNanos(0)).isEqualTo(2 * MILLI);
+        assertThat(pace.backoffNanos(2 * MILLI)).isZero();
     }
 
     @Test
     void aLongWayToTheTargetIsNoWaiting() {
-        pace.answered(Side.TARGET, 40 * MILLI, 0);
-        pace.answered(Side.TARGET, 42 * MILLI, 0);
+        pace.onReply(Side.TARGET, 40 * MILLI, 0);
+        pace.onReply(Side.TARGET, 42 * MILLI, 0);
 
-        assertThat(pace.keys()).isEqualTo(CopyPace.MOST_KEYS);
+        assertThat(pace.keys()).isEqualTo(CopyFlowControl.MAX_KEYS);
     }
 
     @Test
     void busyNodesNeverStopTheCopyAndItRecovers() {
         for (int answer = 0; answer < 20; answer++) {
-            pace.answered(Side.SOURCE, 900 * MILLI, 0);
+            pace.onReply(Side.SOURCE, 900 * MILLI, 0);
         }
-        assertThat(pace.keys()).isEqualTo(CopyPace.FEWEST_KEYS);
-        assertThat(pace.restNanos(0)).isEqualTo(CopyPace.LONGEST_REST_NANOS);
+        assertThat(pace.keys()).isEqualTo(CopyFlowControl.MIN_KEYS);
+        assertThat(pace.backoffNanos(0)).isEqualTo(CopyFlowControl.MAX_BACKOFF_NANOS);
 
         for (int answer = 0; answer < 20; answer++) {
-            pace.answered(Side.SOURCE, MILLI, 0);
+            pace.onReply(Side.SOURCE, MILLI, 0);
         }
-        assertThat(pace.keys()).isEqualTo(CopyPace.MOST_KEYS);
+        assertThat(pace.keys()).isEqualTo(CopyFlowControl.MAX_KEYS);
     }
 
     @Test
     void inAHurryItGivesWayToNobody() {
-        pace.answered(Side.SOURCE, 900 * MILLI, 0);
-        pace.hurry();
-        pace.answered(Side.SOURCE, 900 * MILLI, 0);
+        pace.onReply(Side.SOURCE, 900 * MILLI, 0);
+        pace.runAtFullSpeed();
+        pace.onReply(Side.SOURCE, 900 * MILLI, 0);
 
-        assertThat(pace.keys()).isEqualTo(CopyPace.MOST_KEYS);
-        assertThat(pace.restNanos(0)).isZero();
+        assertThat(pace.keys()).isEqualTo(CopyFlowControl.MAX_KEYS);
+        assertThat(pace.backoffNanos(0)).isZero();
     }
 }

@@ -7,14 +7,14 @@ import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.map.ShardState;
 import io.slotkeeper.core.map.SlotMove;
-import io.slotkeeper.core.operation.MoveWindow;
+import io.slotkeeper.core.operation.SlotBatch;
 import io.slotkeeper.core.operation.Operation;
 import io.slotkeeper.core.operation.OperationStatus;
 import io.slotkeeper.core.protocol.DataReport;
 import io.slotkeeper.core.protocol.Endpoint;
 import io.slotkeeper.core.protocol.FeatureLevel;
 import io.slotkeeper.core.protocol.OpenSlotGroup;
-import io.slotkeeper.core.protocol.Order;
+import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.record.ApplyOutcome;
 import io.slotkeeper.core.record.ClusterState;
 import io.slotkeeper.core.record.ProposalSubject;
@@ -109,7 +109,7 @@ final class FakePort extends FakeSlotNodes implements MigrationPort {
     }
 
     @Override
-    public Endpoint importing(Node node) {
+    public Endpoint importEndpoint(Node node) {
         return Endpoint.of(node);
     }
 
@@ -128,7 +128,7 @@ final class FakePort extends FakeSlotNodes implements MigrationPort {
     }
 
     @Override
-    public SlotSet owned(Node node) {
+    public SlotSet ownedSlots(Node node) {
         return busy.getOrDefault(node.id(), nodes.get(node.id()).owners.of(node.id()));
     }
 
@@ -153,17 +153,17 @@ final class FakePort extends FakeSlotNodes implements MigrationPort {
     }
 
     @Override
-    public boolean hasReplicaInTime(Node node) {
+    public boolean hasReplicaKeepingUp(Node node) {
         return replicaInTime;
     }
 
     @Override
-    public boolean wasBegunByHand(SlotMove move) {
+    public boolean wasStartedManually(SlotMove move) {
         return false;
     }
 
     @Override
-    public boolean isUnproven(Shard shard) {
+    public boolean isUnverified(Shard shard) {
         return unproven.contains(shard.id());
     }
 
@@ -188,7 +188,7 @@ final class FakePort extends FakeSlotNodes implements MigrationPort {
     }
 
     @Override
-    public boolean isGone(Node node) {
+    public boolean isDown(Node node) {
         return down.contains(node.id()) && !silent.contains(node.id());
     }
 
@@ -203,7 +203,7 @@ final class FakePort extends FakeSlotNodes implements MigrationPort {
     }
 
     @Override
-    public Optional<String> lastCopy(List<Node> leaving) {
+    public Optional<String> lastCopyRisk(List<Node> leaving) {
         return Optional.empty();
     }
 
@@ -213,22 +213,22 @@ final class FakePort extends FakeSlotNodes implements MigrationPort {
     }
 
     @Override
-    public boolean isChanging(String shard) {
+    public boolean isChangingPrimary(String shard) {
         return changing.contains(shard)
                 || state.map().shard(shard).orElseThrow().state() != ShardState.ACTIVE;
     }
 
     @Override
-    public void order(Node node, String shard, Order order, long timeoutMillis, Consumer<Result> then) {
+    public void sendCommand(Node node, String shard, AgentCommand command, long timeoutMillis, Consumer<Result> callback) {
         pending.add(new Pending(
-                node.agent() + " " + order,
+                node.agent() + " " + command,
                 () -> {
-                    Result result = order instanceof Order.Report && busy.containsKey(node.id())
-                            ? new Result(true, "", Map.of(Order.Report.OUTDATED, 1L))
-                            : carryOut(node.id(), order);
-                    return () -> then.accept(result);
+                    Result result = command instanceof AgentCommand.Report && busy.containsKey(node.id())
+                            ? new Result(true, "", Map.of(AgentCommand.Report.OUTDATED, 1L))
+                            : carryOut(node.id(), command);
+                    return () -> callback.accept(result);
                 },
-                () -> then.accept(new Result(false, "the agent did not answer in time", Map.of()))));
+                () -> callback.accept(new Result(false, "the agent did not answer in time", Map.of()))));
     }
 
     @Override
@@ -271,7 +271,7 @@ final class FakePort extends FakeSlotNodes implements MigrationPort {
 
     @Override
     public boolean isProposing(long operation, int window) {
-        return subjects.contains(ProposalSubject.window(operation, window));
+        return subjects.contains(ProposalSubject.batch(operation, window));
     }
 
     @Override
@@ -313,7 +313,7 @@ final class FakePort extends FakeSlotNodes implements MigrationPort {
         subjects.clear();
     }
 
-    boolean hasWindow(MoveWindow.State wanted) {
-        return state.operations().windows().anyMatch(w -> w.state() == wanted);
+    boolean hasWindow(SlotBatch.State wanted) {
+        return state.operations().batches().anyMatch(w -> w.state() == wanted);
     }
 }

@@ -7,17 +7,17 @@ import io.slotkeeper.core.fixture.Samples;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.migrate.MigrationPort.Result;
-import io.slotkeeper.core.operation.MoveWindow;
+import io.slotkeeper.core.operation.SlotBatch;
 import io.slotkeeper.core.protocol.CopyStep;
 import io.slotkeeper.core.protocol.HistoryFork;
-import io.slotkeeper.core.protocol.HistoryPoint;
+import io.slotkeeper.core.protocol.ReplicationPosition;
 import io.slotkeeper.core.protocol.KeysLeft;
 import io.slotkeeper.core.protocol.MigrationTraits;
-import io.slotkeeper.core.protocol.MoveFigures;
-import io.slotkeeper.core.protocol.Order;
-import io.slotkeeper.core.protocol.ScanFigures;
-import io.slotkeeper.core.protocol.SlotMark;
-import io.slotkeeper.core.protocol.SlotOrder;
+import io.slotkeeper.core.protocol.MoveStats;
+import io.slotkeeper.core.protocol.AgentCommand;
+import io.slotkeeper.core.protocol.ScanStats;
+import io.slotkeeper.core.protocol.SlotStateChange;
+import io.slotkeeper.core.protocol.SlotCommand;
 import io.slotkeeper.core.record.ClusterState;
 import io.slotkeeper.core.slot.SlotSet;
 import java.util.HashMap;
@@ -43,14 +43,14 @@ class FakeSlotNodes {
     /** Whether the target takes them then, and the source only says so. */
     boolean byTarget;
     /** What they are moving so at this moment. It ends when it likes, whoever asks or does not. */
-    final Map<SlotSet, SlotOrder.MigrateSlots> underway = new LinkedHashMap<>();
+    final Map<SlotSet, SlotCommand.MigrateSlots> underway = new LinkedHashMap<>();
     /** What every node can take in. */
     Optional<Long> memoryLeft = Optional.empty();
 
     /** Somebody has begun to move the slots by hand. */
     boolean begunByHand;
     /** Where the history of every target is when it has all keys. */
-    static final HistoryPoint COPIED = new HistoryPoint(7, 4711);
+    static final ReplicationPosition COPIED = new ReplicationPosition(7, 4711);
 
     /** What every node says of its history. */
     Optional<HistoryFork> fork = Optional.empty();
@@ -91,12 +91,12 @@ class FakeSlotNodes {
                 1 + nodes.values().stream().mapToLong(n -> n.configEpoch).max().orElse(0);
     }
 
-    Result carryOut(NodeId id, Order order) {
+    Result carryOut(NodeId id, AgentCommand command) {
         if (down.contains(id)) {
             return new Result(false, "the node does not answer", Map.of());
         }
-        if (order instanceof SlotOrder.SetSlots set) {
-            for (SlotMark mark : set.marks()) {
+        if (command instanceof SlotCommand.SetSlots set) {
+            for (SlotStateChange mark : set.slotStates()) {
                 for (int slot : mark.slots().stream().toArray()) {
                     Optional<String> refused = setSlot(id, slot, mark);
                     if (refused.isPresent()) {
@@ -106,37 +106,37 @@ class FakeSlotNodes {
             }
             return new Result(true, "", Map.of());
         }
-        if (order instanceof SlotOrder.ScanSlots scan) {
+        if (command instanceof SlotCommand.ScanSlots scan) {
             SlotSet found = scan.slots().intersect(bigSlots);
-            return new Result(true, "", new ScanFigures(1, 100, found, found.isEmpty() ? 1 : 1 << 30).toMap());
+            return new Result(true, "", new ScanStats(1, 100, found, found.isEmpty() ? 1 : 1 << 30).toMap());
         }
-        if (order instanceof Order.BumpEpoch) {
+        if (command instanceof AgentCommand.BumpEpoch) {
             raiseEpoch(id);
         }
-        if (order instanceof Order.PauseWrites) {
+        if (command instanceof AgentCommand.PauseWrites) {
             pauseHandedOver(id);
             return new Result(true, "", Map.of());
         }
-        if (order instanceof Order.Report || order instanceof Order.BumpEpoch) {
+        if (command instanceof AgentCommand.Report || command instanceof AgentCommand.BumpEpoch) {
             return new Result(true, "", Map.of());
         }
-        if (order instanceof SlotOrder.CountKeys count) {
+        if (command instanceof SlotCommand.CountKeys count) {
             long keys = count.slots().stream()
                     .mapToLong(slot -> nodes.get(id).held(slot))
                     .sum();
             Map<String, Long> figures = new TreeMap<>();
-            figures.put(SlotOrder.CountKeys.KEYS, begunByHand ? 1 : keys);
-            figures.put(SlotOrder.CountKeys.ATOMIC, atomic ? 1L : 0L);
+            figures.put(SlotCommand.CountKeys.KEYS, begunByHand ? 1 : keys);
+            figures.put(SlotCommand.CountKeys.ATOMIC, atomic ? 1L : 0L);
             Optional.ofNullable(traits.get(id)).ifPresent(own -> figures.putAll(own.toMap()));
             fork.ifPresent(last -> figures.putAll(last.toMap()));
-            memoryLeft.ifPresent(bytes -> figures.put(SlotOrder.CountKeys.MEMORY_LEFT, bytes));
+            memoryLeft.ifPresent(bytes -> figures.put(SlotCommand.CountKeys.MEMORY_LEFT, bytes));
             return new Result(true, "", figures);
         }
-        if (order instanceof SlotOrder.CopySlots copy) {
+        if (command instanceof SlotCommand.CopySlots copy) {
             return copySlots(nodes.get(id), copy);
         }
-        if (order instanceof SlotOrder.SwitchSlots change) {
-            if (change.alone()) {
+        if (command instanceof SlotCommand.CutOverSlots change) {
+            if (change.sourceOnly()) {
                 nodes.get(id).giveAway(change.slots(), change.target().id());
             } else if (!isPrimary(change.target().id())) {
                 return new Result(false, "the target is gone, or follows another", Map.of());
@@ -145,16 +145,16 @@ class FakeSlotNodes {
             }
             return new Result(true, "", Map.of());
         }
-        if (order instanceof SlotOrder.RestoreKeys restore) {
+        if (command instanceof SlotCommand.RestoreKeys restore) {
             return node(id).restore(node(restore.owner().id()), restore);
         }
-        if (order instanceof SlotOrder.PurgeSlots purge) {
+        if (command instanceof SlotCommand.PurgeSlots purge) {
             return node(id).purge(id, purge);
         }
-        if (order instanceof SlotOrder.MigrateSlots migrate) {
+        if (command instanceof SlotCommand.MigrateSlots migrate) {
             return migrateSlots(id, migrate);
         }
-        if (order instanceof SlotOrder.SettleSlots settle) {
+        if (command instanceof SlotCommand.SettleSlots settle) {
             if (id.equals(settle.source()) || id.equals(settle.target())) {
                 underway.remove(settle.slots());
             }
@@ -163,47 +163,47 @@ class FakeSlotNodes {
                 nodes.get(id).importing.put(settle.slots().first(), settle.source());
             }
             long taken = nodes.get(id).ownsAll(settle.slots(), settle.target()) ? 1 : 0;
-            return new Result(true, "", Map.of(SlotOrder.SettleSlots.TAKEN, taken));
+            return new Result(true, "", Map.of(SlotCommand.SettleSlots.TAKEN, taken));
         }
-        return moveKeys(id, (SlotOrder.MoveKeys) order);
+        return moveKeys(id, (SlotCommand.MoveKeys) command);
     }
 
     /** Of a pause only that counts which keeps writes from slots that the log has given away. */
     private void pauseHandedOver(NodeId id) {
         FakeSlots node = nodes.get(id);
         state.operations()
-                .windows()
-                .filter(window -> window.state() == MoveWindow.State.SWITCHED)
-                .map(window -> window.move().slots())
+                .batches()
+                .filter(batch -> batch.state() == SlotBatch.State.SWITCHED)
+                .map(batch -> batch.move().slots())
                 .filter(slots -> node.ownsAll(slots, id))
                 .forEach(slots -> node.finished = node.finished.union(slots));
     }
 
-    Result migrateSlots(NodeId id, SlotOrder.MigrateSlots order) {
+    Result migrateSlots(NodeId id, SlotCommand.MigrateSlots command) {
         if (refusal.isPresent()) {
             return new Result(false, refusal.get(), Map.of());
         }
-        boolean taken = nodes.get(id).ownsAll(order.slots(), order.target().id());
-        boolean toTarget = id.equals(order.target().id());
+        boolean taken = nodes.get(id).ownsAll(command.slots(), command.target().id());
+        boolean toTarget = id.equals(command.target().id());
         if (!taken && byTarget && !toTarget) {
-            return new Result(true, "", Map.of(SlotOrder.MigrateSlots.BY_TARGET, 1L));
+            return new Result(true, "", Map.of(SlotCommand.MigrateSlots.BY_TARGET, 1L));
         }
-        if (!taken && !byTarget && !nodes.get(id).ownsAll(order.slots(), id)) {
+        if (!taken && !byTarget && !nodes.get(id).ownsAll(command.slots(), id)) {
             return new Result(false, "Slots are not served by this node.", Map.of());
         }
-        if (!taken && !nodes.get(order.target().id()).importing.isEmpty()) {
+        if (!taken && !nodes.get(command.target().id()).importing.isEmpty()) {
             return new Result(false, "Slots are being manually imported", Map.of());
         }
         if (!taken) {
-            underway.put(order.slots(), order);
+            underway.put(command.slots(), command);
         }
         return new Result(
-                true, "", new MoveFigures(KEYS_PER_SLOT * order.slots().size(), 0, taken ? 0 : 1, 0).toMap());
+                true, "", new MoveStats(KEYS_PER_SLOT * command.slots().size(), 0, taken ? 0 : 1, 0).toMap());
     }
 
     /** One move comes to its end, and all nodes hear of it; the slot map does not. */
     void endOne() {
-        SlotOrder.MigrateSlots done =
+        SlotCommand.MigrateSlots done =
                 underway.remove(underway.keySet().iterator().next());
         NodeId to = done.target().id();
         done.slots().stream().forEach(slot -> {
@@ -218,8 +218,8 @@ class FakeSlotNodes {
     void die(NodeId id) {
         down.add(id);
         underway.values()
-                .removeIf(order -> order.target().id().equals(id)
-                        || order.slots().stream()
+                .removeIf(command -> command.target().id().equals(id)
+                        || command.slots().stream()
                                 .anyMatch(slot -> id.equals(nodes.get(id).owners.get(slot))));
     }
 
@@ -239,28 +239,28 @@ class FakeSlotNodes {
                 .anyMatch(shard -> shard.primary().id().equals(id));
     }
 
-    Result copySlots(FakeSlots from, SlotOrder.CopySlots order) {
-        FakeSlots to = nodes.get(order.target().id());
-        from.finished = from.finished.minus(order.slots());
-        boolean importing = order.slots().stream().allMatch(to.importing::containsKey);
-        if (order.step() == CopyStep.STOP) {
-            return new Result(true, "", new MoveFigures(0, 0, 0, 0).toMap());
+    Result copySlots(FakeSlots from, SlotCommand.CopySlots command) {
+        FakeSlots to = nodes.get(command.target().id());
+        from.finished = from.finished.minus(command.slots());
+        boolean importing = command.slots().stream().allMatch(to.importing::containsKey);
+        if (command.step() == CopyStep.STOP) {
+            return new Result(true, "", new MoveStats(0, 0, 0, 0).toMap());
         }
         if (refusal.isPresent() || !importing) {
             return new Result(false, refusal.orElse("MOVED"), Map.of());
         }
         long moved = 0;
-        for (int slot : order.slots().stream().toArray()) {
-            assertThat(order.step() != CopyStep.BEGIN || !to.copies.containsKey(slot))
+        for (int slot : command.slots().stream().toArray()) {
+            assertThat(command.step() != CopyStep.BEGIN || !to.copies.containsKey(slot))
                     .as("a copy begins with nothing")
                     .isTrue();
             moved += from.keys.getOrDefault(slot, 0L);
             to.copies.put(slot, from.keys.getOrDefault(slot, 0L));
             to.writes.put(slot, from.writes.getOrDefault(slot, 0L));
         }
-        Map<String, Long> figures = new TreeMap<>(new MoveFigures(moved, moved * 100, 0, 0).toMap());
-        if (order.step() == CopyStep.FINISH) {
-            from.finished = from.finished.union(order.slots());
+        Map<String, Long> figures = new TreeMap<>(new MoveStats(moved, moved * 100, 0, 0).toMap());
+        if (command.step() == CopyStep.FINISH) {
+            from.finished = from.finished.union(command.slots());
             figures.putAll(COPIED.toMap());
         }
         return new Result(true, "", figures);
@@ -286,7 +286,7 @@ class FakeSlotNodes {
     }
 
     /** As Redis does it. */
-    Optional<String> setSlot(NodeId id, int slot, SlotMark mark) {
+    Optional<String> setSlot(NodeId id, int slot, SlotStateChange mark) {
         FakeSlots self = nodes.get(id);
         boolean keys = self.keys.getOrDefault(slot, 0L) > 0;
         boolean own = id.equals(self.owners.get(slot));
@@ -311,7 +311,7 @@ class FakeSlotNodes {
                     return Optional.empty();
                 }
                 if (own && !mark.node().equals(id) && keys) {
-                    return Optional.of(KeysLeft.say(slot));
+                    return Optional.of(KeysLeft.message(slot));
                 }
                 if (!keys) {
                     self.migrating.remove(slot);
@@ -323,7 +323,7 @@ class FakeSlotNodes {
             }
             case STABLE -> {
                 if (!mark.node().equals(id) && keys) {
-                    return Optional.of(KeysLeft.say(slot));
+                    return Optional.of(KeysLeft.message(slot));
                 }
                 self.importing.remove(slot);
                 self.migrating.remove(slot);
@@ -332,33 +332,33 @@ class FakeSlotNodes {
         return Optional.empty();
     }
 
-    Result moveKeys(NodeId id, SlotOrder.MoveKeys order) {
+    Result moveKeys(NodeId id, SlotCommand.MoveKeys command) {
         if (refusal.isPresent()) {
-            return new Result(false, refusal.get(), new MoveFigures(0, 0, 1, 0).toMap());
+            return new Result(false, refusal.get(), new MoveStats(0, 0, 1, 0).toMap());
         }
         FakeSlots from = nodes.get(id);
-        FakeSlots to = nodes.get(order.target().id());
+        FakeSlots to = nodes.get(command.target().id());
         long moved = 0;
-        for (int slot : order.slots().stream().toArray()) {
+        for (int slot : command.slots().stream().toArray()) {
             boolean open = from.migrating.containsKey(slot) && to.importing.containsKey(slot);
-            boolean owned = order.target().id().equals(to.owners.get(slot));
+            boolean owned = command.target().id().equals(to.owners.get(slot));
             long keys = from.keys.getOrDefault(slot, 0L);
             if (keys > 0 && !open && !owned) {
-                return new Result(false, "MOVED", new MoveFigures(moved, 0, 1, 0).toMap());
+                return new Result(false, "MOVED", new MoveStats(moved, 0, 1, 0).toMap());
             }
             moved += keys;
             to.keys.merge(slot, keys, Long::sum);
             from.keys.remove(slot);
         }
-        return new Result(true, "", new MoveFigures(moved, moved * 100, 0, 500).toMap());
+        return new Result(true, "", new MoveStats(moved, moved * 100, 0, 500).toMap());
     }
 
     /** Another primary for a shard: with the marks of the promotion, and the keys of the old one. */
     void failOver(String shard, Node heir, NodeId former) {
         // The heir is promoted when it has heard who owns what was handed over, and that is told by then.
         state.operations()
-                .windows()
-                .filter(w -> w.state() == MoveWindow.State.SWITCHED
+                .batches()
+                .filter(w -> w.state() == SlotBatch.State.SWITCHED
                         && w.move().from().equals(shard))
                 .forEach(w -> takeOver(
                         state.map().shard(w.move().to()).orElseThrow().primary().id(),
@@ -379,7 +379,7 @@ class FakeSlotNodes {
         old.finished = SlotSet.empty();
         old.importing.clear();
         old.migrating.clear();
-        for (SlotMark mark : OpenSlots.marksOf(state, shard, heir.id())) {
+        for (SlotStateChange mark : OpenSlots.slotStatesOf(state, shard, heir.id())) {
             mark.slots().stream().forEach(slot -> setSlot(heir.id(), slot, mark));
         }
         SlotSet claimed = owned.intersect(fresh.owners.of(heir.id()));

@@ -2,8 +2,8 @@ package io.slotkeeper.core.migrate;
 
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.migrate.MigrationPort.Result;
-import io.slotkeeper.core.protocol.MoveFigures;
-import io.slotkeeper.core.protocol.SlotOrder;
+import io.slotkeeper.core.protocol.MoveStats;
+import io.slotkeeper.core.protocol.SlotCommand;
 import io.slotkeeper.core.slot.SlotSet;
 import java.util.Map;
 import java.util.Optional;
@@ -41,27 +41,27 @@ final class FakeSlots {
         finished = finished.minus(slots);
     }
 
-    Result purge(NodeId id, SlotOrder.PurgeSlots order) {
-        if (order.slots().stream().anyMatch(slot -> id.equals(owners.get(slot)))) {
+    Result purge(NodeId id, SlotCommand.PurgeSlots command) {
+        if (command.slots().stream().anyMatch(slot -> id.equals(owners.get(slot)))) {
             return new Result(false, "the node owns them", Map.of());
         }
-        order.slots().stream().forEach(slot -> {
+        command.slots().stream().forEach(slot -> {
             copies.remove(slot);
             importing.remove(slot);
         });
-        return new Result(true, "", new MoveFigures(0, 0, 0, 0).toMap());
+        return new Result(true, "", new MoveStats(0, 0, 0, 0).toMap());
     }
 
     /** One slot for each order, by an agent that remembers nothing: it has restarted since the last one. */
-    Result restore(FakeSlots owner, SlotOrder.RestoreKeys order) {
-        boolean deleted = order.copied().equals(Optional.of(FakeSlotNodes.COPIED))
-                && order.slots().stream().anyMatch(owner.keys::containsKey);
-        int[] lacking = order.slots().stream()
+    Result restore(FakeSlots owner, SlotCommand.RestoreKeys command) {
+        boolean deleted = command.copyEnd().equals(Optional.of(FakeSlotNodes.COPIED))
+                && command.slots().stream().anyMatch(owner.keys::containsKey);
+        int[] lacking = command.slots().stream()
                 .filter(slot -> !deleted && copies.containsKey(slot) && !owner.keys.containsKey(slot))
                 .toArray();
         if (lacking.length > 0) {
             owner.keys.put(lacking[0], copies.get(lacking[0]));
         }
-        return new Result(true, "", new MoveFigures(0, 0, lacking.length, 0).toMap());
+        return new Result(true, "", new MoveStats(0, 0, lacking.length, 0).toMap());
     }
 }

@@ -9,7 +9,7 @@ import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.operation.MoveSettings;
 import io.slotkeeper.core.options.MigrationOptions;
 import io.slotkeeper.core.record.NodeRegistered;
-import io.slotkeeper.core.record.OperationTuned;
+import io.slotkeeper.core.record.OperationThrottled;
 import java.util.Optional;
 import java.util.Random;
 import java.util.stream.IntStream;
@@ -43,7 +43,7 @@ class GentleMoveTest extends MovedSlots {
         Random random = new Random(seed);
         int most = 0;
         for (int i = 0; i < 5000 && operation().isLive(); i++) {
-            migrator.attend();
+            migrator.reconcile();
             port.step(random, 0);
             most = Math.max(most, port.node(4).importing.size());
         }
@@ -65,7 +65,7 @@ class GentleMoveTest extends MovedSlots {
         shareAHost();
         assertThat(slotsMovedWithoutCleanup()).isEqualTo(4);
 
-        port.nanos += Budget.CLEANUP_MILLIS * 1_000_000;
+        port.nanos += MigrationLimiter.CLEANUP_MILLIS * 1_000_000;
         assertThat(slotsMovedWithoutCleanup()).isEqualTo(8);
     }
 
@@ -77,7 +77,7 @@ class GentleMoveTest extends MovedSlots {
     @Test
     void norAnyAtFullSpeed() {
         shareAHost();
-        port.apply(new OperationTuned(1, MoveSettings.FULL_SPEED, AT));
+        port.apply(new OperationThrottled(1, MoveSettings.FULL_SPEED, AT));
         assertThat(slotsMovedWithoutCleanup()).isEqualTo(10);
     }
 
@@ -90,13 +90,13 @@ class GentleMoveTest extends MovedSlots {
     /** No time passes, and everything happens but that the source deletes its copies. */
     private int slotsMovedWithoutCleanup() {
         for (int i = 0; i < 500; i++) {
-            migrator.attend();
+            migrator.reconcile();
             Optional<FakePort.Pending> next = port.pending.stream()
                     .filter(each -> !each.what().startsWith(CLEANUP))
                     .findFirst();
             next.ifPresent(this::carryOut);
         }
-        return port.owned(Samples.node(4)).minus(Samples.s2().slots()).size();
+        return port.ownedSlots(Samples.node(4)).minus(Samples.s2().slots()).size();
     }
 
     private void carryOut(FakePort.Pending next) {

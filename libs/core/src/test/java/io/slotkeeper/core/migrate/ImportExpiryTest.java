@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slotkeeper.core.fixture.Samples;
 import io.slotkeeper.core.protocol.NodeRole;
-import io.slotkeeper.core.protocol.NodeView;
+import io.slotkeeper.core.protocol.ReportedNodeState;
 import java.util.Optional;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -23,15 +23,15 @@ class ImportExpiryTest {
         ImportExpiry expiry = new ImportExpiry(0);
         StringBuilder due = new StringBuilder();
         for (int second = 0; second < fenced.length(); second++) {
-            NodeView view = view(version, role, fenced.charAt(second) == 'f');
-            due.append(expiry.isDue(Optional.of(view), second * 1_000_000_000L) ? 'x' : '.');
+            ReportedNodeState view = view(version, role, fenced.charAt(second) == 'f');
+            due.append(expiry.pollDue(Optional.of(view), second * 1_000_000_000L) ? 'x' : '.');
         }
         assertThat(due).hasToString(expected);
     }
 
-    private static NodeView view(String version, NodeRole role, boolean fenced) {
-        NodeView v = Samples.primaryView(1);
-        return new NodeView(
+    private static ReportedNodeState view(String version, NodeRole role, boolean fenced) {
+        ReportedNodeState v = Samples.primaryView(1);
+        return new ReportedNodeState(
                 v.id(),
                 v.runId(),
                 version,
@@ -46,13 +46,13 @@ class ImportExpiryTest {
                 v.slots(),
                 v.viewDigest(),
                 v.knownNodes(),
-                v.looseEnds(),
+                v.anomalies(),
                 v.clusterOk(),
                 fenced,
-                v.syncHeld(),
+                v.fullSyncBlocked(),
                 v.configured(),
                 v.config(),
-                v.redundancy(),
-                v.resumed());
+                v.replicaRequirement(),
+                v.resumePoint());
     }
 }

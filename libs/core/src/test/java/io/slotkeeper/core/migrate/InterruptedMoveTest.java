@@ -10,8 +10,8 @@ import io.slotkeeper.core.context.OpenSlots;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.operation.OperationState;
 import io.slotkeeper.core.operation.OperationStatus;
-import io.slotkeeper.core.record.Charge;
-import io.slotkeeper.core.record.CustodyChanged;
+import io.slotkeeper.core.record.ManagementMode;
+import io.slotkeeper.core.record.ManagementModeChanged;
 import io.slotkeeper.core.record.OperationChanged;
 import io.slotkeeper.core.slot.SlotSet;
 import java.util.List;
@@ -39,7 +39,7 @@ class InterruptedMoveTest extends MovedSlots {
                             new OperationStatus(OperationState.ABORTING, "ABORT_REQUESTED", ""),
                             AT));
                 }
-                migrator.attend();
+                migrator.reconcile();
                 port.step(random, 0.1);
                 checkAlways();
             }
@@ -60,7 +60,7 @@ class InterruptedMoveTest extends MovedSlots {
                 if (i == abortAt) {
                     change(OperationState.RUNNING, OperationState.ABORTING, "ABORT_REQUESTED");
                 }
-                migrator.attend();
+                migrator.reconcile();
                 port.step(random, 0);
             }
             assertThat(operation().isLive()).as(tail()).isFalse();
@@ -81,11 +81,11 @@ class InterruptedMoveTest extends MovedSlots {
                 if (i == loseAt) {
                     lose(source ? "s1" : "s2", source ? "s2" : "s1");
                 }
-                migrator.attend();
+                migrator.reconcile();
                 port.step(random, 0.1);
             }
             assertThat(operation().isLive()).as(tail()).isFalse();
-            assertThat(operation().journal().windows()).isEmpty();
+            assertThat(operation().journal().batches()).isEmpty();
         });
     }
 
@@ -105,7 +105,7 @@ class InterruptedMoveTest extends MovedSlots {
                 if (moved && i % 50 == 0) {
                     followNodes();
                 }
-                migrator.attend();
+                migrator.reconcile();
                 port.step(random, 0.05);
                 assertThat(port.keysEverywhere(SlotSet.parse(SLOTS))).as(tail()).isEqualTo(10 * FakePort.KEYS_PER_SLOT);
             }
@@ -123,7 +123,7 @@ class InterruptedMoveTest extends MovedSlots {
     /** As the leader does it when nodes have agreed for some seconds: never while a window has a slot that differs. */
     private void followNodes() {
         List<Shard> shards = port.state.map().shards().stream()
-                .map(shard -> shard.withSlots(port.owned(shard.primary())))
+                .map(shard -> shard.withSlots(port.ownedSlots(shard.primary())))
                 .toList();
         SlotSet changed = shards.stream()
                 .map(shard -> shard.slots()
@@ -132,13 +132,13 @@ class InterruptedMoveTest extends MovedSlots {
         if (changed.isEmpty() || changed.intersects(OpenSlots.underMigration(port.state))) {
             return;
         }
-        port.apply(new CustodyChanged(
+        port.apply(new ManagementModeChanged(
                 port.state.map().version(),
-                Charge.IN_CHARGE,
-                Charge.IN_CHARGE,
+                ManagementMode.IN_CHARGE,
+                ManagementMode.IN_CHARGE,
                 shards,
                 new TreeMap<>(),
-                new CustodyChanged.Note("FOREIGN_CHANGE", "Somebody moved a slot."),
+                new ManagementModeChanged.Reason("FOREIGN_CHANGE", "Somebody moved a slot."),
                 AT));
     }
 }

@@ -9,7 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.slotkeeper.core.context.OpenSlots;
 import io.slotkeeper.core.fixture.Samples;
 import io.slotkeeper.core.map.Shard;
-import io.slotkeeper.core.operation.MoveWindow;
+import io.slotkeeper.core.operation.SlotBatch;
 import io.slotkeeper.core.operation.OperationState;
 import io.slotkeeper.core.operation.OperationStatus;
 import io.slotkeeper.core.record.Election;
@@ -32,7 +32,7 @@ class MigratorFaultsTest extends MovedSlots {
         port.begunByHand = true;
         Random random = new Random(1);
         while (port.pending.stream().noneMatch(order -> order.what().contains("MoveKeys"))) {
-            migrator.attend();
+            migrator.reconcile();
             port.step(random, 0);
         }
         port.node(4).importing.clear();
@@ -47,8 +47,8 @@ class MigratorFaultsTest extends MovedSlots {
     void noPrimaryIsReplacedBeforeTheNodesHaveSaidWhoOwnsTheSlots() {
         port.atomic = true;
         Random random = new Random(4);
-        while (!port.hasWindow(MoveWindow.State.ATOMIC)) {
-            migrator.attend();
+        while (!port.hasWindow(SlotBatch.State.ATOMIC)) {
+            migrator.reconcile();
             port.step(random, 0);
         }
         Shard source = port.state.map().shard("s1").orElseThrow();
@@ -66,8 +66,8 @@ class MigratorFaultsTest extends MovedSlots {
                 "Because.");
         assertThat(election.applyTo(port.state).rejection()).isPresent();
         port.die(id(1));
-        while (port.hasWindow(MoveWindow.State.ATOMIC)) {
-            migrator.attend();
+        while (port.hasWindow(SlotBatch.State.ATOMIC)) {
+            migrator.reconcile();
             port.step(random, 0);
         }
         assertThat(election.applyTo(port.state).rejection()).isEmpty();
@@ -78,33 +78,33 @@ class MigratorFaultsTest extends MovedSlots {
     void whenBothPrimariesAreCutOffNobodyGuessesWhoOwnsTheSlots() {
         port.atomic = true;
         Random random = new Random(4);
-        while (!port.hasWindow(MoveWindow.State.ATOMIC)) {
-            migrator.attend();
+        while (!port.hasWindow(SlotBatch.State.ATOMIC)) {
+            migrator.reconcile();
             port.step(random, 0);
         }
         port.silent.addAll(List.of(id(1), id(4)));
         port.down.addAll(port.silent);
         for (int i = 0; i < 500; i++) {
-            migrator.attend();
+            migrator.reconcile();
             port.step(random, 0);
         }
-        assertThat(port.hasWindow(MoveWindow.State.ATOMIC)).isTrue();
-        assertThat(migrator.trouble())
+        assertThat(port.hasWindow(SlotBatch.State.ATOMIC)).isTrue();
+        assertThat(migrator.waitReason())
                 .hasValueSatisfying(text -> assertThat(text).contains("abort the operation"));
         int wakeUps = port.wakeUps;
-        migrator.attend();
-        migrator.attend();
+        migrator.reconcile();
+        migrator.reconcile();
         assertThat(port.wakeUps)
                 .as("each wake-up that asks for another one would double them")
                 .isLessThanOrEqualTo(wakeUps + 1);
 
         port.apply(new OperationChanged(
                 1, OperationState.RUNNING, new OperationStatus(OperationState.ABORTING, "ABORT_REQUESTED", ""), AT));
-        for (int i = 0; i < 500 && port.hasWindow(MoveWindow.State.ATOMIC); i++) {
-            migrator.attend();
+        for (int i = 0; i < 500 && port.hasWindow(SlotBatch.State.ATOMIC); i++) {
+            migrator.reconcile();
             port.step(random, 0);
         }
-        assertThat(port.hasWindow(MoveWindow.State.ATOMIC)).isFalse();
+        assertThat(port.hasWindow(SlotBatch.State.ATOMIC)).isFalse();
     }
 
     /** While nobody knows who owns the slots, the source's shard gets no new primary. */
@@ -113,17 +113,17 @@ class MigratorFaultsTest extends MovedSlots {
         port.atomic = true;
         Random random = new Random(4);
         while (port.underway.isEmpty()) {
-            migrator.attend();
+            migrator.reconcile();
             port.step(random, 0);
         }
         port.endOne();
         lose("s2", "s1");
         for (int i = 0; i < 500; i++) {
-            migrator.attend();
+            migrator.reconcile();
             port.step(random, 0);
         }
 
-        assertThat(port.state.operations().undecided()).isEmpty();
+        assertThat(port.state.operations().shardsInAtomicMigration()).isEmpty();
     }
 
     /** An election that was given up in between has let writes go on, which are in no copy. */
@@ -131,11 +131,11 @@ class MigratorFaultsTest extends MovedSlots {
     void slotsAreNotGivenAwayAfterAnElection() {
         Random random = new Random(2);
         while (ordered("step=FINISH").isEmpty()) {
-            migrator.attend();
+            migrator.reconcile();
             port.step(random, 0);
         }
         FakePort.Pending finish = ordered("step=FINISH").get(0);
-        assertThat(migrator.isHandingOver("s1")).isTrue();
+        assertThat(migrator.isInCutover("s1")).isTrue();
         Shard source = port.state.map().shard("s1").orElseThrow();
         long epoch = port.state.nextElectionEpoch(source);
         port.apply(new PrimaryElected(
@@ -154,7 +154,7 @@ class MigratorFaultsTest extends MovedSlots {
 
         port.pending.clear();
         finish.happen().take().run();
-        migrator.attend();
+        migrator.reconcile();
         assertThat(ordered("WindowHandedOver")).isEmpty();
         assertThat(ordered("WindowCopying")).isNotEmpty();
     }
@@ -163,12 +163,12 @@ class MigratorFaultsTest extends MovedSlots {
     @Test
     void aSourceGivesSlotsAwayWithoutTheTarget() {
         Random random = new Random(7);
-        while (!port.hasWindow(MoveWindow.State.SWITCHED)) {
-            migrator.attend();
+        while (!port.hasWindow(SlotBatch.State.SWITCHED)) {
+            migrator.reconcile();
             port.step(random, 0);
         }
-        SlotSet given = operation().journal().windows().stream()
-                .filter(w -> w.state() == MoveWindow.State.SWITCHED)
+        SlotSet given = operation().journal().batches().stream()
+                .filter(w -> w.state() == SlotBatch.State.SWITCHED)
                 .findFirst()
                 .orElseThrow()
                 .move()
@@ -176,15 +176,15 @@ class MigratorFaultsTest extends MovedSlots {
         port.pending.removeIf(p -> p.what().contains("SwitchSlots"));
         port.down.add(id(4));
         for (int i = 0; i < 200; i++) {
-            migrator.attend();
+            migrator.reconcile();
             port.step(random, 0);
         }
         assertThat(given.stream().mapToObj(port.node(1).owners::get)).containsOnly(id(4));
-        assertThat(migrator.isHandingOver("s1")).isFalse();
+        assertThat(migrator.isInCutover("s1")).isFalse();
 
         port.down.clear();
         for (int i = 0; i < 5000 && operation().isLive(); i++) {
-            migrator.attend();
+            migrator.reconcile();
             port.step(random, 0);
         }
         checkMoved();
@@ -195,9 +195,9 @@ class MigratorFaultsTest extends MovedSlots {
     void aSourceThatHasForgottenItsPauseWaitsAnewBeforeTheTargetServes() {
         Random random = new Random(7);
         while (ordered("SwitchSlots").isEmpty()) {
-            migrator.attend();
+            migrator.reconcile();
             port.step(random, 0);
-            migrator.attend();
+            migrator.reconcile();
         }
         int slot = port.node(1).finished.first();
         port.node(1).finished = SlotSet.empty();
@@ -208,7 +208,7 @@ class MigratorFaultsTest extends MovedSlots {
         boolean waited = false;
         for (int i = 0; i < 500 && !id(4).equals(port.node(4).owners.get(slot)); i++) {
             waited = port.node(1).finished.contains(slot);
-            migrator.attend();
+            migrator.reconcile();
             port.step(random, 0);
         }
         assertThat(port.node(4).owners.get(slot)).isEqualTo(id(4));
@@ -242,7 +242,7 @@ class MigratorFaultsTest extends MovedSlots {
             port.begunByHand = begunByHand;
             Random random = new Random(seed);
             for (int i = 0; i < 5000 && operation().isLive(); i++) {
-                migrator.attend();
+                migrator.reconcile();
                 port.step(random, 0.1);
                 if (random.nextInt(15) == 0) {
                     port.loseLeader(random);
@@ -267,7 +267,7 @@ class MigratorFaultsTest extends MovedSlots {
             Random random = new Random(seed);
             int left = 3;
             for (int i = 0; i < 5000 && operation().isLive(); i++) {
-                migrator.attend();
+                migrator.reconcile();
                 port.step(random, 0.1);
                 checkAlways();
                 if (left > 0 && random.nextInt(12) == 0) {
@@ -290,7 +290,7 @@ class MigratorFaultsTest extends MovedSlots {
             long written = 0;
             for (int i = 0; i < 5000 && operation().isLive(); i++) {
                 written += port.write(random.nextInt(10)) ? 1 : 0;
-                migrator.attend();
+                migrator.reconcile();
                 port.step(random, 0.2);
                 if (random.nextInt(15) == 0) {
                     port.loseLeader(random);
@@ -312,7 +312,7 @@ class MigratorFaultsTest extends MovedSlots {
         long epoch = port.state.nextElectionEpoch(before);
         port.die(before.primary().id());
         while (port.state.election(shardId).isEmpty()) {
-            migrator.attend();
+            migrator.reconcile();
             port.step(random, 0);
             port.apply(new PrimaryElected(
                     new Election(
@@ -333,7 +333,7 @@ class MigratorFaultsTest extends MovedSlots {
                 .toList();
         port.pending.removeAll(lost);
         for (int i = 0; i < 3; i++) {
-            migrator.attend();
+            migrator.reconcile();
             port.step(random, 0);
         }
         port.failOver(shardId, heir, before.primary().id());
@@ -345,9 +345,9 @@ class MigratorFaultsTest extends MovedSlots {
     @Test
     void newPrimariesGetTheMarksOfOpenSlotsOnly() {
         var state = Samples.migrating();
-        assertThat(OpenSlots.marksOf(state, "s1", id(2)).stream().map(m -> m.kind() + " " + m.slots() + " " + m.node()))
+        assertThat(OpenSlots.slotStatesOf(state, "s1", id(2)).stream().map(m -> m.kind() + " " + m.slots() + " " + m.node()))
                 .containsExactly("NODE 0-63 " + id(4), "MIGRATING 64-127 " + id(4));
-        assertThat(OpenSlots.marksOf(state, "s2", id(5)).stream().map(m -> m.kind() + " " + m.slots() + " " + m.node()))
+        assertThat(OpenSlots.slotStatesOf(state, "s2", id(5)).stream().map(m -> m.kind() + " " + m.slots() + " " + m.node()))
                 .containsExactly("NODE 0-63 " + id(5), "IMPORTING 64-127 " + id(1));
         assertThat(OpenSlots.underMigration(state)).isEqualTo(SlotSet.parse("0-127"));
     }

@@ -8,7 +8,7 @@ import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.operation.BigKeyPolicy;
 import io.slotkeeper.core.operation.MovePlans;
 import io.slotkeeper.core.operation.MoveSettings;
-import io.slotkeeper.core.operation.MoveWindow;
+import io.slotkeeper.core.operation.SlotBatch;
 import io.slotkeeper.core.operation.Operation;
 import io.slotkeeper.core.operation.OperationKind;
 import io.slotkeeper.core.operation.OperationPlan;
@@ -19,8 +19,8 @@ import io.slotkeeper.core.plan.Spread;
 import io.slotkeeper.core.protocol.MoveProblem;
 import io.slotkeeper.core.record.OperationChanged;
 import io.slotkeeper.core.record.OperationStarted;
-import io.slotkeeper.core.record.OperationTuned;
-import io.slotkeeper.core.record.WindowCopying;
+import io.slotkeeper.core.record.OperationThrottled;
+import io.slotkeeper.core.record.BatchCopyStarted;
 import io.slotkeeper.core.slot.SlotSet;
 import java.util.List;
 import java.util.Optional;
@@ -34,7 +34,7 @@ class MigratorTest extends MovedSlots {
         run(1, 0);
         checkMoved();
         assertThat(operation().journal().progress().keys()).isEqualTo(10 * FakePort.KEYS_PER_SLOT);
-        assertThat(operation().journal().nextWindow()).isEqualTo(4);
+        assertThat(operation().journal().nextBatch()).isEqualTo(4);
     }
 
     @Test
@@ -64,8 +64,8 @@ class MigratorTest extends MovedSlots {
         port.atomic = true;
         port.refusal = Optional.of("Slots are not served by this node.");
         Random random = new Random(1);
-        while (!port.hasWindow(MoveWindow.State.COPYING)) {
-            migrator.attend();
+        while (!port.hasWindow(SlotBatch.State.COPYING)) {
+            migrator.reconcile();
             port.step(random, 0);
         }
         port.refusal = Optional.empty();
@@ -86,23 +86,23 @@ class MigratorTest extends MovedSlots {
     void aCopyThatBeginsAgainWaitsForWhatWasOrderedBefore() {
         Random random = new Random(2);
         while (ordered("PurgeSlots").isEmpty()) {
-            migrator.attend();
+            migrator.reconcile();
             port.step(random, 0);
         }
         FakePort.Pending purge = ordered("PurgeSlots").get(0);
-        MoveWindow copying = operation().journal().windows().stream()
+        SlotBatch copying = operation().journal().batches().stream()
                 .filter(w -> purge.what().contains("slots=" + w.move().slots() + ","))
                 .findFirst()
                 .orElseThrow();
         String copy = "CopySlots[slots=" + copying.move().slots() + ",";
-        port.apply(new WindowCopying(1, copying.number()));
+        port.apply(new BatchCopyStarted(1, copying.number()));
 
-        migrator.attend();
+        migrator.reconcile();
         assertThat(ordered(copy)).isEmpty();
 
         port.pending.remove(purge);
         purge.happen().take().run();
-        migrator.attend();
+        migrator.reconcile();
         assertThat(ordered(copy)).hasSize(1);
     }
 
@@ -110,14 +110,14 @@ class MigratorTest extends MovedSlots {
     @Test
     void aProblemDuringAPauseIsToldAndNotMetAgain() {
         Random random = new Random(3);
-        while (!port.hasWindow(MoveWindow.State.COPYING)) {
-            migrator.attend();
+        while (!port.hasWindow(SlotBatch.State.COPYING)) {
+            migrator.reconcile();
             port.step(random, 0);
         }
-        port.refusal = Optional.of(MoveProblem.KEYS_CHANGE_TOO_FAST.say("keys change too fast"));
+        port.refusal = Optional.of(MoveProblem.KEYS_CHANGE_TOO_FAST.message("keys change too fast"));
         change(OperationState.RUNNING, OperationState.PAUSED, "PAUSE_REQUESTED");
         for (int i = 0; i < 300; i++) {
-            migrator.attend();
+            migrator.reconcile();
             port.step(random, 0);
         }
         assertThat(operation().state()).isEqualTo(OperationState.PAUSED);
@@ -126,49 +126,49 @@ class MigratorTest extends MovedSlots {
 
     @Test
     void aThrottledOperationPausesAtOnce() {
-        port.apply(new OperationTuned(1, 1, AT));
+        port.apply(new OperationThrottled(1, 1, AT));
         Random random = new Random(3);
-        while (!port.hasWindow(MoveWindow.State.COPYING)) {
-            migrator.attend();
+        while (!port.hasWindow(SlotBatch.State.COPYING)) {
+            migrator.reconcile();
             port.step(random, 0);
         }
         change(OperationState.RUNNING, OperationState.PAUSED, "PAUSE_REQUESTED");
         long begun = port.nanos;
-        while (!operation().journal().windows().isEmpty()) {
-            migrator.attend();
+        while (!operation().journal().batches().isEmpty()) {
+            migrator.reconcile();
             port.step(random, 0);
         }
         assertThat(port.nanos - begun).isLessThan(2_000_000_000L);
-        assertThat(operation().journal().slotsWaiting()).isEqualTo(10);
+        assertThat(operation().journal().pendingSlotCount()).isEqualTo(10);
     }
 
     @Test
     void allWindowsThatWaitForTheThrottleAreWokenOnce() {
-        port.apply(new OperationTuned(1, 10, AT));
-        Budget budget = new Budget(port, OPTIONS);
-        budget.tune(operation());
+        port.apply(new OperationThrottled(1, 10, AT));
+        MigrationLimiter budget = new MigrationLimiter(port, OPTIONS);
+        budget.applySettings(operation());
         for (int i = 0; i < 5; i++) {
-            assertThat(budget.take(0)).isEmpty();
+            assertThat(budget.tryAcquire(0)).isEmpty();
         }
         assertThat(port.wakeUps).isEqualTo(1);
         port.nanos += 1_000_000_000;
-        assertThat(budget.take(0)).isPresent();
-        assertThat(budget.take(0)).isEmpty();
+        assertThat(budget.tryAcquire(0)).isPresent();
+        assertThat(budget.tryAcquire(0)).isEmpty();
         assertThat(port.wakeUps).isEqualTo(2);
     }
 
     @Test
     void aProblemPausesAndAResumeGoesOn() {
-        port.refusal = Optional.of(MoveProblem.TARGET_OUT_OF_MEMORY.say("target 10.0.0.4:6379 is full"));
+        port.refusal = Optional.of(MoveProblem.TARGET_OUT_OF_MEMORY.message("target 10.0.0.4:6379 is full"));
         Random random = new Random(3);
         for (int i = 0; i < 300; i++) {
-            migrator.attend();
+            migrator.reconcile();
             port.step(random, 0);
         }
         assertThat(operation().state()).isEqualTo(OperationState.PAUSED);
         assertThat(operation().status().code()).isEqualTo("TARGET_OUT_OF_MEMORY");
         assertThat(operation().status().text()).contains("10.0.0.4:6379 is full (on the way from ", "maxmemory");
-        assertThat(operation().journal().windows())
+        assertThat(operation().journal().batches())
                 .as("copies that would grow old")
                 .isEmpty();
         checkClosed();
@@ -183,19 +183,19 @@ class MigratorTest extends MovedSlots {
     @Test
     void aPauseFinishesWhatIsOpen() {
         Random random = new Random(5);
-        while (!port.hasWindow(MoveWindow.State.OPEN)) {
-            migrator.attend();
+        while (!port.hasWindow(SlotBatch.State.OPEN)) {
+            migrator.reconcile();
             port.step(random, 0);
         }
         port.apply(new OperationChanged(
                 1, OperationState.RUNNING, new OperationStatus(OperationState.PAUSED, "PAUSE_REQUESTED", ""), AT));
         for (int i = 0; i < 300; i++) {
-            migrator.attend();
+            migrator.reconcile();
             port.step(random, 0);
         }
         assertThat(operation().state()).isEqualTo(OperationState.PAUSED);
-        assertThat(operation().journal().windows()).isEmpty();
-        assertThat(operation().journal().slotsWaiting()).isPositive();
+        assertThat(operation().journal().batches()).isEmpty();
+        assertThat(operation().journal().pendingSlotCount()).isPositive();
         checkClosed();
     }
 
@@ -204,7 +204,7 @@ class MigratorTest extends MovedSlots {
     void aLookThatFailsAtOnceMakesNoWindowSmaller() {
         Random random = new Random(11);
         for (int i = 0; i < 5; i++) {
-            migrator.attend();
+            migrator.reconcile();
             FakePort.Pending look = port.pending.stream()
                     .filter(p -> p.what().contains("ScanSlots"))
                     .findFirst()
@@ -213,11 +213,11 @@ class MigratorTest extends MovedSlots {
             look.lose().run();
             port.nanos += 300_000_000;
         }
-        while (!port.hasWindow(MoveWindow.State.OPEN)) {
-            migrator.attend();
+        while (!port.hasWindow(SlotBatch.State.OPEN)) {
+            migrator.reconcile();
             port.step(random, 0);
         }
-        assertThat(operation().journal().windows().get(0).move().slots()).isEqualTo(SlotSet.parse("0-3"));
+        assertThat(operation().journal().batches().get(0).move().slots()).isEqualTo(SlotSet.parse("0-3"));
     }
 
     @Test
@@ -244,7 +244,7 @@ class MigratorTest extends MovedSlots {
         port.apply(new OperationStarted(2, plan, new MoveSettings(0, 1024, BigKeyPolicy.SKIP), AT));
         Random random = new Random(8);
         for (int i = 0; i < 1000; i++) {
-            migrator.attend();
+            migrator.reconcile();
             port.step(random, 0);
         }
         Operation second = port.state.operations().find(2).orElseThrow();
@@ -266,7 +266,7 @@ class MigratorTest extends MovedSlots {
         for (int i = 0;
                 i < 5000 && port.state.operations().find(3).orElseThrow().isLive();
                 i++) {
-            migrator.attend();
+            migrator.reconcile();
             port.step(random, 0);
         }
         assertThat(port.state.operations().find(2).orElseThrow().state())
@@ -290,7 +290,7 @@ class MigratorTest extends MovedSlots {
         for (int i = 0;
                 i < 5000 && port.state.operations().find(2).orElseThrow().isLive();
                 i++) {
-            migrator.attend();
+            migrator.reconcile();
             port.step(random, 0);
         }
         Operation second = port.state.operations().find(2).orElseThrow();

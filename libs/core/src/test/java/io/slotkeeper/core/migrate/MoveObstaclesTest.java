@@ -115,13 +115,13 @@ class MoveObstaclesTest extends MovedSlots {
     private List<MoveObstacle> dryRun(boolean mayBeAtomic) {
         OperationPlan plan = operation().plan();
         List<OperationResult> results = new ArrayList<>();
-        new PlanWeighing(port)
-                .weigh(
+        new PlanEstimator(port)
+                .estimate(
                         plan,
                         MoveSettings.DEFAULTS,
                         mayBeAtomic,
                         found -> results.add(new OperationResult.Planned(
-                                plan, found.held(), found.memoryLeft(), found.obstacles())));
+                                plan, found.slotStats(), found.memoryLeft(), found.obstacles())));
         while (!port.pending.isEmpty()) {
             port.pending.remove(0).happen().take().run();
         }

@@ -56,7 +56,7 @@ abstract class MovedSlots {
     void run(long seed, double losing) {
         Random random = new Random(seed);
         for (int i = 0; i < 5000 && operation().isLive(); i++) {
-            migrator.attend();
+            migrator.reconcile();
             port.step(random, losing);
             checkAlways();
         }

@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.slotkeeper.core.fixture.Samples;
 import io.slotkeeper.core.map.SlotMove;
 import io.slotkeeper.core.operation.MoveSettings;
-import io.slotkeeper.core.operation.MoveWindow;
+import io.slotkeeper.core.operation.SlotBatch;
 import io.slotkeeper.core.operation.OperationKind;
 import io.slotkeeper.core.operation.OperationPlan;
 import io.slotkeeper.core.operation.OperationState;
@@ -39,11 +39,11 @@ class RepeatedSwitchTest extends MovedSlots {
             migrator = new Migrator(port, OPTIONS);
             Random random = new Random(seed);
             for (int i = 0; i < 5000 && operation().isLive(); i++) {
-                if (port.hasWindow(MoveWindow.State.SWITCHED) && random.nextInt(10) == 0) {
+                if (port.hasWindow(SlotBatch.State.SWITCHED) && random.nextInt(10) == 0) {
                     port.loseLeader(random);
                     migrator = new Migrator(port, OPTIONS);
                 }
-                migrator.attend();
+                migrator.reconcile();
                 switched()
                         .filter(move -> !isClaimed(move)
                                 && !ordered("SwitchSlots[slots=" + move.slots() + ",")
@@ -61,13 +61,13 @@ class RepeatedSwitchTest extends MovedSlots {
     private Stream<SlotMove> switched() {
         return port.state
                 .operations()
-                .windows()
-                .filter(window -> window.state() == MoveWindow.State.SWITCHED)
-                .map(MoveWindow::move);
+                .batches()
+                .filter(batch -> batch.state() == SlotBatch.State.SWITCHED)
+                .map(SlotBatch::move);
     }
 
     private boolean isClaimed(SlotMove move) {
-        return port.owned(port.state.map().shard(move.from()).orElseThrow().primary())
+        return port.ownedSlots(port.state.map().shard(move.from()).orElseThrow().primary())
                 .intersects(move.slots());
     }
 }

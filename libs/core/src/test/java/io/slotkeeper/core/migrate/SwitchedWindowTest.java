@@ -9,7 +9,7 @@ import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.operation.MoveSettings;
-import io.slotkeeper.core.operation.MoveWindow;
+import io.slotkeeper.core.operation.SlotBatch;
 import io.slotkeeper.core.operation.Operation;
 import io.slotkeeper.core.operation.OperationKind;
 import io.slotkeeper.core.operation.OperationPlan;
@@ -17,8 +17,8 @@ import io.slotkeeper.core.operation.OperationState;
 import io.slotkeeper.core.options.MigrationOptions;
 import io.slotkeeper.core.protocol.DataReport;
 import io.slotkeeper.core.protocol.HistoryFork;
-import io.slotkeeper.core.protocol.HistoryPoint;
-import io.slotkeeper.core.protocol.Lineage;
+import io.slotkeeper.core.protocol.ReplicationPosition;
+import io.slotkeeper.core.protocol.ReplicationHistory;
 import io.slotkeeper.core.record.Election;
 import io.slotkeeper.core.record.ElectionKind;
 import io.slotkeeper.core.record.OperationStarted;
@@ -51,7 +51,7 @@ class SwitchedWindowTest {
 
     private void go(int steps) {
         for (int i = 0; i < steps; i++) {
-            migrator.attend();
+            migrator.reconcile();
             port.step(random, 0);
         }
     }
@@ -87,7 +87,7 @@ class SwitchedWindowTest {
         goUntilTaken();
         while (port.pending.stream().noneMatch(order -> order.what().contains("PurgeSlots"))) {
             port.step(random, 0);
-            migrator.attend();
+            migrator.reconcile();
         }
         port.restarts.put(port.state.map().shard("s1").orElseThrow().primary().id(), 1);
         port.unproven.add("s1");
@@ -133,7 +133,7 @@ class SwitchedWindowTest {
     @Test
     void aTargetThatIsTooBusyToTellOfItsSlotsHasNotLostThem() {
         SlotSet given = goUntilTaken();
-        port.busy.put(target().id(), port.owned(target()).minus(given));
+        port.busy.put(target().id(), port.ownedSlots(target()).minus(given));
         go(200);
         assertThat(operation().state()).isEqualTo(OperationState.RUNNING);
 
@@ -184,15 +184,15 @@ class SwitchedWindowTest {
         goUntilSwitched();
         port.down.add(target().id());
         go(100);
-        assertThat(migrator.isHandingOver("s2")).as("given alone").isFalse();
+        assertThat(migrator.isInCutover("s2")).as("given alone").isFalse();
 
         port.down.clear();
         while (port.pending.stream().noneMatch(order -> order.what().contains("alone=false"))) {
             port.step(random, 0);
-            migrator.attend();
+            migrator.reconcile();
         }
 
-        assertThat(migrator.isHandingOver("s2")).isTrue();
+        assertThat(migrator.isInCutover("s2")).isTrue();
     }
 
     /** With some keys back the target would look like one whose clients have deleted the others. */
@@ -233,10 +233,10 @@ class SwitchedWindowTest {
         goUntilSwitched();
         port.unproven.add("s2");
         go(50);
-        HistoryPoint place = FakePort.COPIED;
+        ReplicationPosition place = FakePort.COPIED;
         for (int i = 0; i < 2; i++) {
-            port.fork = Optional.of(new HistoryFork(place, place.history() + 1));
-            place = new HistoryPoint(place.history() + 1, place.offset());
+            port.fork = Optional.of(new HistoryFork(place, place.idPrefix() + 1));
+            place = new ReplicationPosition(place.idPrefix() + 1, place.offset());
             replaceTheTargetsPrimary();
             go(50);
             if (replaced) {
@@ -258,7 +258,7 @@ class SwitchedWindowTest {
         replaceTheLeader();
         while (port.pending.stream().noneMatch(next -> next.what().contains("RestoreKeys[slots=" + given))) {
             port.step(random, 0);
-            migrator.attend();
+            migrator.reconcile();
         }
         (elected ? port.changing : port.unproven).add("s2");
         port.pending.forEach(lost -> lost.lose().run());
@@ -287,7 +287,7 @@ class SwitchedWindowTest {
         go(600);
 
         assertThat(firstRestore())
-                .contains((same ? HistoryPoint.of(history, 0) : new HistoryPoint(8, FakePort.COPIED.offset()))
+                .contains((same ? ReplicationPosition.of(history, 0) : new ReplicationPosition(8, FakePort.COPIED.offset()))
                         .toString());
     }
 
@@ -298,11 +298,11 @@ class SwitchedWindowTest {
         goUntilTaken();
         String history = "00000000000a";
         port.data =
-                Optional.of(new DataReport("a2", "run", history, Optional.of(Lineage.parse(lineage)), 1, -1, 0, ""));
+                Optional.of(new DataReport("a2", "run", history, Optional.of(ReplicationHistory.parse(lineage)), 1, -1, 0, ""));
         replaceTheLeader();
         go(600);
 
-        assertThat(firstRestore()).contains((proves ? HistoryPoint.of(history, 0) : FakePort.COPIED).toString());
+        assertThat(firstRestore()).contains((proves ? ReplicationPosition.of(history, 0) : FakePort.COPIED).toString());
     }
 
     @ParameterizedTest(name = "may trim: {0}, owns the slots: {1}")
@@ -311,7 +311,7 @@ class SwitchedWindowTest {
             boolean trimming, boolean owns, boolean proves) {
         port.trimming = trimming;
         SlotSet given = goUntilSwitched();
-        migrator.attend();
+        migrator.reconcile();
         Node heir = replaceTheTargetsPrimary();
         Node owner = owns ? heir : port.state.map().shard("s1").orElseThrow().primary();
         given.stream().forEach(slot -> port.node(heir.id()).owners.put(slot, owner.id()));
@@ -319,7 +319,7 @@ class SwitchedWindowTest {
         go(600);
 
         assertThat(operation().state()).isEqualTo(OperationState.DONE);
-        assertThat(firstRestore()).contains((proves ? FakePort.COPIED : HistoryPoint.NOWHERE).toString());
+        assertThat(firstRestore()).contains((proves ? FakePort.COPIED : ReplicationPosition.NOWHERE).toString());
     }
 
     private String firstRestore() {
@@ -352,7 +352,7 @@ class SwitchedWindowTest {
 
     private SlotSet goUntilTaken() {
         SlotSet given = goUntilSwitched();
-        while (!port.owned(target()).containsAll(given)) {
+        while (!port.ownedSlots(target()).containsAll(given)) {
             go(1);
         }
         return given;
@@ -380,11 +380,11 @@ class SwitchedWindowTest {
     }
 
     private SlotSet goUntilSwitched() {
-        while (!port.hasWindow(MoveWindow.State.SWITCHED)) {
+        while (!port.hasWindow(SlotBatch.State.SWITCHED)) {
             go(1);
         }
-        return operation().journal().windows().stream()
-                .filter(window -> window.state() == MoveWindow.State.SWITCHED)
+        return operation().journal().batches().stream()
+                .filter(batch -> batch.state() == SlotBatch.State.SWITCHED)
                 .findFirst()
                 .orElseThrow()
                 .move()

@@ -42,7 +42,7 @@ class FailureReportTest {
                 .containsExactly(Effect.FAILS_OVER, Effect.FAILS_OVER, Effect.LOSES_REPLICAS);
         assertThat(loss(report, Domain.ZONE, "a").isSurvived()).isFalse();
         assertThat(loss(report, Domain.HOST, "h1").isSurvived()).isTrue();
-        assertThat(loss(report, Domain.HOST, "h1").shards().get(2).left())
+        assertThat(loss(report, Domain.HOST, "h1").shards().get(2).survivors())
                 .extracting(Node::agent)
                 .containsExactly("a5", "a6");
     }

@@ -75,7 +75,7 @@ class FormationPlacementTest {
                         .get(0)
                         .nodes()))
                 .containsExactly("a1", "a3");
-        assertThat(agents(FormationPlacement.oneMore(1, nodes, List.of()).stream()))
+        assertThat(agents(FormationPlacement.planAdditionalShard(1, nodes, List.of()).stream()))
                 .containsExactly("a1", "a3");
     }
 
@@ -109,12 +109,12 @@ class FormationPlacementTest {
             input.assume(spares.size() > replicas);
             List<Shard> present = List.of(Samples.s1(), Samples.s2());
 
-            List<Node> shard = FormationPlacement.oneMore(replicas, spares, present);
+            List<Node> shard = FormationPlacement.planAdditionalShard(replicas, spares, present);
 
             assertThat(shard).hasSize(1 + replicas).doesNotHaveDuplicates();
             assertThat(distinct(shard, Node::host)).isEqualTo(Math.min(1 + replicas, distinct(spares, Node::host)));
             assertThat(distinct(shard, Node::zone)).isEqualTo(Math.min(1 + replicas, distinct(spares, Node::zone)));
-            assertThat(FormationPlacement.oneMore(replicas, shuffled(nodesOfHosts, seed + 1), present))
+            assertThat(FormationPlacement.planAdditionalShard(replicas, shuffled(nodesOfHosts, seed + 1), present))
                     .isEqualTo(shard);
         });
     }
@@ -125,14 +125,14 @@ class FormationPlacementTest {
         for (int i = 1; i <= 6; i++) {
             // The first zone has two hosts.
             List<Node> pair = List.of(node(2 * i, i % 2 == 0 ? "A1" : "A2", "a"), node(2 * i + 1, "B", "b"));
-            List<Node> placed = FormationPlacement.oneMore(1, pair, shards);
+            List<Node> placed = FormationPlacement.planAdditionalShard(1, pair, shards);
             shards.add(new Shard(
                     "s" + i, 1, SlotSet.empty(), ShardState.ACTIVE, placed.get(0), placed.subList(1, placed.size())));
         }
 
         assertThat(shards).extracting(shard -> shard.primary().zone()).containsExactly("a", "b", "a", "b", "a", "b");
         List<Node> oneZone = List.of(node(20, "A1", "a"), node(21, "A2", "a"), node(22, "A3", "a"));
-        assertThat(FormationPlacement.oneMore(1, oneZone, shards).get(0).host()).isEqualTo("A1");
+        assertThat(FormationPlacement.planAdditionalShard(1, oneZone, shards).get(0).host()).isEqualTo("A1");
     }
 
     @Test

@@ -113,7 +113,7 @@ class PlacementPropertiesTest {
 
             for (int i = 0; i < weights.size(); i++) {
                 assertThat(desired.slots(id(i)).size()).isLessThanOrEqualTo((int)
-                        Math.ceil(RingPlacement.BOUND * owners.length * (weights.get(i) / sum)));
+                        Math.ceil(RingPlacement.LOAD_BOUND * owners.length * (weights.get(i) / sum)));
             }
         });
     }

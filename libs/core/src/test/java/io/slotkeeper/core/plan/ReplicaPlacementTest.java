@@ -17,16 +17,16 @@ class ReplicaPlacementTest {
 
     @Test
     void ofEquallyNeedyShardsThatIsServedWhichTheSparesSuitBest() {
-        assertThat(ReplicaPlacement.neediest(map, List.of(node(3, "A"))))
+        assertThat(ReplicaPlacement.shardWithFewestReplicas(map, List.of(node(3, "A"))))
                 .map(Shard::id)
                 .contains("s2");
-        assertThat(ReplicaPlacement.neediest(map, List.of(node(3, "B"))))
+        assertThat(ReplicaPlacement.shardWithFewestReplicas(map, List.of(node(3, "B"))))
                 .map(Shard::id)
                 .contains("s1");
-        assertThat(ReplicaPlacement.neediest(map, List.of(node(3, "A"), node(4, "C"))))
+        assertThat(ReplicaPlacement.shardWithFewestReplicas(map, List.of(node(3, "A"), node(4, "C"))))
                 .map(Shard::id)
                 .contains("s1");
-        assertThat(ReplicaPlacement.neediest(map, List.of())).map(Shard::id).contains("s1");
+        assertThat(ReplicaPlacement.shardWithFewestReplicas(map, List.of())).map(Shard::id).contains("s1");
     }
 
     @Test
@@ -34,7 +34,7 @@ class ReplicaPlacementTest {
         SlotMap other =
                 SlotMap.of(1, List.of(shard("s1", node(1, "A")), shard("s2", node(2, "B"), node(5, "C"))), List.of());
 
-        assertThat(ReplicaPlacement.neediest(other, List.of(node(3, "A"))))
+        assertThat(ReplicaPlacement.shardWithFewestReplicas(other, List.of(node(3, "A"))))
                 .map(Shard::id)
                 .contains("s1");
     }

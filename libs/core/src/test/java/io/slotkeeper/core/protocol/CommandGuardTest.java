@@ -18,11 +18,11 @@ class CommandGuardTest {
     private final CommandGuard guard = new CommandGuard();
 
     private Optional<Result> check(long term, String shard, long epoch, long notAfter, long now) {
-        return check(new Order.Report(), new Guard(term, shard, epoch, notAfter), now);
+        return check(new AgentCommand.Report(), new Guard(term, shard, epoch, notAfter), now);
     }
 
-    private Optional<Result> check(Order order, Guard of, long now) {
-        return guard.check(new GuardedOrder(1, of, order), now).map(CommandGuard.Refusal::result);
+    private Optional<Result> check(AgentCommand command, Guard of, long now) {
+        return guard.check(new GuardedCommand(1, of, command), now).map(CommandGuard.Refusal::result);
     }
 
     @Test
@@ -52,16 +52,16 @@ class CommandGuardTest {
     @Test
     void obeysAGroupThatTookOverAndNotTheOneBefore() {
         assertThat(check(400, "s1", 90, NEVER, 0)).isEmpty();
-        assertThat(check(Rank.of(7, 1), "s1", Rank.of(7, 1), NEVER, 0)).isEmpty();
-        assertThat(check(Rank.of(7, 2), "s1", Rank.of(7, 2), NEVER, 0)).isEmpty();
+        assertThat(check(FencingToken.of(7, 1), "s1", FencingToken.of(7, 1), NEVER, 0)).isEmpty();
+        assertThat(check(FencingToken.of(7, 2), "s1", FencingToken.of(7, 2), NEVER, 0)).isEmpty();
         assertThat(check(401, "s1", 91, NEVER, 0)).contains(Result.REFUSED_STALE);
-        assertThat(check(Rank.of(8, 1), "s1", Rank.of(8, 1), NEVER, 0)).isEmpty();
-        assertThat(check(Rank.of(7, 3), "s1", Rank.of(7, 3), NEVER, 0)).contains(Result.REFUSED_STALE);
+        assertThat(check(FencingToken.of(8, 1), "s1", FencingToken.of(8, 1), NEVER, 0)).isEmpty();
+        assertThat(check(FencingToken.of(7, 3), "s1", FencingToken.of(7, 3), NEVER, 0)).contains(Result.REFUSED_STALE);
     }
 
     @Test
     void whoeverWantsToTakeOverMayAsk() {
-        Order.Survey survey = new Order.Survey(List.of());
+        AgentCommand.CheckMembers survey = new AgentCommand.CheckMembers(List.of());
         assertThat(check(3, "", 0, NEVER, 0)).isEmpty();
         assertThat(check(survey, new Guard(1, "", 0, NEVER), 0)).isEmpty();
         assertThat(check(survey, new Guard(9, "", 0, NEVER), 0)).isEmpty();
@@ -78,31 +78,31 @@ class CommandGuardTest {
 
     @Test
     void anOrderToGiveUpSlotsThatAPromotionOvertookIsRefused() {
-        Order promote = new Order.Promote(SlotSet.all(), 0, "", LeaseTiming.defaults());
+        AgentCommand promote = new AgentCommand.Promote(SlotSet.all(), 0, "", LeaseTiming.defaults());
         Guard before = new Guard(1, "s1", 4, NEVER);
-        assertThat(check(new Order.Yield(), before, 0)).isEmpty();
+        assertThat(check(new AgentCommand.Yield(), before, 0)).isEmpty();
         assertThat(check(promote, before, 0)).isEmpty();
 
-        assertThat(check(new Order.Yield(), before, 0)).contains(Result.REFUSED_STALE);
+        assertThat(check(new AgentCommand.Yield(), before, 0)).contains(Result.REFUSED_STALE);
         assertThat(check(promote, before, 0)).isEmpty();
-        assertThat(check(new SlotOrder.SetSlots(List.of()), before, 0)).contains(Result.REFUSED_STALE);
-        assertThat(check(new Order.Fence(), before, 0)).isEmpty();
-        assertThat(check(new Order.Yield(), new Guard(1, "s2", 4, NEVER), 0)).isEmpty();
-        assertThat(check(new Order.Yield(), new Guard(1, "s1", 5, NEVER), 0)).isEmpty();
+        assertThat(check(new SlotCommand.SetSlots(List.of()), before, 0)).contains(Result.REFUSED_STALE);
+        assertThat(check(new AgentCommand.Fence(), before, 0)).isEmpty();
+        assertThat(check(new AgentCommand.Yield(), new Guard(1, "s2", 4, NEVER), 0)).isEmpty();
+        assertThat(check(new AgentCommand.Yield(), new Guard(1, "s1", 5, NEVER), 0)).isEmpty();
     }
 
     @Test
     void aCommandIsNewOnceInItsTerm() {
-        GuardedOrder first = new GuardedOrder(7, new Guard(1, "s1", 1, NEVER), new Order.Fence());
-        assertThat(guard.isNew(first)).isTrue();
+        GuardedCommand first = new GuardedCommand(7, new Guard(1, "s1", 1, NEVER), new AgentCommand.Fence());
+        assertThat(guard.tryRemember(first)).isTrue();
         assertThat(guard.check(first, 0)).isEmpty();
-        assertThat(guard.isNew(first)).isFalse();
+        assertThat(guard.tryRemember(first)).isFalse();
 
         assertThat(check(2, "", 0, NEVER, 0)).isEmpty();
-        GuardedOrder second = new GuardedOrder(7, new Guard(2, "s1", 1, NEVER), new Order.Fence());
-        assertThat(guard.isNew(second)).as("another leader counts anew").isTrue();
+        GuardedCommand second = new GuardedCommand(7, new Guard(2, "s1", 1, NEVER), new AgentCommand.Fence());
+        assertThat(guard.tryRemember(second)).as("another leader counts anew").isTrue();
         assertThat(guard.check(second, 0)).isEmpty();
-        assertThat(guard.isNew(second)).isFalse();
+        assertThat(guard.tryRemember(second)).isFalse();
     }
 
     @Test
@@ -114,7 +114,7 @@ class CommandGuardTest {
             long epoch = 0;
             for (int i = 0; i + 1 < numbers.size(); i += 2) {
                 Guard next = new Guard(numbers.get(i), "s1", numbers.get(i + 1), NEVER);
-                if (fresh.check(new GuardedOrder(i, next, new Order.Report()), 0)
+                if (fresh.check(new GuardedCommand(i, next, new AgentCommand.Report()), 0)
                         .isEmpty()) {
                     assertThat(next.term()).isGreaterThanOrEqualTo(term);
                     assertThat(next.epoch()).isGreaterThanOrEqualTo(epoch);

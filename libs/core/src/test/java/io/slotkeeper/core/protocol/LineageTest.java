@@ -35,43 +35,43 @@ class LineageTest {
         "data of another cluster,             A:9:9,       B:1:1,       false",
     })
     void covers(String what, String one, String other, boolean covers) {
-        assertThat(lineage(one).covers(lineage(other))).isEqualTo(covers);
+        assertThat(history(one).covers(history(other))).isEqualTo(covers);
     }
 
     @Test
     void aPrimaryMovesOnInItsHistoryAndBeginsAnotherAfterAChange() {
-        Lineage first = Lineage.NONE.reached(A + "0123", 5, 1).reached(A + "0123", 9, 1);
+        ReplicationHistory first = ReplicationHistory.NONE.advancedTo(A + "0123", 5, 1).advancedTo(A + "0123", 9, 1);
         assertThat(first.text()).isEqualTo(A + ":9:1");
-        assertThat(first.reached(B + "0123", 12, 2).text()).isEqualTo(A + ":9:1 " + B + ":12:2");
+        assertThat(first.advancedTo(B + "0123", 12, 2).text()).isEqualTo(A + ":9:1 " + B + ":12:2");
     }
 
     @Test
     void anAgentThatHasForgottenTheElectionGoesOnWithThatOfTheData() {
-        assertThat(Lineage.NONE.reached(A, 5, 3).reached(B, 7, 0).text()).isEqualTo(A + ":5:3 " + B + ":7:3");
+        assertThat(ReplicationHistory.NONE.advancedTo(A, 5, 3).advancedTo(B, 7, 0).text()).isEqualTo(A + ":5:3 " + B + ":7:3");
     }
 
     @Test
     void knowsDataOfTheSameShardAfterAnyNumberOfChanges() {
-        Lineage dump = lineage("A:1:1 B:2:2");
-        Lineage lineage = dump;
+        ReplicationHistory dump = history("A:1:1 B:2:2");
+        ReplicationHistory history = dump;
         for (int i = 3; i < 43; i++) {
-            lineage = lineage.reached(String.format("%012x", i), i, i);
+            history = history.advancedTo(String.format("%012x", i), i, i);
         }
-        assertThat(lineage.points()).hasSize(Lineage.MOST_POINTS);
-        assertThat(lineage.last().orElseThrow().offset()).isEqualTo(42);
-        assertThat(lineage.covers(dump)).isTrue();
-        assertThat(dump.covers(lineage)).isFalse();
+        assertThat(history.points()).hasSize(ReplicationHistory.MAX_POINTS);
+        assertThat(history.last().orElseThrow().offset()).isEqualTo(42);
+        assertThat(history.covers(dump)).isTrue();
+        assertThat(dump.covers(history)).isFalse();
     }
 
     @Test
     void isReadFromAmongOtherText() {
-        long takenOver = Rank.of(1_766_237_569, 3);
-        Lineage lineage = Lineage.NONE.reached(A, 5, 1).reached(B, 7, 2).reached(C, 8, takenOver);
-        assertThat(Lineage.parse("-- old data\nreturn '" + lineage.text() + "' end)"))
-                .isEqualTo(lineage);
-        Lineage outliving = lineage.outliving(takenOver + 1);
-        assertThat(Lineage.parse("return '" + outliving.text() + "' end)")).isEqualTo(outliving);
-        assertThat(Lineage.parse("")).isEqualTo(Lineage.NONE);
+        long takenOver = FencingToken.of(1_766_237_569, 3);
+        ReplicationHistory history = ReplicationHistory.NONE.advancedTo(A, 5, 1).advancedTo(B, 7, 2).advancedTo(C, 8, takenOver);
+        assertThat(ReplicationHistory.parse("-- old data\nreturn '" + history.text() + "' end)"))
+                .isEqualTo(history);
+        ReplicationHistory outliving = history.withSurvivedElection(takenOver + 1);
+        assertThat(ReplicationHistory.parse("return '" + outliving.text() + "' end)")).isEqualTo(outliving);
+        assertThat(ReplicationHistory.parse("")).isEqualTo(ReplicationHistory.NONE);
     }
 
     /** Whatever becomes of the data: what covers a replica has all that was noted there, but for what an election gave up. */
@@ -89,7 +89,7 @@ class LineageTest {
     /** A primary and a replica, each with its writes, and a dump of some earlier moment. */
     private static final class Shard {
         private final Random random;
-        private Copy primary = new Copy(Lineage.NONE, Set.of(), Set.of());
+        private Copy primary = new Copy(ReplicationHistory.NONE, Set.of(), Set.of());
         private Copy replica = primary;
         private Copy dump = primary;
         private final Set<Integer> givenUp = new HashSet<>();
@@ -98,7 +98,7 @@ class LineageTest {
         private int epoch = 1;
 
         /** @param noted what was written before the newest note */
-        private record Copy(Lineage lineage, Set<Integer> writes, Set<Integer> noted) {}
+        private record Copy(ReplicationHistory history, Set<Integer> writes, Set<Integer> noted) {}
 
         Shard(Random random) {
             this.random = random;
@@ -118,17 +118,17 @@ class LineageTest {
         private void write() {
             Set<Integer> more = new HashSet<>(primary.writes);
             more.add(++writes);
-            primary = new Copy(primary.lineage, more, primary.noted);
+            primary = new Copy(primary.history, more, primary.noted);
         }
 
         private void note() {
-            Lineage next = primary.lineage.reached(String.format("%012x", histories), writes, epoch);
+            ReplicationHistory next = primary.history.advancedTo(String.format("%012x", histories), writes, epoch);
             primary = new Copy(next, primary.writes, primary.writes);
         }
 
         private void restart() {
             histories++;
-            if (dump.lineage.covers(replica.lineage)) {
+            if (dump.history.covers(replica.history)) {
                 Set<Integer> lost = new HashSet<>(replica.noted);
                 lost.removeAll(dump.writes);
                 lost.removeAll(givenUp);
@@ -152,7 +152,7 @@ class LineageTest {
         }
     }
 
-    private static Lineage lineage(String text) {
-        return Lineage.parse(text.replace("A:", A + ":").replace("B:", B + ":").replace("C:", C + ":"));
+    private static ReplicationHistory history(String text) {
+        return ReplicationHistory.parse(text.replace("A:", A + ":").replace("B:", B + ":").replace("C:", C + ":"));
     }
 }

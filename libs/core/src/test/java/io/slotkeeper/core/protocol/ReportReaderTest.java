@@ -14,7 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 class ReportReaderTest {
-    private static final NodeView VIEW = Samples.replicaView(2, 1);
+    private static final ReportedNodeState VIEW = Samples.replicaView(2, 1);
     private static final AgentReport FIRST = Samples.report(2, "i1", 9, ProcessState.UP, VIEW);
 
     private final ReportReader reader = new ReportReader();

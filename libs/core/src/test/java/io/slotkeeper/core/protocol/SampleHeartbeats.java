@@ -8,7 +8,7 @@ import java.util.Optional;
 
 /** Heartbeats of agent a2, a replica. */
 public final class SampleHeartbeats {
-    private static final NodeView VIEW = Samples.replicaView(2, 1);
+    private static final ReportedNodeState VIEW = Samples.replicaView(2, 1);
 
     private SampleHeartbeats() {}
 
@@ -17,7 +17,7 @@ public final class SampleHeartbeats {
         return new Heartbeat(
                 FeatureLevel.V0_3,
                 Samples.report(2, instance, sequence, ProcessState.UP, VIEW.withProgress(1000 * sequence, 50)),
-                Optional.of(new AgentNote(
+                Optional.of(new AgentLeaseStatus(
                         "a2",
                         instance,
                         1000,
@@ -30,14 +30,14 @@ public final class SampleHeartbeats {
                         "a2",
                         VIEW.runId(),
                         VIEW.replicationId(),
-                        Optional.of(Lineage.parse("0123456789ab:7:2")),
+                        Optional.of(ReplicationHistory.parse("0123456789ab:7:2")),
                         uptimeSeconds,
                         -1,
                         0,
                         "")),
                 Optional.of(NodeCondition.of(
                         "a2", instance, Optional.empty(), Optional.of(Map.of("app", "12")), Optional.empty())),
-                Optional.of(new OutsideReport("a2", Optional.of(new Address("redis.example", 31_000)))),
+                Optional.of(new ExternalAddressReport("a2", Optional.of(new Address("redis.example", 31_000)))),
                 Optional.of(new NodeLoad("a2", Map.of(NodeLoad.CLIENTS, 3L))),
                 Optional.of(new ServerCapabilities(List.of("VALKEY_CLUSTER", "OF_A_LATER_RELEASE"))));
     }

@@ -4,29 +4,29 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slotkeeper.core.fixture.Samples;
 import io.slotkeeper.core.operation.CopyEnd;
-import io.slotkeeper.core.protocol.HistoryPoint;
+import io.slotkeeper.core.protocol.ReplicationPosition;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class CopyEndChangedTest {
-    private static final CopyEndChanged CARRIED = new CopyEndChanged(1, 1, new HistoryPoint(8, 4711));
+    private static final CopyEndChanged CARRIED = new CopyEndChanged(1, 1, new ReplicationPosition(8, 4711));
 
     @Test
     void theEpochStaysThatOfTheHandover() {
         assertThat(Samples.after(Samples.switched(), CARRIED).operations().copyEnds())
-                .containsExactly(new CopyEnd(1, 1, 1, CARRIED.place()));
+                .containsExactly(new CopyEnd(1, 1, 1, CARRIED.position()));
     }
 
     @Test
     void aLateRecordDoesNotUndoALoss() {
-        ClusterState state = Samples.after(Samples.switched(), new CopyEndChanged(1, 1, HistoryPoint.NOWHERE), CARRIED);
+        ClusterState state = Samples.after(Samples.switched(), new CopyEndChanged(1, 1, ReplicationPosition.NOWHERE), CARRIED);
 
-        assertThat(state.operations().copyEnd(1, 1).map(CopyEnd::place)).contains(HistoryPoint.NOWHERE);
+        assertThat(state.operations().copyEnd(1, 1).map(CopyEnd::position)).contains(ReplicationPosition.NOWHERE);
     }
 
     @Test
     void nothingIsLeftOfAClosedWindow() {
-        ClusterState closed = Samples.after(Samples.switched(), new WindowsClosed(1, List.of(1)));
+        ClusterState closed = Samples.after(Samples.switched(), new BatchesClosed(1, List.of(1)));
 
         assertThat(StateCodec.encode(closed)[0])
                 .as("the format of the first release")

@@ -25,20 +25,20 @@ import io.slotkeeper.core.protocol.DrillFault;
 import io.slotkeeper.core.protocol.Endpoint;
 import io.slotkeeper.core.protocol.FormerPrimary;
 import io.slotkeeper.core.protocol.Guard;
-import io.slotkeeper.core.protocol.GuardedOrder;
+import io.slotkeeper.core.protocol.GuardedCommand;
 import io.slotkeeper.core.protocol.Heartbeat;
 import io.slotkeeper.core.protocol.HeartbeatReader;
-import io.slotkeeper.core.protocol.HistoryPoint;
+import io.slotkeeper.core.protocol.ReplicationPosition;
 import io.slotkeeper.core.protocol.LeaseTiming;
 import io.slotkeeper.core.protocol.MoveLimits;
 import io.slotkeeper.core.protocol.NodeConfig;
-import io.slotkeeper.core.protocol.Order;
-import io.slotkeeper.core.protocol.OrderType;
-import io.slotkeeper.core.protocol.OutsideReport;
+import io.slotkeeper.core.protocol.AgentCommand;
+import io.slotkeeper.core.protocol.CommandType;
+import io.slotkeeper.core.protocol.ExternalAddressReport;
 import io.slotkeeper.core.protocol.ProcessState;
 import io.slotkeeper.core.protocol.SampleHeartbeats;
-import io.slotkeeper.core.protocol.SlotMark;
-import io.slotkeeper.core.protocol.SlotOrder;
+import io.slotkeeper.core.protocol.SlotStateChange;
+import io.slotkeeper.core.protocol.SlotCommand;
 import io.slotkeeper.core.slot.SlotSet;
 import java.io.IOException;
 import java.io.InputStream;
@@ -81,9 +81,9 @@ class GoldenFilesTest {
                 Samples.elected(ElectionKind.SWITCHOVER, 2, 2),
                 new PrimaryActivated("s1", 2, Map.of("detectMicros", 300L, "epoch", 2L), AT),
                 new ElectionAborted("s1", 2, "PROMOTION_FAILED", "It failed – größer.", AT),
-                new DecisionNoted("s1", "AGENT_LOST", "Silent.", AT),
+                new DecisionRecorded("s1", "AGENT_LOST", "Silent.", AT),
                 new PublishTimed("s1", 2, 450),
-                new LeaderPresent(7),
+                new LeaderNoOp(7),
                 Samples.operationStarted(),
                 new OperationChanged(
                         1,
@@ -99,30 +99,30 @@ class GoldenFilesTest {
                                 List.of(Samples.move("0-63")),
                                 new Spread(Placement.RING, Map.of("s2", 0.5))),
                         AT),
-                new OperationTuned(1, 5000, AT),
-                new WindowsOpened(1, 1, List.of(Samples.move("0-63"))),
-                new WindowCopying(1, 1),
-                new WindowEntrusted(1, 1),
-                new WindowHandedOver(1, 1, 640, 64_000),
-                new WindowSwitched(new WindowHandedOver(1, 1, 640, 64_000), new HistoryPoint(7, 4711)),
-                new CopyEndChanged(1, 1, HistoryPoint.NOWHERE),
-                new WindowTurned(1, 2, true),
-                new WindowsClosed(1, List.of(1, 2)),
+                new OperationThrottled(1, 5000, AT),
+                new BatchesOpened(1, 1, List.of(Samples.move("0-63"))),
+                new BatchCopyStarted(1, 1),
+                new AtomicMigrationStarted(1, 1),
+                new BatchHandedOver(1, 1, 640, 64_000),
+                new BatchCutOver(new BatchHandedOver(1, 1, 640, 64_000), new ReplicationPosition(7, 4711)),
+                new CopyEndChanged(1, 1, ReplicationPosition.NOWHERE),
+                new BatchDirectionChanged(1, 2, true),
+                new BatchesClosed(1, List.of(1, 2)),
                 new SlotsSkipped(1, Samples.move("64"), AT),
                 new ShardRemoved("s2", "OPERATION_DONE", AT),
                 new ReplicasRequired("s2", 1, 1, "WRITES_NEED_A_REPLICA", "In time.", AT),
                 new LeaseChanged("s2", 1, 4000, "LEASE_LONGER", "Late.", AT),
-                new CustodyChanged(
+                new ManagementModeChanged(
                         3,
-                        Charge.OBSERVING,
-                        Charge.TAKING_OVER,
+                        ManagementMode.OBSERVING,
+                        ManagementMode.TAKING_OVER,
                         List.of(Samples.s1()),
                         new TreeMap<>(Map.of(id(1), NodeConfig.DEFAULTS)),
-                        new CustodyChanged.Note("ADOPT_REQUESTED", "Three nodes."),
+                        new ManagementModeChanged.Reason("ADOPT_REQUESTED", "Three nodes."),
                         AT),
-                new EraBegun(1_766_237_569),
+                new GenerationStarted(1_766_237_569),
                 new MaintenancePaused("s1", 600_000, "New kernel", AT),
-                new PauseCounted("s1", 590_000),
+                new PauseTimeUpdated("s1", 590_000),
                 new MaintenanceEnded("s1", "PAUSE_OVER", AT),
                 new NodeDrained(id(4), "run4", AT),
                 new DrainEnded(id(4), "DRAIN_UNDONE", "Undone.", AT),
@@ -131,45 +131,45 @@ class GoldenFilesTest {
                 new ShardRecovered("s1", AT),
                 new ReplicasAdmitted("s1", List.of(id(4))),
                 new NodeDropped(id(4), AT),
-                new OutsideAddressChanged("a1", Optional.of(new Address("redis.example", 31_000)), AT),
+                new ExternalAddressChanged("a1", Optional.of(new Address("redis.example", 31_000)), AT),
                 new DeclarationChanged(1, "user:app", Optional.of("on ~* +@all"), AT),
-                new ForeignChangeAnswered(
-                        Optional.of(new CustodyChanged(
+                new ForeignChangeHandled(
+                        Optional.of(new ManagementModeChanged(
                                 3,
-                                Charge.IN_CHARGE,
-                                Charge.IN_CHARGE,
+                                ManagementMode.IN_CHARGE,
+                                ManagementMode.IN_CHARGE,
                                 List.of(Samples.s1()),
                                 new TreeMap<>(),
-                                new CustodyChanged.Note("FOREIGN_CHANGE", "Moved."),
+                                new ManagementModeChanged.Reason("FOREIGN_CHANGE", "Moved."),
                                 AT)),
                         List.of(Samples.operationStarted())));
     }
 
-    static List<Order> orders() {
-        SlotMark mark = new SlotMark(SlotMark.Kind.IMPORTING, SlotSet.parse("0-63"), id(2));
+    static List<AgentCommand> commands() {
+        SlotStateChange mark = new SlotStateChange(SlotStateChange.Kind.IMPORTING, SlotSet.parse("0-63"), id(2));
         return List.of(
-                new SlotOrder.SetSlots(List.of(mark)),
-                new SlotOrder.ScanSlots(SlotSet.parse("0-63"), 1 << 24),
-                new SlotOrder.MoveKeys(
+                new SlotCommand.SetSlots(List.of(mark)),
+                new SlotCommand.ScanSlots(SlotSet.parse("0-63"), 1 << 24),
+                new SlotCommand.MoveKeys(
                         SlotSet.parse("0-63"), Endpoint.of(node(2)), new MoveLimits(1000, 250, 20, 1 << 24)),
-                new SlotOrder.CopySlots(
+                new SlotCommand.CopySlots(
                         SlotSet.parse("0-63"),
                         Endpoint.of(node(2)),
                         CopyStep.GO_ON,
                         1,
                         new MoveLimits(1000, 250, 20, 0)),
-                new SlotOrder.SwitchSlots(SlotSet.parse("0-63"), Endpoint.of(node(2)), false),
-                new SlotOrder.PurgeSlots(SlotSet.parse("0-63"), id(2), 250),
-                new SlotOrder.RestoreKeys(SlotSet.parse("0-63"), Endpoint.of(node(2)), 250, Optional.empty()),
-                new SlotOrder.MigrateSlots(SlotSet.parse("0-63"), Endpoint.of(node(2)), 250),
-                new SlotOrder.SettleSlots(SlotSet.parse("0-63"), id(1), id(2), true),
-                new Order.Configure(Map.of("cluster-require-full-coverage", "no")),
-                new Order.Meet(List.of(Endpoint.of(node(1)), Endpoint.of(node(2)))),
-                new SlotOrder.AssignSlots(SlotSet.parse("0-5460,7000"), 3),
-                new Order.Yield(),
-                new Order.Retire(),
-                new Order.Follow(id(4)),
-                new Order.Promote(
+                new SlotCommand.CutOverSlots(SlotSet.parse("0-63"), Endpoint.of(node(2)), false),
+                new SlotCommand.PurgeSlots(SlotSet.parse("0-63"), id(2), 250),
+                new SlotCommand.RestoreKeys(SlotSet.parse("0-63"), Endpoint.of(node(2)), 250, Optional.empty()),
+                new SlotCommand.MigrateSlots(SlotSet.parse("0-63"), Endpoint.of(node(2)), 250),
+                new SlotCommand.SettleSlots(SlotSet.parse("0-63"), id(1), id(2), true),
+                new AgentCommand.Configure(Map.of("cluster-require-full-coverage", "no")),
+                new AgentCommand.Meet(List.of(Endpoint.of(node(1)), Endpoint.of(node(2)))),
+                new SlotCommand.AssignSlots(SlotSet.parse("0-5460,7000"), 3),
+                new AgentCommand.Yield(),
+                new AgentCommand.Retire(),
+                new AgentCommand.Follow(id(4)),
+                new AgentCommand.Promote(
                         SlotSet.parse("0-5460"),
                         SlotSet.parse("5461-16383"),
                         4711,
@@ -178,30 +178,30 @@ class GoldenFilesTest {
                         LeaseTiming.defaults(),
                         List.of(mark),
                         List.of(new FormerPrimary(id(4), 6))),
-                new Order.BumpEpoch(6),
-                new Order.PauseWrites(2000),
-                new Order.ResumeWrites(true),
-                new Order.Fence(),
-                new Order.Unfence(),
-                new Order.AllowSync(),
-                new Order.KillNode("run1"),
-                new Order.Look(Endpoint.of(node(1))),
-                new SlotOrder.CountKeys(SlotSet.parse("7,9-11")),
-                new SlotOrder.CloseSlots(SlotSet.parse("7,9-11")),
-                new Order.Forget(List.of(id(1), id(2))),
-                new Order.Survey(List.of(id(1), id(2))),
-                new Order.Release(NodeConfig.DEFAULTS),
-                new Order.Report(),
-                new Order.Dismiss("AGENT_NAME_TAKEN", "Choose another."),
-                new Order.RequireReplicas(1),
-                new SlotOrder.TakeSlots(SlotSet.parse("0-5460")),
-                new Order.Drill(DrillFault.HANG, "run1", 5000, true),
-                new Order.Declare(new Declared(3, new TreeMap<>(Map.of("setting:maxclients", "5000"))), true),
-                new Order.Disclose(),
-                new Order.Disclaim(List.of(id(1), id(2))),
-                new SlotOrder.DisownSlots(SlotSet.parse("100-399")),
-                new Order.CheckUser("app", "on nopass ~* +get"),
-                new Order.StopScript());
+                new AgentCommand.BumpEpoch(6),
+                new AgentCommand.PauseWrites(2000),
+                new AgentCommand.ResumeWrites(true),
+                new AgentCommand.Fence(),
+                new AgentCommand.Unfence(),
+                new AgentCommand.AllowSync(),
+                new AgentCommand.KillNode("run1"),
+                new AgentCommand.ProbeNode(Endpoint.of(node(1))),
+                new SlotCommand.CountKeys(SlotSet.parse("7,9-11")),
+                new SlotCommand.CloseSlots(SlotSet.parse("7,9-11")),
+                new AgentCommand.Forget(List.of(id(1), id(2))),
+                new AgentCommand.CheckMembers(List.of(id(1), id(2))),
+                new AgentCommand.Release(NodeConfig.DEFAULTS),
+                new AgentCommand.Report(),
+                new AgentCommand.Dismiss("AGENT_NAME_TAKEN", "Choose another."),
+                new AgentCommand.RequireReplicas(1),
+                new SlotCommand.TakeSlots(SlotSet.parse("0-5460")),
+                new AgentCommand.Drill(DrillFault.HANG, "run1", 5000, true),
+                new AgentCommand.Declare(new Declared(3, new TreeMap<>(Map.of("setting:maxclients", "5000"))), true),
+                new AgentCommand.ReadLocalConfig(),
+                new AgentCommand.DropSlotClaims(List.of(id(1), id(2))),
+                new SlotCommand.DisownSlots(SlotSet.parse("100-399")),
+                new AgentCommand.CheckUser("app", "on nopass ~* +get"),
+                new AgentCommand.StopScript());
     }
 
     static Stream<Golden> all() {
@@ -212,19 +212,19 @@ class GoldenFilesTest {
                         r,
                         v -> RecordCodec.encode((SlotMapRecord) v),
                         RecordCodec::decode));
-        Stream<Golden> commands = orders().stream()
+        Stream<Golden> commands = commands().stream()
                 .map(o -> new Golden(
                         "AgentCommand-" + o.getClass().getSimpleName(),
-                        new GuardedOrder(77, new Guard(5, "s1", 2, 123_456_789), o),
-                        v -> ((GuardedOrder) v).encode(),
-                        GuardedOrder::decode));
+                        new GuardedCommand(77, new Guard(5, "s1", 2, 123_456_789), o),
+                        v -> ((GuardedCommand) v).encode(),
+                        GuardedCommand::decode));
         Stream<Golden> others = Stream.of(
                 new Golden("state", Samples.migrating(), v -> StateCodec.encode((ClusterState) v), StateCodec::decode),
                 new Golden(
                         "state-outside",
                         Samples.after(
                                 Samples.formed(),
-                                new OutsideAddressChanged("a1", Optional.of(new Address("redis.example", 31_000)), AT)),
+                                new ExternalAddressChanged("a1", Optional.of(new Address("redis.example", 31_000)), AT)),
                         v -> StateCodec.encode((ClusterState) v),
                         StateCodec::decode),
                 new Golden(
@@ -242,9 +242,9 @@ class GoldenFilesTest {
                         StateCodec::decode),
                 new Golden(
                         "OutsideReport",
-                        new OutsideReport("a1", Optional.of(new Address("redis.example", 31_000))),
-                        v -> ((OutsideReport) v).encode(),
-                        OutsideReport::decode),
+                        new ExternalAddressReport("a1", Optional.of(new Address("redis.example", 31_000))),
+                        v -> ((ExternalAddressReport) v).encode(),
+                        ExternalAddressReport::decode),
                 new Golden(
                         "Heartbeat",
                         SampleHeartbeats.full("i1", 9, 60),
@@ -312,8 +312,8 @@ class GoldenFilesTest {
     void everyKindOfRecordAndOrderHasASample() {
         assertThat(records().stream().map(SlotMapRecord::type).collect(Collectors.toSet()))
                 .containsExactlyInAnyOrder(RecordType.values());
-        assertThat(orders().stream().map(Order::type).collect(Collectors.toSet()))
-                .containsExactlyInAnyOrder(OrderType.values());
+        assertThat(commands().stream().map(AgentCommand::type).collect(Collectors.toSet()))
+                .containsExactlyInAnyOrder(CommandType.values());
     }
 
     private static void assertRefusedOrRead(Golden golden, byte[] bytes, boolean mustRefuse) {

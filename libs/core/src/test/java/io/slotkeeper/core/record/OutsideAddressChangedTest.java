@@ -15,8 +15,8 @@ import org.junit.jupiter.api.Test;
 class OutsideAddressChangedTest {
     private static final Address OUTSIDE = new Address("redis.example", 31_000);
 
-    private static OutsideAddressChanged told(int number, Optional<Address> address) {
-        return new OutsideAddressChanged("a" + number, address, AT);
+    private static ExternalAddressChanged told(int number, Optional<Address> address) {
+        return new ExternalAddressChanged("a" + number, address, AT);
     }
 
     @Test
@@ -27,11 +27,11 @@ class OutsideAddressChangedTest {
             assertThat(delta.version()).isEqualTo(before.map().version() + 1);
             assertThat(delta.shards()).extracting(shard -> shard.id()).containsExactly("s1");
         });
-        assertThat(outcome.state().map().outsideOf(node(2))).contains(OUTSIDE);
-        assertThat(outcome.state().map().outsideOf(node(1))).isEmpty();
+        assertThat(outcome.state().map().externalAddressOf(node(2))).contains(OUTSIDE);
+        assertThat(outcome.state().map().externalAddressOf(node(1))).isEmpty();
         assertThat(told(2, Optional.of(OUTSIDE)).applyTo(outcome.state()).delta())
                 .isEmpty();
-        assertThat(after(outcome.state(), told(2, Optional.empty())).map().outside())
+        assertThat(after(outcome.state(), told(2, Optional.empty())).map().externalAddresses())
                 .isEmpty();
     }
 
@@ -44,7 +44,7 @@ class OutsideAddressChangedTest {
                 told(2, Optional.of(OUTSIDE)),
                 new NodeRegistered(moved, AT),
                 Samples.elected(ElectionKind.FAILOVER, 2, 2));
-        assertThat(state.map().outsideOf(moved)).contains(OUTSIDE);
+        assertThat(state.map().externalAddressOf(moved)).contains(OUTSIDE);
         assertThat(StateCodec.decode(StateCodec.encode(state))).isEqualTo(state);
     }
 
@@ -52,8 +52,8 @@ class OutsideAddressChangedTest {
     void aSpareHasOneTooAndTakesItAlongWhenItGoes() {
         ApplyOutcome outcome = told(6, Optional.of(OUTSIDE)).applyTo(Samples.formed());
         assertThat(outcome.delta()).isEmpty();
-        assertThat(outcome.state().map().outsideOf(node(6))).contains(OUTSIDE);
-        assertThat(after(outcome.state(), new NodeDropped(id(6), AT)).map().outside())
+        assertThat(outcome.state().map().externalAddressOf(node(6))).contains(OUTSIDE);
+        assertThat(after(outcome.state(), new NodeDropped(id(6), AT)).map().externalAddresses())
                 .isEmpty();
     }
 
@@ -66,7 +66,7 @@ class OutsideAddressChangedTest {
         assertThat(outcome.delta().orElseThrow().shards())
                 .extracting(shard -> shard.id())
                 .containsExactly("s1");
-        assertThat(after(outcome.state(), new NodeDropped(id(0), AT)).map().outsideOf(node(2)))
+        assertThat(after(outcome.state(), new NodeDropped(id(0), AT)).map().externalAddressOf(node(2)))
                 .contains(OUTSIDE);
     }
 }

@@ -64,11 +64,11 @@ class RecordRejectionTest {
     void aPrimaryOutlivesTheElectionOfACandidateThatDiedWhenPromoted() {
         ElectionAborted cutOff = new ElectionAborted("s1", 2, AbortCode.CANDIDATE_CUT_OFF.name(), "x", AT);
         ClusterState goesOn = Samples.after(electing(), cutOff);
-        assertThat(goesOn.outlivedElection(goesOn.map().shard("s1").orElseThrow()))
+        assertThat(goesOn.survivedElection(goesOn.map().shard("s1").orElseThrow()))
                 .isEqualTo(2);
 
         ClusterState undone = Samples.after(electing(), new ElectionAborted("s1", 2, "X", "x", AT));
-        assertThat(undone.outlivedElection(undone.map().shard("s1").orElseThrow()))
+        assertThat(undone.survivedElection(undone.map().shard("s1").orElseThrow()))
                 .as("nobody was promoted, or nobody knows")
                 .isZero();
     }
@@ -92,7 +92,7 @@ class RecordRejectionTest {
         assertThat(active.elections()).isEmpty();
         assertThat(active.map().version()).isEqualTo(electing().map().version() + 1);
         ClusterState timed = Samples.after(active, new PublishTimed("s1", 2, 321));
-        assertThat(timed.history().get(timed.history().size() - 1).figures()).containsEntry("publishMicros", 321L);
+        assertThat(timed.history().get(timed.history().size() - 1).stats()).containsEntry("publishMicros", 321L);
         assertThat(Samples.after(timed, new PublishTimed("s1", 2, 99_999)))
                 .as("measured once")
                 .isEqualTo(timed);
@@ -102,7 +102,7 @@ class RecordRejectionTest {
     void historyIsBounded() {
         ClusterState state = formed();
         for (int i = 0; i < ClusterState.HISTORY_LIMIT + 5; i++) {
-            state = Samples.after(state, new DecisionNoted("", "N", "n" + i, AT));
+            state = Samples.after(state, new DecisionRecorded("", "N", "n" + i, AT));
         }
         assertThat(state.history()).hasSize(ClusterState.HISTORY_LIMIT);
         assertThat(StateCodec.decode(StateCodec.encode(state))).isEqualTo(state);

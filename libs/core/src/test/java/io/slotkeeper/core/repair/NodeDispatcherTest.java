@@ -21,7 +21,7 @@ class NodeDispatcherTest {
     }
 
     private boolean isBackingOffAt(long millis, RepairRule rule) {
-        context.begin(new Moment(millis * 1_000_000, Samples.AT + millis));
+        context.beginStep(new Moment(millis * 1_000_000, Samples.AT + millis));
         return dispatcher.isBackingOff(rule);
     }
 

@@ -80,7 +80,7 @@ class SpareNodesTest {
                 new ShardRemoved("s3", "ABORT_REQUESTED", AT),
                 changed(OperationState.ABORTING, OperationState.ABORTED));
         assertThat(state.map().shard("s3")).isEmpty();
-        assertThat(state.maintenance().membership().outside()).containsExactly(Samples.id(7), Samples.id(8));
+        assertThat(state.maintenance().membership().departed()).containsExactly(Samples.id(7), Samples.id(8));
         assertThat(StateCodec.decode(StateCodec.encode(state))).isEqualTo(state);
         context.replaceState(state);
         answers(7, 8);
@@ -91,7 +91,7 @@ class SpareNodesTest {
         assertThat(Samples.after(state, new OperationStarted(2, again, MoveSettings.DEFAULTS, AT))
                         .maintenance()
                         .membership()
-                        .outside())
+                        .departed())
                 .isEmpty();
     }
 
@@ -118,10 +118,10 @@ class SpareNodesTest {
     }
 
     private void answers(int... numbers) {
-        context.begin(new Moment(1_000_000, AT));
+        context.beginStep(new Moment(1_000_000, AT));
         for (int number : numbers) {
             context.detector()
-                    .heard(Samples.report(number, "i", 1, ProcessState.UP, Samples.spareView(number)), context.now());
+                    .onReport(Samples.report(number, "i", 1, ProcessState.UP, Samples.spareView(number)), context.now());
         }
     }
 

@@ -1,9 +1,9 @@
 package io.slotkeeper.transfer.backup;
 
-import io.slotkeeper.resp.Answer;
+import io.slotkeeper.resp.ServerReply;
 import io.slotkeeper.resp.RespWriter;
 import io.slotkeeper.transfer.node.ShardNode;
-import io.slotkeeper.transfer.rdb.DumpedKey;
+import io.slotkeeper.transfer.rdb.RdbKey;
 import java.io.IOException;
 import java.util.function.Predicate;
 
@@ -19,7 +19,7 @@ final class AbsentKeys {
 
     private AbsentKeys() {}
 
-    static AbsentKeys find(RestoreInput input, RestoreTarget target, Predicate<DumpedKey> relevant)
+    static AbsentKeys find(RestoreInput input, RestoreTarget target, Predicate<RdbKey> relevant)
             throws IOException, InterruptedException {
         AbsentKeys absent = new AbsentKeys();
         input.read(() -> absent.new Probe(target, relevant), false);
@@ -34,24 +34,24 @@ final class AbsentKeys {
         return keys;
     }
 
-    private final class Probe implements RestoreInput.Sink, KeyedPipeline.Outcome<DumpedKey> {
-        private final KeyedPipeline<DumpedKey> pipeline;
-        private final Predicate<DumpedKey> relevant;
+    private final class Probe implements RestoreInput.Sink, KeyedPipeline.Listener<RdbKey> {
+        private final KeyedPipeline<RdbKey> pipeline;
+        private final Predicate<RdbKey> relevant;
 
-        Probe(RestoreTarget target, Predicate<DumpedKey> relevant) {
+        Probe(RestoreTarget target, Predicate<RdbKey> relevant) {
             this.pipeline = new KeyedPipeline<>(target, this);
             this.relevant = relevant;
         }
 
         @Override
-        public void write(DumpedKey key) throws IOException {
+        public void write(RdbKey key) throws IOException {
             if (relevant.test(key)) {
                 pipeline.send(key.slot(), key, key.size(), EXISTS, key.name());
             }
         }
 
         @Override
-        public void answered(ShardNode node, DumpedKey key, Answer answer) {
+        public void onReply(ShardNode node, RdbKey key, ServerReply answer) {
             if (answer.integer() == 0) {
                 bytes.add(key);
                 keys.add(key.name());
@@ -59,13 +59,13 @@ final class AbsentKeys {
         }
 
         @Override
-        public void lost(DumpedKey key, boolean sent, IOException cause) {
+        public void onLost(RdbKey key, boolean sent, IOException cause) {
             // A key without a reply does not count as absent.
         }
 
         @Override
         public void finish() throws IOException {
-            pipeline.settle();
+            pipeline.drain();
         }
 
         @Override

@@ -6,7 +6,7 @@ import io.slotkeeper.commandline.ExitCode;
 import io.slotkeeper.transfer.node.NodeAccess;
 import io.slotkeeper.transfer.node.RefusedByNodeException;
 import io.slotkeeper.transfer.node.ShardMap;
-import io.slotkeeper.transfer.rdb.DumpFormatException;
+import io.slotkeeper.transfer.rdb.RdbFormatException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.time.Instant;
@@ -35,24 +35,24 @@ import java.util.function.Consumer;
  * during a slot migration.
  */
 public final class Backup {
-    private static final int MOST_ATTEMPTS = 60;
+    private static final int MAX_ATTEMPTS = 60;
     /** The thread limit. All shards are read in parallel, because a node aborts a full sync that is not being read. */
-    private static final int MOST_SHARDS = 1000;
+    private static final int MAX_SHARDS = 1000;
 
-    private static final long PAUSE_MILLIS = 1000;
+    private static final long RETRY_DELAY_MILLIS = 1000;
     private static final long MEBIBYTE = 1 << 20;
 
     private final CoordinatorClient client;
     private final NodeAccess access;
     private final Throttle throttle;
     private final Consumer<String> listener;
-    private final AtomicLong arrived = new AtomicLong();
-    private final AtomicInteger whole = new AtomicInteger();
+    private final AtomicLong receivedBytes = new AtomicLong();
+    private final AtomicInteger completedShards = new AtomicInteger();
 
     /** A complete backup. */
     public record Result(Manifest manifest, BackupContents contents) {}
 
-    private record SavedRdb(Manifest.Dump entry, Inspection contents) {}
+    private record SavedRdb(Manifest.Dump entry, RdbSummary contents) {}
 
     /** Slots have changed their owner since the snapshots started, so the combined RDBs would lack keys. */
     private static final class SlotsMovedException extends IOException {
@@ -78,14 +78,14 @@ public final class Backup {
      * @throws CommandFailure if the backup fails; the target then holds no backup
      */
     public Result run(BackupTarget target) {
-        try (Crew crew = new Crew(MOST_SHARDS, this::tell)) {
-            for (int attempt = 1; attempt <= MOST_ATTEMPTS; attempt++) {
+        try (ShardWorkers workers = new ShardWorkers(MAX_SHARDS, this::reportProgress)) {
+            for (int attempt = 1; attempt <= MAX_ATTEMPTS; attempt++) {
                 try {
-                    return attempt(target, crew);
+                    return attempt(target, workers);
                 } catch (SlotsMovedException e) {
                     listener.accept("Slots have changed their owner. Restarting the backup of all shards.");
                     // Give the cluster time to settle.
-                    TimeUnit.MILLISECONDS.sleep(PAUSE_MILLIS);
+                    TimeUnit.MILLISECONDS.sleep(RETRY_DELAY_MILLIS);
                 }
             }
             throw new CommandFailure(
@@ -99,34 +99,34 @@ public final class Backup {
         }
     }
 
-    private void tell() {
-        listener.accept("Received " + arrived.get() / MEBIBYTE + " MiB; " + whole + " shards are complete.");
+    private void reportProgress() {
+        listener.accept("Received " + receivedBytes.get() / MEBIBYTE + " MiB; " + completedShards + " shards are complete.");
     }
 
-    private Result attempt(BackupTarget target, Crew crew) throws IOException, InterruptedException {
-        arrived.set(0);
-        whole.set(0);
+    private Result attempt(BackupTarget target, ShardWorkers workers) throws IOException, InterruptedException {
+        receivedBytes.set(0);
+        completedShards.set(0);
         ShardMap map = ShardMap.of(client);
-        Queue<ShardDump> open = new ConcurrentLinkedQueue<>();
+        Queue<ShardSnapshot> openSnapshots = new ConcurrentLinkedQueue<>();
         try {
-            List<ShardDump> prepared = crew.all(map.shards().stream()
-                    .<Callable<ShardDump>>map(shard -> () -> prepare(shard, open))
+            List<ShardSnapshot> prepared = workers.runAll(map.shards().stream()
+                    .<Callable<ShardSnapshot>>map(shard -> () -> prepare(shard, openSnapshots))
                     .toList());
-            Instant begun = Instant.now();
-            List<ShardDump> started = crew.all(prepared.stream()
-                    .<Callable<ShardDump>>map(dump -> () -> start(dump, open))
+            Instant startTime = Instant.now();
+            List<ShardSnapshot> started = workers.runAll(prepared.stream()
+                    .<Callable<ShardSnapshot>>map(snapshot -> () -> start(snapshot, openSnapshots))
                     .toList());
             requireSameOwners(map);
             listener.accept(
                     "All " + started.size() + " shards have started their snapshots, at slot map version " + map.version() + ".");
-            List<SavedRdb> saved = crew.all(started.stream()
-                    .<Callable<SavedRdb>>map(dump -> () -> copy(dump, map, open, target))
+            List<SavedRdb> saved = workers.runAll(started.stream()
+                    .<Callable<SavedRdb>>map(snapshot -> () -> copy(snapshot, map, openSnapshots, target))
                     .toList());
             Declarations declared = Declarations.of(client, map.shards().get(0).primary(), access, listener);
             Manifest manifest = new Manifest(
                     Manifest.FORMAT,
                     map.version(),
-                    text(begun),
+                    text(startTime),
                     text(Instant.now()),
                     saved.stream().map(SavedRdb::entry).toList(),
                     declared);
@@ -135,7 +135,7 @@ public final class Backup {
                     manifest,
                     new BackupContents(saved.stream().map(SavedRdb::contents).toList()));
         } finally {
-            open.forEach(ShardDump::close);
+            openSnapshots.forEach(ShardSnapshot::close);
         }
     }
 
@@ -144,67 +144,67 @@ public final class Backup {
     }
 
     private void requireSameOwners(ShardMap map) throws SlotsMovedException {
-        if (!ShardMap.of(client).isOwnedAs(map)) {
+        if (!ShardMap.of(client).hasSameOwners(map)) {
             throw new SlotsMovedException();
         }
     }
 
     /** Connects to a shard. Retries, because a shard briefly has no primary during a failover. */
-    private ShardDump prepare(ShardMap.Shard shard, Queue<ShardDump> open) throws IOException, InterruptedException {
-        ShardMap.Shard present = shard;
+    private ShardSnapshot prepare(ShardMap.Shard shard, Queue<ShardSnapshot> openSnapshots) throws IOException, InterruptedException {
+        ShardMap.Shard current = shard;
         for (int attempt = 1; ; attempt++) {
             try {
-                ShardDump dump = ShardDump.prepare(present, access);
-                open.add(dump);
-                return dump;
+                ShardSnapshot snapshot = ShardSnapshot.prepare(current, access);
+                openSnapshots.add(snapshot);
+                return snapshot;
             } catch (IOException e) {
-                waitAfter(e, attempt, shard.id());
-                present = ShardMap.of(client).shard(shard.id());
+                backOffOrThrow(e, attempt, shard.id());
+                current = ShardMap.of(client).shard(shard.id());
             }
         }
     }
 
-    private ShardDump start(ShardDump prepared, Queue<ShardDump> open) throws IOException, InterruptedException {
-        ShardDump dump = prepared;
+    private ShardSnapshot start(ShardSnapshot prepared, Queue<ShardSnapshot> openSnapshots) throws IOException, InterruptedException {
+        ShardSnapshot snapshot = prepared;
         for (int attempt = 1; ; attempt++) {
             try {
-                dump.start();
-                return dump;
+                snapshot.start();
+                return snapshot;
             } catch (IOException e) {
-                dump.close();
-                waitAfter(e, attempt, dump.shard().id());
-                dump = prepare(ShardMap.of(client).shard(dump.shard().id()), open);
+                snapshot.close();
+                backOffOrThrow(e, attempt, snapshot.shard().id());
+                snapshot = prepare(ShardMap.of(client).shard(snapshot.shard().id()), openSnapshots);
             }
         }
     }
 
     /** Waits before the next attempt. Throws the failure if it is permanent or no attempts are left. */
-    private void waitAfter(IOException failure, int attempt, String shard) throws IOException, InterruptedException {
-        boolean forGood = failure instanceof RefusedByNodeException refused && refused.isForGood();
-        if (forGood || attempt == MOST_ATTEMPTS) {
+    private void backOffOrThrow(IOException failure, int attempt, String shard) throws IOException, InterruptedException {
+        boolean permanent = failure instanceof RefusedByNodeException refused && refused.isAuthError();
+        if (permanent || attempt == MAX_ATTEMPTS) {
             throw failure;
         }
         if (attempt == 1) {
             listener.accept("Waiting for shard " + shard + ": " + failure.getMessage() + ".");
         }
         // Give the cluster time to settle.
-        TimeUnit.MILLISECONDS.sleep(PAUSE_MILLIS);
+        TimeUnit.MILLISECONDS.sleep(RETRY_DELAY_MILLIS);
     }
 
-    private SavedRdb copy(ShardDump started, ShardMap map, Queue<ShardDump> open, BackupTarget target)
+    private SavedRdb copy(ShardSnapshot started, ShardMap map, Queue<ShardSnapshot> openSnapshots, BackupTarget target)
             throws IOException, InterruptedException {
-        ShardDump dump = started;
+        ShardSnapshot snapshot = started;
         for (int attempt = 1; ; attempt++) {
             try {
-                return save(dump, map.shards().size(), target);
+                return save(snapshot, map.shards().size(), target);
             } catch (LostNodeException e) {
-                if (attempt == MOST_ATTEMPTS) {
+                if (attempt == MAX_ATTEMPTS) {
                     throw e;
                 }
-                listener.accept("Restarting the backup of shard " + dump.shard().id() + ": " + e.getMessage() + ".");
+                listener.accept("Restarting the backup of shard " + snapshot.shard().id() + ": " + e.getMessage() + ".");
                 // Give the cluster time to settle.
-                TimeUnit.MILLISECONDS.sleep(PAUSE_MILLIS);
-                dump = start(prepare(ShardMap.of(client).shard(dump.shard().id()), open), open);
+                TimeUnit.MILLISECONDS.sleep(RETRY_DELAY_MILLIS);
+                snapshot = start(prepare(ShardMap.of(client).shard(snapshot.shard().id()), openSnapshots), openSnapshots);
                 // The other snapshots are older, so a key that has since migrated between two shards could be in
                 // neither RDB.
                 requireSameOwners(map);
@@ -212,23 +212,23 @@ public final class Backup {
         }
     }
 
-    private SavedRdb save(ShardDump dump, int shardCount, BackupTarget target) throws IOException {
-        String shard = dump.shard().id();
-        try (dump;
-                BackupTarget.Rdb file = target.begin(shard, shardCount, dump.usedMemory())) {
-            InputStream rdb = dump.open(count -> {
-                arrived.addAndGet(count);
-                throttle.pass(count);
+    private SavedRdb save(ShardSnapshot snapshot, int shardCount, BackupTarget target) throws IOException {
+        String shard = snapshot.shard().id();
+        try (snapshot;
+                BackupTarget.Rdb file = target.begin(shard, shardCount, snapshot.usedMemory())) {
+            InputStream rdb = snapshot.open(count -> {
+                receivedBytes.addAndGet(count);
+                throttle.acquire(count);
             });
-            Selection owned = new Selection(dump.shard().slots(), Optional.empty());
-            Inspection contents =
-                    Inspection.of(rdb, file, owned, System.currentTimeMillis(), Inspection.KeyVisitor.NONE);
+            Selection owned = new Selection(snapshot.shard().slots(), Optional.empty());
+            RdbSummary contents =
+                    RdbSummary.of(rdb, file, owned, System.currentTimeMillis(), RdbSummary.KeyVisitor.NONE);
             List<String> files = file.commit();
-            whole.incrementAndGet();
-            return new SavedRdb(dump.describe(files, contents.bytes(), contents.sha256()), contents);
-        } catch (DumpFormatException e) {
+            completedShards.incrementAndGet();
+            return new SavedRdb(snapshot.describe(files, contents.bytes(), contents.sha256()), contents);
+        } catch (RdbFormatException e) {
             throw new IOException(
-                    "the RDB of shard " + shard + " from " + dump + " cannot be parsed, so it could not be restored: " + e.getMessage(), e);
+                    "the RDB of shard " + shard + " from " + snapshot + " cannot be parsed, so it could not be restored: " + e.getMessage(), e);
         }
     }
 }

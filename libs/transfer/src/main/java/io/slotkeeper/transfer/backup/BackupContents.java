@@ -7,35 +7,35 @@ import java.util.List;
 
 /** The totals of all RDBs of a backup. */
 public final class BackupContents {
-    private final List<Inspection> rdbs;
+    private final List<RdbSummary> rdbs;
 
-    BackupContents(List<Inspection> rdbs) {
+    BackupContents(List<RdbSummary> rdbs) {
         this.rdbs = List.copyOf(rdbs);
     }
 
     /** Returns the RDBs in the order of the manifest. */
-    List<Inspection> rdbs() {
+    List<RdbSummary> rdbs() {
         return rdbs;
     }
 
     /** Returns the number of selected keys that have not expired. */
     public long keys() {
-        return rdbs.stream().mapToLong(Inspection::keys).sum();
+        return rdbs.stream().mapToLong(RdbSummary::keys).sum();
     }
 
     /** Returns the number of selected keys that have expired. */
     public long expired() {
-        return rdbs.stream().mapToLong(Inspection::expired).sum();
+        return rdbs.stream().mapToLong(RdbSummary::expired).sum();
     }
 
     /** Returns the number of keys in databases other than 0. */
     public long otherDatabases() {
-        return rdbs.stream().mapToLong(Inspection::otherDatabases).sum();
+        return rdbs.stream().mapToLong(RdbSummary::otherDatabases).sum();
     }
 
     /** Returns the number of function libraries. */
     public int libraryCount() {
-        return LibraryLoader.named(libraries()).size();
+        return LibraryLoader.byName(libraries()).size();
     }
 
     List<byte[]> libraries() {
@@ -45,9 +45,9 @@ public final class BackupContents {
     /** Returns one warning for each import or restore that was unfinished when the backup was taken. */
     public List<String> incompleteDataWarnings() {
         return rdbs.stream()
-                .flatMap(rdb -> rdb.marks().stream())
+                .flatMap(rdb -> rdb.markers().stream())
                 .distinct()
-                .map(TransferMark::warning)
+                .map(TransferMarker::warning)
                 .toList();
     }
 
@@ -55,7 +55,7 @@ public final class BackupContents {
     String id() {
         MessageDigest digest = MeasuredInput.sha256Digest();
         rdbs.stream()
-                .map(Inspection::sha256)
+                .map(RdbSummary::sha256)
                 .sorted()
                 .forEach(hash -> digest.update(hash.getBytes(StandardCharsets.US_ASCII)));
         return HexFormat.of().formatHex(digest.digest());

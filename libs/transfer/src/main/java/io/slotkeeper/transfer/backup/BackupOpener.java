@@ -145,7 +145,7 @@ public final class BackupOpener implements Closeable {
         if (listing.files().containsKey(Manifest.NAME)) {
             return openBackup(folder, location);
         }
-        Optional<Folder> newest = new BackupShelf(folder).newest();
+        Optional<Folder> newest = new BackupSeries(folder).newest();
         if (newest.isEmpty()
                 && (listing.folders().contains("appendonlydir")
                         || listing.files().keySet().stream().anyMatch(name -> name.endsWith(".aof")))) {

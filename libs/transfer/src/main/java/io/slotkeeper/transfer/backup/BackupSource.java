@@ -32,15 +32,15 @@ public final class BackupSource {
 
     /** Opens an RDB, however many files it consists of. */
     InputStream open(Manifest.Dump dump) {
-        return new DumpFiles(folders.apply(dump), dump.files());
+        return new ConcatenatedFiles(folders.apply(dump), dump.files());
     }
 
     /** Parses an RDB and compares it with the manifest. */
-    Inspection inspect(Manifest.Dump dump, Selection selection, long nowMillis, Inspection.KeyVisitor visitor)
+    RdbSummary inspect(Manifest.Dump dump, Selection selection, long nowMillis, RdbSummary.KeyVisitor visitor)
             throws IOException {
         try (InputStream in = open(dump)) {
-            Inspection found =
-                    Inspection.of(in, OutputStream.nullOutputStream(), selection.within(dump), nowMillis, visitor);
+            RdbSummary found =
+                    RdbSummary.of(in, OutputStream.nullOutputStream(), selection.within(dump), nowMillis, visitor);
             if (!dump.sha256().isEmpty() && !found.sha256().equals(dump.sha256())) {
                 throw new IOException("its SHA-256 differs from the one in the manifest");
             }
@@ -56,10 +56,10 @@ public final class BackupSource {
     }
 
     /** Parses all RDBs in parallel. The visitor is called from several threads. */
-    BackupContents inspect(Crew crew, Selection selection, long nowMillis, Inspection.KeyVisitor visitor)
+    BackupContents inspect(ShardWorkers workers, Selection selection, long nowMillis, RdbSummary.KeyVisitor visitor)
             throws IOException, InterruptedException {
-        return new BackupContents(crew.all(manifest.dumps().stream()
-                .<Callable<Inspection>>map(dump -> () -> inspect(dump, selection, nowMillis, visitor))
+        return new BackupContents(workers.runAll(manifest.dumps().stream()
+                .<Callable<RdbSummary>>map(dump -> () -> inspect(dump, selection, nowMillis, visitor))
                 .toList()));
     }
 
@@ -69,8 +69,8 @@ public final class BackupSource {
      * @param progress called every few seconds
      */
     public BackupContents verify(Runnable progress) throws IOException, InterruptedException {
-        try (Crew crew = new Crew(Runtime.getRuntime().availableProcessors(), progress)) {
-            return inspect(crew, Selection.ALL, System.currentTimeMillis(), Inspection.KeyVisitor.NONE);
+        try (ShardWorkers workers = new ShardWorkers(Runtime.getRuntime().availableProcessors(), progress)) {
+            return inspect(workers, Selection.ALL, System.currentTimeMillis(), RdbSummary.KeyVisitor.NONE);
         }
     }
 

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.slotkeeper.admin.CoordinatorClient;
 import io.slotkeeper.admin.Json;
 import io.slotkeeper.core.declare.MemoryRules;
-import io.slotkeeper.resp.Answer;
+import io.slotkeeper.resp.ServerReply;
 import io.slotkeeper.transfer.node.NodeAccess;
 import io.slotkeeper.transfer.node.NodeLink;
 import io.slotkeeper.transfer.node.ShardNode;
@@ -50,8 +50,8 @@ public record Declarations(Map<String, String> users, Map<String, String> settin
         }
         Map<String, String> users = new TreeMap<>();
         try (NodeLink link = NodeLink.open(node, access)) {
-            Answer list = link.ask("ACL", "LIST");
-            for (Answer line : list.elements()) {
+            ServerReply list = link.ask("ACL", "LIST");
+            for (ServerReply line : list.elements()) {
                 String[] words = line.text().split(" ", ACL_LIST_WORDS);
                 if (words.length == ACL_LIST_WORDS && declared.users.containsKey(words[1])) {
                     users.put(words[1], words[2]);
@@ -113,7 +113,7 @@ public record Declarations(Map<String, String> users, Map<String, String> settin
      */
     Declarations repairedFrom(List<byte[]> libraries) {
         Map<String, String> repaired = new TreeMap<>(functions);
-        LibraryLoader.named(libraries)
+        LibraryLoader.byName(libraries)
                 .forEach((name, raw) -> repaired.computeIfPresent(
                         name,
                         (same, code) -> code.contains("\n")

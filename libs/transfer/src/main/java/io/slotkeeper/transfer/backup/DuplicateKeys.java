@@ -31,7 +31,7 @@ final class DuplicateKeys {
     private static SlotSet sharedSlots(BackupContents contents) {
         SlotSet seen = SlotSet.empty();
         SlotSet shared = SlotSet.empty();
-        for (Inspection rdb : contents.rdbs()) {
+        for (RdbSummary rdb : contents.rdbs()) {
             shared = shared.union(seen.intersect(rdb.slots()));
             seen = seen.union(rdb.slots());
         }
@@ -42,7 +42,7 @@ final class DuplicateKeys {
             throws IOException, InterruptedException {
         LongStream.Builder hashes = LongStream.builder();
         MessageDigest digest = MeasuredInput.sha256Digest();
-        input.source().inspect(input.crew(), selection, nowMillis, key -> {
+        input.source().inspect(input.workers(), selection, nowMillis, key -> {
             synchronized (hashes) {
                 hashes.add(ByteBuffer.wrap(digest.digest(key.name())).getLong());
             }

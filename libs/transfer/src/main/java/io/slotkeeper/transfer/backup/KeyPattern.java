@@ -29,31 +29,31 @@ public final class KeyPattern {
     private static String regex(String text) {
         StringBuilder regex = new StringBuilder();
         for (int i = 0; i < text.length(); i++) {
-            char sign = text.charAt(i);
-            int end = sign == '[' ? text.indexOf(']', i + 1) : -1;
-            if (sign == '*') {
+            char character = text.charAt(i);
+            int end = character == '[' ? text.indexOf(']', i + 1) : -1;
+            if (character == '*') {
                 // Collapse consecutive stars: they match the same keys, but would cause excessive backtracking.
                 regex.append(text.startsWith("*", i + 1) ? "" : ".*");
-            } else if (sign == '?') {
+            } else if (character == '?') {
                 regex.append('.');
             } else if (end > i + 1) {
-                regex.append(oneOf(text.substring(i + 1, end)));
+                regex.append(characterClass(text.substring(i + 1, end)));
                 i = end;
             } else {
-                i += sign == '\\' && i + 1 < text.length() ? 1 : 0;
+                i += character == '\\' && i + 1 < text.length() ? 1 : 0;
                 regex.append(Pattern.quote(text.substring(i, i + 1)));
             }
         }
         return regex.toString();
     }
 
-    private static String oneOf(String signs) {
-        boolean none = signs.startsWith("^") && signs.length() > 1;
-        StringBuilder regex = new StringBuilder(none ? "[^" : "[");
-        for (int i = none ? 1 : 0; i < signs.length(); i++) {
-            int from = signs.charAt(i);
-            i += signs.startsWith("-", i + 1) && i + 2 < signs.length() ? 2 : 0;
-            int to = signs.charAt(i);
+    private static String characterClass(String characters) {
+        boolean negated = characters.startsWith("^") && characters.length() > 1;
+        StringBuilder regex = new StringBuilder(negated ? "[^" : "[");
+        for (int i = negated ? 1 : 0; i < characters.length(); i++) {
+            int from = characters.charAt(i);
+            i += characters.startsWith("-", i + 1) && i + 2 < characters.length() ? 2 : 0;
+            int to = characters.charAt(i);
             regex.append(String.format(Locale.ROOT, "\\x%02x-\\x%02x", Math.min(from, to), Math.max(from, to)));
         }
         return regex.append(']').toString();

@@ -1,6 +1,6 @@
 package io.slotkeeper.transfer.backup;
 
-import io.slotkeeper.transfer.rdb.DumpedKey;
+import io.slotkeeper.transfer.rdb.RdbKey;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentSkipListMap;
@@ -8,7 +8,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
 
 /** Adds up what the selected keys require from the cluster: memory, modules and encodings. Thread-safe. */
-final class KeyTally implements Inspection.KeyVisitor {
+final class KeyTally implements RdbSummary.KeyVisitor {
     /** A key with a longer TTL is expected to outlast the restore. */
     private static final long LASTING_MILLIS = TimeUnit.DAYS.toMillis(1);
 
@@ -26,8 +26,8 @@ final class KeyTally implements Inspection.KeyVisitor {
     }
 
     @Override
-    public void visit(DumpedKey key) throws RestoreFailure {
-        target.requireTakes(key.name(), key.size() - key.name().length);
+    public void visit(RdbKey key) throws RestoreFailure {
+        target.requireWithinBulkLimit(key.name(), key.size() - key.name().length);
         bytes.add(key);
         if (isLasting(key)) {
             lastingKeys.increment();
@@ -48,7 +48,7 @@ final class KeyTally implements Inspection.KeyVisitor {
      * Returns whether the key must still exist when the restore ends. A hash with field TTLs need not, because it
      * disappears with its last field.
      */
-    boolean isLasting(DumpedKey key) {
+    boolean isLasting(RdbKey key) {
         return !key.isExpiredAt(startMillis + LASTING_MILLIS) && !key.hasFieldTtls();
     }
 

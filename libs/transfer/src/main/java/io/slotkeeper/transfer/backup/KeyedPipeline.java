@@ -1,6 +1,6 @@
 package io.slotkeeper.transfer.backup;
 
-import io.slotkeeper.resp.Answer;
+import io.slotkeeper.resp.ServerReply;
 import io.slotkeeper.transfer.node.NodeLink;
 import io.slotkeeper.transfer.node.RefusedByNodeException;
 import io.slotkeeper.transfer.node.ShardNode;
@@ -19,14 +19,14 @@ import java.util.Map;
  * @param <T> the caller's context for a command
  */
 public final class KeyedPipeline<T> implements Closeable {
-    private static final int COMMANDS_ON_THE_WAY = 1000;
-    private static final long BYTES_ON_THE_WAY = 4 << 20;
+    private static final int MAX_COMMANDS_IN_FLIGHT = 1000;
+    private static final long MAX_BYTES_IN_FLIGHT = 4 << 20;
     /** The limit for all nodes together. */
-    private static final long TOTAL_BYTES_ON_THE_WAY = 16 << 20;
+    private static final long MAX_TOTAL_BYTES_IN_FLIGHT = 16 << 20;
 
     private final RestoreTarget target;
-    private final Outcome<T> outcome;
-    private final Map<ShardNode, Way<T>> ways = new HashMap<>();
+    private final Listener<T> listener;
+    private final Map<ShardNode, Connection<T>> connections = new HashMap<>();
     private long totalBytes;
 
     /**
@@ -34,35 +34,35 @@ public final class KeyedPipeline<T> implements Closeable {
      *
      * @param <T> the caller's context for a command
      */
-    public interface Outcome<T> {
+    public interface Listener<T> {
         /** Called with the node's reply, which may be an error. An exception from this method aborts the sending. */
-        void answered(ShardNode node, T about, Answer answer) throws IOException;
+        void onReply(ShardNode node, T context, ServerReply reply) throws IOException;
 
         /**
          * Called if the command got no reply.
          *
          * @param sent whether the node may have executed the command
          */
-        void lost(T about, boolean sent, IOException why);
+        void onLost(T context, boolean sent, IOException cause);
     }
 
-    private record Command<T>(T about, long size) {}
+    private record Command<T>(T context, long size) {}
 
     /** A connection to one node, and the commands that await its reply. */
-    private static final class Way<T> {
+    private static final class Connection<T> {
         private final NodeLink link;
         private final Deque<Command<T>> sent = new ArrayDeque<>();
         private long bytes;
 
-        Way(NodeLink link) {
+        Connection(NodeLink link) {
             this.link = link;
         }
     }
 
     /** Creates a pipeline that connects to each node on first use. */
-    public KeyedPipeline(RestoreTarget target, Outcome<T> outcome) {
+    public KeyedPipeline(RestoreTarget target, Listener<T> listener) {
         this.target = target;
-        this.outcome = outcome;
+        this.listener = listener;
     }
 
     /**
@@ -71,74 +71,74 @@ public final class KeyedPipeline<T> implements Closeable {
      * @param size the approximate size of the command in bytes
      * @throws IOException if the node refuses the login, or the listener throws
      */
-    public void send(int slot, T about, long size, byte[]... words) throws IOException {
+    public void send(int slot, T context, long size, byte[]... words) throws IOException {
         ShardNode node = target.owner(slot);
-        Way<T> way = ways.get(node);
+        Connection<T> connection = connections.get(node);
         try {
-            if (way == null) {
-                way = new Way<>(NodeLink.open(node, target.access()));
-                ways.put(node, way);
+            if (connection == null) {
+                connection = new Connection<>(NodeLink.open(node, target.access()));
+                connections.put(node, connection);
             }
-            way.sent.add(new Command<>(about, size));
-            way.bytes += size;
+            connection.sent.add(new Command<>(context, size));
+            connection.bytes += size;
             totalBytes += size;
-            way.link.send(words);
+            connection.link.send(words);
         } catch (IOException e) {
-            if (way == null) {
-                requireLogin(e);
-                outcome.lost(about, false, e);
+            if (connection == null) {
+                throwIfLoginRefused(e);
+                listener.onLost(context, false, e);
             } else {
-                lost(way, e);
+                onLost(connection, e);
             }
             return;
         }
-        if (totalBytes >= TOTAL_BYTES_ON_THE_WAY) {
-            settle();
-        } else if (way.sent.size() >= COMMANDS_ON_THE_WAY || way.bytes >= BYTES_ON_THE_WAY) {
+        if (totalBytes >= MAX_TOTAL_BYTES_IN_FLIGHT) {
+            drain();
+        } else if (connection.sent.size() >= MAX_COMMANDS_IN_FLIGHT || connection.bytes >= MAX_BYTES_IN_FLIGHT) {
             // Read only half of the replies, so that the node stays busy meanwhile.
-            read(way, way.sent.size() / 2);
+            read(connection, connection.sent.size() / 2);
         }
     }
 
-    private static void requireLogin(IOException failure) throws IOException {
-        if (failure instanceof RefusedByNodeException refused && refused.isForGood()) {
+    private static void throwIfLoginRefused(IOException failure) throws IOException {
+        if (failure instanceof RefusedByNodeException refused && refused.isAuthError()) {
             throw refused;
         }
     }
 
-    private void read(Way<T> way, int keep) throws IOException {
-        while (way.sent.size() > keep) {
-            Answer answer;
+    private void read(Connection<T> connection, int keep) throws IOException {
+        while (connection.sent.size() > keep) {
+            ServerReply reply;
             try {
-                answer = way.link.read();
+                reply = connection.link.read();
             } catch (IOException e) {
-                lost(way, e);
+                onLost(connection, e);
                 return;
             }
-            Command<T> done = way.sent.remove();
-            way.bytes -= done.size();
+            Command<T> done = connection.sent.remove();
+            connection.bytes -= done.size();
             totalBytes -= done.size();
-            outcome.answered(way.link.node(), done.about(), answer);
+            listener.onReply(connection.link.node(), done.context(), reply);
         }
     }
 
     /** Handles a lost connection. It is unknown which of its pending commands were executed. */
-    private void lost(Way<T> way, IOException failure) {
-        ways.remove(way.link.node());
-        totalBytes -= way.bytes;
-        way.link.close();
-        way.sent.forEach(command -> outcome.lost(command.about(), true, failure));
+    private void onLost(Connection<T> connection, IOException failure) {
+        connections.remove(connection.link.node());
+        totalBytes -= connection.bytes;
+        connection.link.close();
+        connection.sent.forEach(command -> listener.onLost(command.context(), true, failure));
     }
 
     /** Waits until every command has a reply or is reported as lost. */
-    public void settle() throws IOException {
-        for (Way<T> way : List.copyOf(ways.values())) {
-            read(way, 0);
+    public void drain() throws IOException {
+        for (Connection<T> connection : List.copyOf(connections.values())) {
+            read(connection, 0);
         }
     }
 
     @Override
     public void close() {
-        ways.values().forEach(way -> way.link.close());
+        connections.values().forEach(connection -> connection.link.close());
     }
 }

@@ -1,7 +1,7 @@
 package io.slotkeeper.transfer.backup;
 
-import io.slotkeeper.core.lease.LineageNote;
-import io.slotkeeper.resp.Answer;
+import io.slotkeeper.core.lease.HistoryMarker;
+import io.slotkeeper.resp.ServerReply;
 import io.slotkeeper.transfer.node.NodeLink;
 import io.slotkeeper.transfer.node.RefusedByNodeException;
 import io.slotkeeper.transfer.node.ShardMap;
@@ -34,14 +34,14 @@ public record LibraryLoader(RestoreTarget target, Consumer<String> listener) {
      * Returns the libraries by the names in their first lines. The library in which Slotkeeper records the replication
      * history is left out, because it does not describe the restored data.
      */
-    public static Map<String, String> named(List<byte[]> libraries) {
-        Map<String, String> named = new TreeMap<>();
+    public static Map<String, String> byName(List<byte[]> libraries) {
+        Map<String, String> byName = new TreeMap<>();
         for (byte[] library : libraries) {
             String code = new String(library, RAW);
-            named.put(name(code), code);
+            byName.put(name(code), code);
         }
-        named.remove(LineageNote.LIBRARY);
-        return named;
+        byName.remove(HistoryMarker.LIBRARY);
+        return byName;
     }
 
     /** Loads the libraries into all shards, and reports those that are refused to the listener. */
@@ -53,18 +53,18 @@ public record LibraryLoader(RestoreTarget target, Consumer<String> listener) {
     List<String> load(List<byte[]> libraries, boolean replace, List<ShardMap.Shard> shards) throws IOException {
         Map<String, String> refused = new TreeMap<>();
         Set<String> kept = new TreeSet<>();
-        for (Map.Entry<String, String> library : named(libraries).entrySet()) {
+        for (Map.Entry<String, String> library : byName(libraries).entrySet()) {
             String name = library.getKey();
             for (ShardMap.Shard shard : shards) {
-                Answer answer = replace
-                        ? change(shard, "FUNCTION", "LOAD", "REPLACE", library.getValue())
-                        : change(shard, "FUNCTION", "LOAD", library.getValue());
-                if (answer.isError() && answer.text().contains("Library '" + name + "' already exists")) {
+                ServerReply reply = replace
+                        ? runOnPrimary(shard, "FUNCTION", "LOAD", "REPLACE", library.getValue())
+                        : runOnPrimary(shard, "FUNCTION", "LOAD", library.getValue());
+                if (reply.isError() && reply.text().contains("Library '" + name + "' already exists")) {
                     kept.add(name);
-                } else if (answer.isError()) {
+                } else if (reply.isError()) {
                     refused.putIfAbsent(
                             name,
-                            "Shard " + shard.id() + " refused the function library '" + name + "': " + answer.text()
+                            "Shard " + shard.id() + " refused the function library '" + name + "': " + reply.text()
                                     + ".");
                 }
             }
@@ -79,8 +79,8 @@ public record LibraryLoader(RestoreTarget target, Consumer<String> listener) {
     Optional<String> obstacle(List<ShardMap.Shard> shards) throws IOException {
         for (ShardMap.Shard shard : shards) {
             // A server that supports the command rejects the empty code, and loads nothing.
-            Answer answer = change(shard, "FUNCTION", "LOAD", "");
-            if (answer.code().equals("NOPERM") || answer.text().contains("unknown command")) {
+            ServerReply reply = runOnPrimary(shard, "FUNCTION", "LOAD", "");
+            if (reply.errorCode().equals("NOPERM") || reply.text().contains("unknown command")) {
                 return Optional.of("The backup has functions, but shard " + shard.id() + " refuses FUNCTION LOAD, which needs Redis 7 and the ACL permission +function.");
             }
         }
@@ -92,7 +92,7 @@ public record LibraryLoader(RestoreTarget target, Consumer<String> listener) {
         for (ShardMap.Shard shard : target.shards()) {
             for (String name : names) {
                 // Ignore the reply: the library may already be deleted.
-                change(shard, "FUNCTION", "DELETE", name);
+                runOnPrimary(shard, "FUNCTION", "DELETE", name);
             }
         }
     }
@@ -101,15 +101,15 @@ public record LibraryLoader(RestoreTarget target, Consumer<String> listener) {
      * Runs a command on a shard's primary. Transient errors, such as those of a fenced primary, are retried instead of
      * returned.
      */
-    private Answer change(ShardMap.Shard shard, String... words) throws IOException {
-        return target.patiently(() -> {
+    private ServerReply runOnPrimary(ShardMap.Shard shard, String... words) throws IOException {
+        return target.withRetries(() -> {
             try (NodeLink link = target.open(shard)) {
                 link.send(Stream.of(words).map(word -> word.getBytes(RAW)).toArray(byte[][]::new));
-                Answer answer = link.read();
-                if (answer.isError() && !RestoreFailure.isFinal(answer)) {
-                    throw new RefusedByNodeException(link.node(), words[0], answer);
+                ServerReply reply = link.read();
+                if (reply.isError() && !RestoreFailure.isPermanent(reply)) {
+                    throw new RefusedByNodeException(link.node(), words[0], reply);
                 }
-                return answer;
+                return reply;
             }
         });
     }

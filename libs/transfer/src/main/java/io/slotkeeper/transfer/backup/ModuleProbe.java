@@ -1,9 +1,9 @@
 package io.slotkeeper.transfer.backup;
 
-import io.slotkeeper.resp.Answer;
+import io.slotkeeper.resp.ServerReply;
 import io.slotkeeper.resp.RespWriter;
 import io.slotkeeper.transfer.node.NodeLink;
-import io.slotkeeper.transfer.rdb.DumpedKey;
+import io.slotkeeper.transfer.rdb.RdbKey;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.HexFormat;
@@ -36,13 +36,13 @@ final class ModuleProbe implements RestoreInput.Sink {
     }
 
     @Override
-    public void write(DumpedKey key) throws IOException {
+    public void write(RdbKey key) throws IOException {
         if (!key.needsModule() || key.isExpiredAt(target.nowMillis())) {
             return;
         }
         String type = target.owner(key.slot()) + HexFormat.of().formatHex(key.payload(), 0, TYPE_BYTES);
         if (!loadable.containsKey(type) && loadable.size() < MAX_PROBES) {
-            Answer answer = target.patiently(() -> probe(key));
+            ServerReply answer = target.withRetries(() -> probe(key));
             // BUSYKEY and redirections are returned before the value is parsed, so they prove nothing about its type.
             if (!answer.isError() || RestoreFailure.isUnreadable(answer)) {
                 loadable.put(type, !answer.isError());
@@ -53,7 +53,7 @@ final class ModuleProbe implements RestoreInput.Sink {
         }
     }
 
-    private Answer probe(DumpedKey key) throws IOException {
+    private ServerReply probe(RdbKey key) throws IOException {
         try (NodeLink link = NodeLink.open(target.owner(key.slot()), target.access())) {
             link.send(
                     RespWriter.bytes("RESTORE"),

@@ -48,9 +48,9 @@ public final class Restore {
      *     changed
      */
     public RestoreResult run(BackupSource source) {
-        try (Crew crew = new Crew(Runtime.getRuntime().availableProcessors() * 2, this::reportProgress)) {
+        try (ShardWorkers workers = new ShardWorkers(Runtime.getRuntime().availableProcessors() * 2, this::reportProgress)) {
             RestoreTarget target = new RestoreTarget(client, access);
-            RestorePlan plan = new RestorePlanner(client, target, options, listener).plan(source, crew);
+            RestorePlan plan = new RestorePlanner(client, target, options, listener).plan(source, workers);
             BackupContents contents = plan.input().contents();
             if (options.has(Flag.DRY_RUN)) {
                 return new RestoreResult(
@@ -87,37 +87,37 @@ public final class Restore {
     }
 
     private void execute(RestorePlan plan, RestoreTarget target) throws IOException, InterruptedException {
-        RestoreMark mark = new RestoreMark(target);
-        try (LossWatch watch = new LossWatch(target)) {
+        RestoreMarker marker = new RestoreMarker(target);
+        try (KeyLossDetector lossDetector = new KeyLossDetector(target)) {
             if (plan.full()) {
-                mark.write(plan.input().contents().id());
+                marker.write(plan.input().contents().id());
             }
             copy(plan, target, SlotSet.all(), count, listener);
-            repairLosses(plan, target, watch);
+            repairLosses(plan, target, lossDetector);
             if (count.unreadable.count() > 0) {
                 problems.add("The servers rejected the values of " + count.unreadable
                         + ". Use the same kind and version of server, with the same modules, as the saved cluster.");
             }
             if (plan.full()) {
-                checkKeyCount(plan, target, watch);
+                checkKeyCount(plan, target, lossDetector);
                 problems.addAll(new DeclarationRestorer(client, listener)
                         .declare(plan.declarations(), options.has(Flag.FORCE)));
                 try {
-                    repairLosses(plan, target, watch);
+                    repairLosses(plan, target, lossDetector);
                 } catch (RestoreFailure e) {
                     // A forced maxmemory has evicted keys. Resuming would evict others.
                     problems.add("After the settings were restored, " + e.getMessage() + ".");
                 }
-                mark.remove();
+                marker.remove();
             }
         }
     }
 
     /** Restores again the slots that may have lost keys. Returns whether there were any. */
-    private boolean repairLosses(RestorePlan plan, RestoreTarget target, LossWatch watch)
+    private boolean repairLosses(RestorePlan plan, RestoreTarget target, KeyLossDetector lossDetector)
             throws IOException, InterruptedException {
         boolean repaired = false;
-        for (SlotSet lost = watch.lost(); !lost.isEmpty(); lost = watch.lost()) {
+        for (SlotSet lost = lossDetector.pollLostSlots(); !lost.isEmpty(); lost = lossDetector.pollLostSlots()) {
             listener.accept("A primary was replaced or restarted and may have lost keys. Restoring its slots again.");
             copy(plan, target, lost, new RestoreCount(), message -> {});
             repaired = true;
@@ -126,27 +126,27 @@ public final class Restore {
     }
 
     /**
-     * @param doubtful slots whose keys may still have their values from before the restore; in other slots, only
+     * @param unrestoredSlots slots whose keys may still have their values from before the restore; in other slots, only
      *     clients have changed keys
      */
     private void copy(
-            RestorePlan plan, RestoreTarget target, SlotSet doubtful, RestoreCount counted, Consumer<String> messages)
+            RestorePlan plan, RestoreTarget target, SlotSet unrestoredSlots, RestoreCount counted, Consumer<String> messages)
             throws IOException, InterruptedException {
         boolean replace = options.has(Flag.REPLACE);
         List<ShardMap.Shard> shards =
                 target.shards().stream().filter(plan.functionShards()).toList();
         problems.addAll(
                 new LibraryLoader(target, messages).load(plan.input().contents().libraries(), replace, shards));
-        plan.input().read(() -> new KeyWriter(target, replace ? doubtful : SlotSet.empty(), counted), plan.inOrder());
+        plan.input().read(() -> new KeyWriter(target, replace ? unrestoredSlots : SlotSet.empty(), counted), plan.inOrder());
     }
 
     /**
      * Checks that the cluster holds the keys. DBSIZE is cheap but inexact while slots move, so a shortfall is confirmed
      * key by key.
      */
-    private void checkKeyCount(RestorePlan plan, RestoreTarget target, LossWatch watch)
+    private void checkKeyCount(RestorePlan plan, RestoreTarget target, KeyLossDetector lossDetector)
             throws IOException, InterruptedException {
-        long keys = new RestoreMark(target).otherKeys();
+        long keys = new RestoreMarker(target).otherKeys();
         if (count.unreadable.count() > 0 || keys >= plan.tally().lastingKeys()) {
             return;
         }
@@ -154,7 +154,7 @@ public final class Restore {
         do {
             absent = AbsentKeys.find(plan.input(), target, plan.tally()::isLasting)
                     .keys();
-        } while (repairLosses(plan, target, watch));
+        } while (repairLosses(plan, target, lossDetector));
         if (absent.count() > 0) {
             problems.add(
                     "The cluster lacks " + absent

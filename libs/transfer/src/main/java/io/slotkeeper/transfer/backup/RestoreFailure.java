@@ -1,6 +1,6 @@
 package io.slotkeeper.transfer.backup;
 
-import io.slotkeeper.resp.Answer;
+import io.slotkeeper.resp.ServerReply;
 import io.slotkeeper.transfer.node.ShardNode;
 import java.io.IOException;
 import java.util.Set;
@@ -9,7 +9,7 @@ import java.util.Set;
 public final class RestoreFailure extends IOException {
     private static final long serialVersionUID = 1L;
     /** The error codes that neither waiting nor another node can fix. */
-    private static final Set<String> FINAL = Set.of("OOM", "NOPERM", "NOAUTH", "WRONGPASS", "ERR");
+    private static final Set<String> PERMANENT_ERRORS = Set.of("OOM", "NOPERM", "NOAUTH", "WRONGPASS", "ERR");
 
     /** Creates a failure with the given message. */
     public RestoreFailure(String message) {
@@ -17,28 +17,28 @@ public final class RestoreFailure extends IOException {
     }
 
     /** Creates a failure from a node's error reply. */
-    public RestoreFailure(ShardNode node, Answer error) {
+    public RestoreFailure(ShardNode node, ServerReply error) {
         super(
-                error.code().equals("OOM")
+                error.errorCode().equals("OOM")
                         ? node + " is out of memory: raise its maxmemory, or add a shard to the cluster"
                         : node + " refuses a key: " + error.text());
     }
 
     /** Returns the failure for an exhausted heap of this process. */
-    public static IOException of(OutOfMemoryError full) {
+    public static IOException of(OutOfMemoryError cause) {
         return new IOException(
                 "a value does not fit into the heap of this command: raise the limit, for example with SLOTKEEPER_JAVA_OPTS=-Xmx8g",
-                full);
+                cause);
     }
 
     /** Returns whether the server could not parse a value, typically because the server is too old for it. */
-    public static boolean isUnreadable(Answer answer) {
-        return answer.isError()
-                && (answer.text().contains("DUMP payload") || answer.text().contains("Bad data format"));
+    public static boolean isUnreadable(ServerReply reply) {
+        return reply.isError()
+                && (reply.text().contains("DUMP payload") || reply.text().contains("Bad data format"));
     }
 
     /** Returns whether a retry would get the same error. */
-    public static boolean isFinal(Answer answer) {
-        return FINAL.contains(answer.code());
+    public static boolean isPermanent(ServerReply reply) {
+        return PERMANENT_ERRORS.contains(reply.errorCode());
     }
 }

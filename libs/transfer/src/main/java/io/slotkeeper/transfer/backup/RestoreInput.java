@@ -1,7 +1,7 @@
 package io.slotkeeper.transfer.backup;
 
-import io.slotkeeper.transfer.rdb.DumpReader;
-import io.slotkeeper.transfer.rdb.DumpedKey;
+import io.slotkeeper.transfer.rdb.RdbReader;
+import io.slotkeeper.transfer.rdb.RdbKey;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
@@ -15,9 +15,9 @@ import java.util.function.Supplier;
 /**
  * The selected keys of a backup that has already been parsed once, for further passes over them.
  *
- * @param crew runs the passes, with one thread for each RDB
+ * @param workers runs the passes, with one thread for each RDB
  */
-record RestoreInput(BackupSource source, Selection selection, BackupContents contents, Crew crew) {
+record RestoreInput(BackupSource source, Selection selection, BackupContents contents, ShardWorkers workers) {
     private static final int MIB = 1 << 20;
     /**
      * How many copies of a value the heap must hold: the previous value, the chunks of the next one, their
@@ -27,7 +27,7 @@ record RestoreInput(BackupSource source, Selection selection, BackupContents con
 
     /** Receives the selected keys of one RDB, with their payloads. */
     interface Sink extends Closeable {
-        void write(DumpedKey key) throws IOException, InterruptedException;
+        void write(RdbKey key) throws IOException, InterruptedException;
 
         /** Called after the last key. */
         void finish() throws IOException, InterruptedException;
@@ -57,7 +57,7 @@ record RestoreInput(BackupSource source, Selection selection, BackupContents con
         }
         for (List<Callable<Boolean>> batch :
                 inOrder ? tasks.stream().map(List::of).toList() : List.of(tasks)) {
-            crew.all(batch);
+            workers.runAll(batch);
         }
     }
 
@@ -68,10 +68,10 @@ record RestoreInput(BackupSource source, Selection selection, BackupContents con
             if (selected.slots().isEmpty()) {
                 return false;
             }
-            DumpReader reader = new DumpReader(in, true);
-            for (Optional<DumpedKey> next = reader.next(); next.isPresent(); next = reader.next()) {
+            RdbReader reader = new RdbReader(in, true);
+            for (Optional<RdbKey> next = reader.next(); next.isPresent(); next = reader.next()) {
                 if (selected.includes(next.get())
-                        && TransferMark.of(next.get().name()).isEmpty()) {
+                        && TransferMarker.of(next.get().name()).isEmpty()) {
                     sink.write(next.get());
                 }
             }

@@ -27,7 +27,7 @@ final class RestorePlanner {
     private final RestoreTarget target;
     private final RestoreOptions options;
     private final Consumer<String> listener;
-    private final List<String> objections = new ArrayList<>();
+    private final List<String> forceableProblems = new ArrayList<>();
 
     RestorePlanner(CoordinatorClient client, RestoreTarget target, RestoreOptions options, Consumer<String> listener) {
         this.client = client;
@@ -37,12 +37,12 @@ final class RestorePlanner {
     }
 
     /** Returns the plan, or throws with the reasons why the restore is refused. */
-    RestorePlan plan(BackupSource source, Crew crew) throws IOException, InterruptedException {
+    RestorePlan plan(BackupSource source, ShardWorkers workers) throws IOException, InterruptedException {
         requireEmptyCluster();
         KeyTally tally = new KeyTally(target);
         Selection selection = options.selection();
         RestoreInput input =
-                new RestoreInput(source, selection, source.inspect(crew, selection, target.nowMillis(), tally), crew);
+                new RestoreInput(source, selection, source.inspect(workers, selection, target.nowMillis(), tally), workers);
         checkBackup(input);
         boolean full = isFull(input.contents());
         checkValues(input, tally);
@@ -50,19 +50,19 @@ final class RestorePlanner {
                 shard -> full || (options.match().isEmpty() && shard.slots().intersects(selection.slots()));
         checkFunctions(input.contents(), functionShards);
         Declarations declarations = full ? declarations(input) : Declarations.NONE;
-        checkMemory(new RoomCheck(target, input, tally.bytes()), declarations);
+        checkMemory(new MemoryCheck(target, input, tally.bytes()), declarations);
         boolean duplicates = checkDuplicates(input);
-        if (!objections.isEmpty() && !options.has(Flag.FORCE)) {
+        if (!forceableProblems.isEmpty() && !options.has(Flag.FORCE)) {
             throw new CommandFailure(
                     ExitCode.FAILED,
-                    "Nothing was restored. " + String.join(" ", objections) + " To restore anyway, add --force.");
+                    "Nothing was restored. " + String.join(" ", forceableProblems) + " To restore anyway, add --force.");
         }
-        objections.forEach(objection -> listener.accept("Warning: " + objection));
+        forceableProblems.forEach(problem -> listener.accept("Warning: " + problem));
         return new RestorePlan(input, tally, full, functionShards, declarations, duplicates);
     }
 
     private void requireEmptyCluster() throws IOException {
-        long keys = options.isPartial() || options.has(Flag.RESUME) ? 0 : new RestoreMark(target).otherKeys();
+        long keys = options.isPartial() || options.has(Flag.RESUME) ? 0 : new RestoreMarker(target).otherKeys();
         if (keys > 0) {
             throw new RestoreFailure(
                     "the cluster holds " + keys
@@ -82,30 +82,30 @@ final class RestorePlanner {
             listener.accept("Skipping " + others + " keys of databases other than 0.");
         }
         input.contents().incompleteDataWarnings().forEach(listener);
-        input.source().aofBaseWarnings(input.contents()).forEach(warning -> objections.add(warning + "."));
+        input.source().aofBaseWarnings(input.contents()).forEach(warning -> forceableProblems.add(warning + "."));
     }
 
     private boolean isFull(BackupContents contents) throws IOException {
         if (options.isPartial() && !options.matchesEverything()) {
             return false;
         }
-        Optional<String> unfinished = new RestoreMark(target).read();
+        Optional<String> unfinished = new RestoreMarker(target).read();
         boolean sameBackup = unfinished.equals(Optional.of(contents.id()));
         if (options.isPartial() && !options.has(Flag.RESUME)) {
             return sameBackup;
         }
         if (options.has(Flag.RESUME) && unfinished.isPresent() && !sameBackup) {
-            objections.add("The interrupted restore used a different backup, so the cluster would hold a mix of both.");
+            forceableProblems.add("The interrupted restore used a different backup, so the cluster would hold a mix of both.");
         }
         return true;
     }
 
     private void checkValues(RestoreInput input, KeyTally tally) throws IOException, InterruptedException {
-        objections.addAll(tally.obstacles());
+        forceableProblems.addAll(tally.obstacles());
         tally.losses().forEach(listener);
         KeySample rejected = tally.needsModules() ? ModuleProbe.rejectedKeys(input, target) : new KeySample();
         if (rejected.count() > 0) {
-            objections.add("The servers lack the module for " + rejected + ".");
+            forceableProblems.add("The servers lack the module for " + rejected + ".");
         }
     }
 
@@ -117,7 +117,7 @@ final class RestorePlanner {
                     "--match restores only keys. Functions, users and settings are restored without it, or with --resume.");
         }
         if (contents.libraryCount() > 0) {
-            new LibraryLoader(target, listener).obstacle(shards).ifPresent(objections::add);
+            new LibraryLoader(target, listener).obstacle(shards).ifPresent(forceableProblems::add);
         }
     }
 
@@ -129,19 +129,19 @@ final class RestorePlanner {
                 .repairedFrom(input.contents().libraries());
         DeclarationRestorer restorer = new DeclarationRestorer(client, listener);
         Declarations wanted = options.has(Flag.REPLACE) ? saved : restorer.notYetDeclared(saved);
-        objections.addAll(restorer.check(wanted));
+        forceableProblems.addAll(restorer.check(wanted));
         return wanted;
     }
 
-    private void checkMemory(RoomCheck room, Declarations declarations) throws IOException, InterruptedException {
-        room.requireRoom();
-        room.objectionTo(declarations.maxmemory()).ifPresent(objections::add);
+    private void checkMemory(MemoryCheck memoryCheck, Declarations declarations) throws IOException, InterruptedException {
+        memoryCheck.requireEnoughMemory();
+        memoryCheck.checkSavedLimit(declarations.maxmemory()).ifPresent(forceableProblems::add);
     }
 
     private boolean checkDuplicates(RestoreInput input) throws IOException, InterruptedException {
         long duplicates = DuplicateKeys.count(input, target.nowMillis());
         if (duplicates > 0) {
-            objections.add(duplicates + " keys occur in more than one of the files. The "
+            forceableProblems.add(duplicates + " keys occur in more than one of the files. The "
                     + (options.has(Flag.REPLACE) ? "last" : "first") + " file that has a key wins.");
         }
         return duplicates > 0;

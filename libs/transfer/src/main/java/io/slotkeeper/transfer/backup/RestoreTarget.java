@@ -2,7 +2,7 @@ package io.slotkeeper.transfer.backup;
 
 import io.slotkeeper.admin.CoordinatorClient;
 import io.slotkeeper.commandline.CommandFailure;
-import io.slotkeeper.resp.Answer;
+import io.slotkeeper.resp.ServerReply;
 import io.slotkeeper.transfer.node.KeyText;
 import io.slotkeeper.transfer.node.NodeAccess;
 import io.slotkeeper.transfer.node.NodeLink;
@@ -25,26 +25,26 @@ import org.slf4j.LoggerFactory;
 /** The destination cluster of a restore or an import. Thread-safe. */
 public final class RestoreTarget {
     private static final Logger LOG = LoggerFactory.getLogger(RestoreTarget.class);
-    private static final long FRESH_NANOS = 100_000_000;
-    private static final long PAUSE_MILLIS = 100;
-    private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(60);
+    private static final long MAP_MAX_AGE_NANOS = 100_000_000;
+    private static final long RETRY_DELAY_MILLIS = 100;
+    private static final long RETRY_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(60);
     /**
      * The retry timeout of the first request. It outlasts a failover, but fails soon if the nodes are not reachable at
      * all.
      */
-    private static final long FIRST_PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(3);
+    private static final long FIRST_RETRY_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(3);
 
-    private static final String LONGEST = "proto-max-bulk-len";
-    private static final long USUAL_LONGEST = 512L << 20;
+    private static final String MAX_BULK_SETTING = "proto-max-bulk-len";
+    private static final long DEFAULT_MAX_BULK_BYTES = 512L << 20;
 
     private final CoordinatorClient client;
     private final NodeAccess access;
-    private final long longest;
+    private final long maxBulkBytes;
     private final RdbDialect dialect;
     private final long clockOffsetMillis;
     private ShardMap map;
     private ShardMap.Shard[] owners;
-    private long readNanos;
+    private long fetchedNanos;
 
     /**
      * An action that can be repeated after a failure.
@@ -65,14 +65,14 @@ public final class RestoreTarget {
     public RestoreTarget(CoordinatorClient client, NodeAccess access) throws IOException {
         this.client = client;
         this.access = access;
-        take(ShardMap.of(client));
-        this.longest = longest();
+        setMap(ShardMap.of(client));
+        this.maxBulkBytes = maxBulkBytes();
         List<RdbDialect> dialects = new ArrayList<>();
         long offset = 0;
         for (ShardMap.Shard shard : shards()) {
-            Answer server = ask(shard, "INFO", "server");
+            ServerReply server = ask(shard, "INFO", "server");
             dialects.add(RdbDialect.of(server.text()));
-            long micros = server.number("server_time_usec");
+            long micros = server.infoNumber("server_time_usec");
             offset = micros < 0 ? offset : Math.min(offset, micros / 1000 - System.currentTimeMillis());
         }
         this.dialect = dialects.stream().reduce(RdbDialect::commonWith).orElseThrow();
@@ -93,24 +93,24 @@ public final class RestoreTarget {
     }
 
     /** Reads {@code proto-max-bulk-len}. The Redis default is assumed if the user may not run {@code CONFIG GET}. */
-    private long longest() throws IOException {
-        String value = within(FIRST_PATIENCE_NANOS, () -> {
+    private long maxBulkBytes() throws IOException {
+        String value = retryFor(FIRST_RETRY_TIMEOUT_NANOS, () -> {
             try (NodeLink link = open(shards().get(0))) {
-                return link.ask("CONFIG", "GET", LONGEST).setting();
+                return link.ask("CONFIG", "GET", MAX_BULK_SETTING).configValue();
             }
         });
-        return value.matches("[0-9]{1,18}") ? Long.parseLong(value) : USUAL_LONGEST;
+        return value.matches("[0-9]{1,18}") ? Long.parseLong(value) : DEFAULT_MAX_BULK_BYTES;
     }
 
     /**
      * Runs an action and retries it for up to a minute with a refreshed slot map. A primary that is briefly fenced or
      * replaced must not abort hours of work.
      */
-    public <T> T patiently(Attempt<T> attempt) throws IOException {
-        return within(PATIENCE_NANOS, attempt);
+    public <T> T withRetries(Attempt<T> attempt) throws IOException {
+        return retryFor(RETRY_TIMEOUT_NANOS, attempt);
     }
 
-    private <T> T within(long nanos, Attempt<T> attempt) throws IOException {
+    private <T> T retryFor(long nanos, Attempt<T> attempt) throws IOException {
         OptionalLong failedNanos = OptionalLong.empty();
         try {
             while (true) {
@@ -118,11 +118,11 @@ public final class RestoreTarget {
                     return attempt.run();
                 } catch (IOException e) {
                     failedNanos = OptionalLong.of(failedNanos.orElseGet(System::nanoTime));
-                    if (isFinal(e) || System.nanoTime() - failedNanos.getAsLong() > nanos) {
+                    if (isPermanent(e) || System.nanoTime() - failedNanos.getAsLong() > nanos) {
                         throw e;
                     }
                     // Give the node, or its successor, time to become available.
-                    TimeUnit.MILLISECONDS.sleep(PAUSE_MILLIS);
+                    TimeUnit.MILLISECONDS.sleep(RETRY_DELAY_MILLIS);
                     refresh();
                 }
             }
@@ -132,16 +132,16 @@ public final class RestoreTarget {
         }
     }
 
-    private static boolean isFinal(IOException failure) {
+    private static boolean isPermanent(IOException failure) {
         return failure instanceof RestoreFailure
                 || failure instanceof SSLHandshakeException
-                || (failure instanceof RefusedByNodeException refused && (refused.isForGood() || refused.isFull()));
+                || (failure instanceof RefusedByNodeException refused && (refused.isAuthError() || refused.isOutOfMemory()));
     }
 
     /** Opens a connection to the shard's current primary. */
     public NodeLink open(ShardMap.Shard shard) throws IOException {
         ShardNode primary = shards().stream()
-                .filter(now -> now.id().equals(shard.id()))
+                .filter(current -> current.id().equals(shard.id()))
                 .findFirst()
                 .orElse(shard)
                 .primary();
@@ -158,9 +158,9 @@ public final class RestoreTarget {
      *
      * @param size the size of the {@code DUMP} payload
      */
-    public void requireTakes(byte[] key, long size) throws RestoreFailure {
-        if (size > longest) {
-            throw new RestoreFailure("the key '" + KeyText.of(key) + "' has " + size + " bytes, which exceeds the servers' " + LONGEST + " of " + longest + ": raise it on all nodes, for example with `slotkeeper settings set " + LONGEST + " " + size + "`");
+    public void requireWithinBulkLimit(byte[] key, long size) throws RestoreFailure {
+        if (size > maxBulkBytes) {
+            throw new RestoreFailure("the key '" + KeyText.of(key) + "' has " + size + " bytes, which exceeds the servers' " + MAX_BULK_SETTING + " of " + maxBulkBytes + ": raise it on all nodes, for example with `slotkeeper settings set " + MAX_BULK_SETTING + " " + size + "`");
         }
     }
 
@@ -169,10 +169,10 @@ public final class RestoreTarget {
         return access;
     }
 
-    private synchronized void take(ShardMap fresh) {
+    private synchronized void setMap(ShardMap fresh) {
         map = fresh;
         owners = map.owners();
-        readNanos = System.nanoTime();
+        fetchedNanos = System.nanoTime();
     }
 
     /**
@@ -180,16 +180,16 @@ public final class RestoreTarget {
      * stays in use.
      */
     public void refresh() {
-        if (isOld()) {
-            presentShards();
+        if (isMapStale()) {
+            fetchShards();
         }
     }
 
     /** Fetches the slot map now and returns its shards. Returns the previous shards if the fetch fails. */
-    public List<ShardMap.Shard> presentShards() {
+    public List<ShardMap.Shard> fetchShards() {
         try {
             ShardMap fresh = ShardMap.of(client);
-            take(fresh);
+            setMap(fresh);
             return fresh.shards();
         } catch (CommandFailure e) {
             LOG.debug("Could not refresh the slot map; keeping the previous one", e);
@@ -197,8 +197,8 @@ public final class RestoreTarget {
         }
     }
 
-    private synchronized boolean isOld() {
-        return System.nanoTime() - readNanos > FRESH_NANOS;
+    private synchronized boolean isMapStale() {
+        return System.nanoTime() - fetchedNanos > MAP_MAX_AGE_NANOS;
     }
 
     /** Returns the primary that owns a slot. */
@@ -221,8 +221,8 @@ public final class RestoreTarget {
     }
 
     /** Runs a command on a shard's primary over a new connection, with retries. */
-    public Answer ask(ShardMap.Shard shard, String... words) throws IOException {
-        return patiently(() -> {
+    public ServerReply ask(ShardMap.Shard shard, String... words) throws IOException {
+        return withRetries(() -> {
             try (NodeLink link = open(shard)) {
                 return link.require(words);
             }

@@ -1,7 +1,7 @@
 package io.slotkeeper.transfer.backup;
 
 import io.slotkeeper.core.slot.SlotSet;
-import io.slotkeeper.transfer.rdb.DumpedKey;
+import io.slotkeeper.transfer.rdb.RdbKey;
 import java.util.Optional;
 
 /**
@@ -18,7 +18,7 @@ public record Selection(SlotSet slots, Optional<KeyPattern> pattern) {
         return new Selection(slots.intersect(SlotSet.parse(dump.slots())), pattern);
     }
 
-    boolean includes(DumpedKey key) {
+    boolean includes(RdbKey key) {
         return key.database() == 0
                 && slots.contains(key.slot())
                 && (pattern.isEmpty() || pattern.get().matches(key.name()));

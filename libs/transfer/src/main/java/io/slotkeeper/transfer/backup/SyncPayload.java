@@ -9,14 +9,14 @@ import java.util.Arrays;
 
 /** The RDB of a full sync as a stream that ends where the RDB ends. A lost connection is a {@link LostNodeException}. */
 final class SyncPayload extends InputStream {
-    private static final String MARKED = "$EOF:";
-    private static final int MARK_BYTES = 40;
+    private static final String EOF_PREFIX = "$EOF:";
+    private static final int EOF_MARKER_BYTES = 40;
     private static final int BUFFER_BYTES = 1 << 16;
 
     private final NodeLink link;
-    private final FullCopy.Arrivals arrivals;
+    private final FullSync.ProgressListener progress;
     /** The EOF marker that follows the RDB of a diskless sync; empty if the length is known. */
-    private final byte[] mark;
+    private final byte[] eofMarker;
 
     private final byte[] buffer = new byte[BUFFER_BYTES];
     private long unreceived;
@@ -29,14 +29,14 @@ final class SyncPayload extends InputStream {
     private int filled;
 
     /** @param header the line that precedes the RDB */
-    SyncPayload(NodeLink link, String header, FullCopy.Arrivals arrivals) throws LostNodeException {
+    SyncPayload(NodeLink link, String header, FullSync.ProgressListener progress) throws LostNodeException {
         this.link = link;
-        this.arrivals = arrivals;
-        if (header.startsWith(MARKED) && header.length() == MARKED.length() + MARK_BYTES) {
-            this.mark = header.substring(MARKED.length()).getBytes(StandardCharsets.US_ASCII);
+        this.progress = progress;
+        if (header.startsWith(EOF_PREFIX) && header.length() == EOF_PREFIX.length() + EOF_MARKER_BYTES) {
+            this.eofMarker = header.substring(EOF_PREFIX.length()).getBytes(StandardCharsets.US_ASCII);
             this.unreceived = Long.MAX_VALUE;
         } else if (header.matches("\\$[0-9]{1,18}")) {
-            this.mark = new byte[0];
+            this.eofMarker = new byte[0];
             this.unreceived = Long.parseLong(header.substring(1));
         } else {
             throw new LostNodeException(link.node() + " sent no RDB: " + header);
@@ -70,12 +70,12 @@ final class SyncPayload extends InputStream {
         unreceived -= count;
         filled = held + count;
         position = 0;
-        limit = Math.max(0, filled - mark.length);
-        if (mark.length > 0 && Arrays.equals(buffer, limit, filled, mark, 0, mark.length)) {
+        limit = Math.max(0, filled - eofMarker.length);
+        if (eofMarker.length > 0 && Arrays.equals(buffer, limit, filled, eofMarker, 0, eofMarker.length)) {
             unreceived = 0;
         }
         try {
-            arrivals.arrived(count);
+            progress.onBytes(count);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException("the transfer from " + link.node() + " was interrupted");

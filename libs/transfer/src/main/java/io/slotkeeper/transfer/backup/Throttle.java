@@ -7,7 +7,7 @@ final class Throttle {
     private static final double NANOS = 1e9;
 
     private final long bytesPerSecond;
-    private long freeNanos = System.nanoTime();
+    private long nextFreeNanos = System.nanoTime();
 
     /** @param bytesPerSecond 0 for no limit */
     Throttle(long bytesPerSecond) {
@@ -15,7 +15,7 @@ final class Throttle {
     }
 
     /** Blocks until this many bytes may be transferred. */
-    void pass(int bytes) throws InterruptedException {
+    void acquire(int bytes) throws InterruptedException {
         if (bytesPerSecond > 0) {
             TimeUnit.NANOSECONDS.sleep(reserve(bytes));
         }
@@ -23,8 +23,8 @@ final class Throttle {
 
     private synchronized long reserve(int bytes) {
         long now = System.nanoTime();
-        long wait = Math.max(0, freeNanos - now);
-        freeNanos = now + wait + (long) (bytes * NANOS / bytesPerSecond);
+        long wait = Math.max(0, nextFreeNanos - now);
+        nextFreeNanos = now + wait + (long) (bytes * NANOS / bytesPerSecond);
         return wait;
     }
 }

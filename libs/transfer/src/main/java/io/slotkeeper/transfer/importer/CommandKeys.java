@@ -1,6 +1,6 @@
 package io.slotkeeper.transfer.importer;
 
-import io.slotkeeper.resp.Answer;
+import io.slotkeeper.resp.ServerReply;
 import io.slotkeeper.resp.KeyCommands;
 import io.slotkeeper.resp.RespWriter;
 import java.io.IOException;
@@ -26,7 +26,7 @@ final class CommandKeys {
 
     /** Sends a command to the source. */
     interface Server {
-        Answer ask(List<byte[]> words) throws IOException, InterruptedException;
+        ServerReply ask(List<byte[]> words) throws IOException, InterruptedException;
     }
 
     /**
@@ -58,9 +58,9 @@ final class CommandKeys {
     }
 
     private Optional<Range> range(String name, byte[] word) throws IOException, InterruptedException {
-        List<Answer> found =
+        List<ServerReply> found =
                 server.ask(List.of(COMMAND, RespWriter.bytes("INFO"), word)).elements();
-        List<Answer> info = found.isEmpty() ? List.of() : found.get(0).elements();
+        List<ServerReply> info = found.isEmpty() ? List.of() : found.get(0).elements();
         if (info.size() <= STEP) {
             return KeyCommands.hasOneKey(name) ? Optional.of(new Range(1, 1, 1)) : Optional.empty();
         }
@@ -76,17 +76,17 @@ final class CommandKeys {
      * Returns the keys that this particular command writes; empty if the server does not report them, as before Redis
      * 7. Costs one request.
      */
-    List<byte[]> written(StreamCommand command) throws IOException, InterruptedException {
+    List<byte[]> writtenKeys(StreamCommand command) throws IOException, InterruptedException {
         List<byte[]> words = new ArrayList<>(List.of(COMMAND, RespWriter.bytes("GETKEYSANDFLAGS")));
         words.addAll(command.words());
         return server.ask(words).elements().stream()
-                .map(Answer::elements)
+                .map(ServerReply::elements)
                 .filter(key -> !has(key.get(1), "RO"))
                 .map(key -> key.get(0).bytes())
                 .toList();
     }
 
-    private static boolean has(Answer flags, String flag) {
+    private static boolean has(ServerReply flags, String flag) {
         return flags.elements().stream().anyMatch(each -> each.text().equals(flag));
     }
 }

@@ -21,12 +21,12 @@ public final class Databases {
     private static final byte[] NONE = {};
 
     private final Map<Integer, byte[]> prefixes = new TreeMap<>();
-    private final boolean chosen;
+    private final boolean explicit;
     private final Optional<String> pattern;
     private final Predicate<byte[]> matcher;
 
-    private Databases(boolean chosen, Optional<String> pattern) {
-        this.chosen = chosen;
+    private Databases(boolean explicit, Optional<String> pattern) {
+        this.explicit = explicit;
         this.pattern = pattern;
         this.matcher = pattern.<Predicate<byte[]>>map(glob -> new KeyPattern(glob)::matches)
                 .orElse(name -> true);
@@ -55,7 +55,7 @@ public final class Databases {
 
     /** Returns a copy that selects only keys whose names in the source match a glob pattern. */
     public Databases matching(String glob) {
-        Databases narrowed = new Databases(chosen, Optional.of(glob));
+        Databases narrowed = new Databases(explicit, Optional.of(glob));
         narrowed.prefixes.putAll(prefixes);
         return narrowed;
     }
@@ -69,7 +69,7 @@ public final class Databases {
      * source, and would overwrite this import's marker.
      */
     boolean selects(SourceKey key) {
-        return matcher.test(key.name()) && !Arrays.equals(key.name(), ImportMark.KEY);
+        return matcher.test(key.name()) && !Arrays.equals(key.name(), ImportMarker.KEY);
     }
 
     Set<Integer> numbers() {
@@ -81,12 +81,12 @@ public final class Databases {
      *
      * @throws IOException if the database is not 0 and the operator has not chosen any databases
      */
-    boolean takes(int database) throws IOException {
-        boolean taken = prefixes.containsKey(database);
-        if (!taken && !chosen) {
+    boolean includes(int database) throws IOException {
+        boolean included = prefixes.containsKey(database);
+        if (!included && !explicit) {
             throw new IOException("the source has keys in database " + database + ", but a cluster has only one database. Choose what to import: --database 0 for database 0 only, or --database 0" + " --database " + database + "=PREFIX for both");
         }
-        return taken;
+        return included;
     }
 
     /**
@@ -94,7 +94,7 @@ public final class Databases {
      *
      * @throws IOException if a key of another database may get the same name
      */
-    byte[] nameOf(SourceKey key) throws IOException {
+    byte[] clusterName(SourceKey key) throws IOException {
         byte[] name = prefixed(key);
         if (!canName(key)) {
             throw new IOException("the key '" + KeyText.of(key.name()) + "' of database " + key.database() + " would get a name that is reserved for keys of database " + databaseOf(name) + ": choose another prefix");
@@ -102,7 +102,7 @@ public final class Databases {
         return name;
     }
 
-    /** Returns whether {@link #nameOf} would succeed for this key. */
+    /** Returns whether {@link #clusterName} would succeed for this key. */
     boolean canName(SourceKey key) {
         return prefixes.size() == 1 || databaseOf(prefixed(key)) == key.database();
     }
@@ -118,7 +118,7 @@ public final class Databases {
     }
 
     /** Returns the source key that gets this name in the cluster, or empty if no source key can get it. */
-    Optional<SourceKey> keyOf(byte[] name) {
+    Optional<SourceKey> sourceKey(byte[] name) {
         int database = databaseOf(name);
         return database < 0
                 ? Optional.empty()

@@ -14,13 +14,13 @@ interface Follower extends Closeable {
     void run() throws IOException, InterruptedException;
 
     /** Returns whether the initial copy is complete. */
-    boolean isCopied();
+    boolean isInitialCopyDone();
 
     /** Returns a checkpoint at the source's current position. */
     Checkpoint checkpoint() throws IOException, InterruptedException;
 
     /** Throws unless the followed server receives all writes to its keys. */
-    void requireInCharge() throws IOException, InterruptedException;
+    void requireReceivesAllWrites() throws IOException, InterruptedException;
 
     /** Schedules another copy of all keys in these slots, because the cluster may have lost some. */
     void copyAgain(SlotSet slots);
@@ -29,7 +29,7 @@ interface Follower extends Closeable {
     Set<SourceKey> staleKeys();
 
     /** While this is set, stale keys are read without delay. */
-    void hurry(boolean on);
+    void setUrgent(boolean urgent);
 
     /** Returns the number of keys without a TTL on the source. */
     long persistentKeys() throws IOException, InterruptedException;

@@ -12,7 +12,7 @@ import java.util.concurrent.Semaphore;
  */
 final class HeapGate {
     /** Values up to this size need no permit. */
-    static final long FREE_BYTES = 4 << 20;
+    static final long LARGE_VALUE_BYTES = 4 << 20;
 
     private static final Semaphore PERMIT = new Semaphore(1, true);
     private static volatile Thread holder;
@@ -55,7 +55,7 @@ final class HeapGate {
 
         @Override
         public int read(byte[] into, int from, int count) throws IOException {
-            if (valueBytes > FREE_BYTES) {
+            if (valueBytes > LARGE_VALUE_BYTES) {
                 enter();
             }
             int read = in.read(into, from, count);

@@ -3,7 +3,7 @@ package io.slotkeeper.transfer.importer;
 import io.slotkeeper.commandline.CommandFailure;
 import io.slotkeeper.commandline.ExitCode;
 import io.slotkeeper.core.slot.SlotSet;
-import io.slotkeeper.transfer.backup.LossWatch;
+import io.slotkeeper.transfer.backup.KeyLossDetector;
 import io.slotkeeper.transfer.backup.RestoreTarget;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -24,7 +24,7 @@ import java.util.concurrent.atomic.AtomicLong;
  * copy      copy all keys; a marker key in the cluster shows that the import is unfinished
  * follow    apply changes until the operator requests the cutover
  * verify    optionally compare all keys ({@link Verification})
- * cutover   fence the source, apply the last changes, and delete the marker ({@link CutOver})
+ * cutover   fence the source, apply the last changes, and delete the marker ({@link ImportCutover})
  * </pre>
  *
  * <p>If a primary of the cluster is replaced or restarts, it may lack the most recent keys, so its slots are copied
@@ -36,24 +36,24 @@ public final class Import {
     private static final long SECOND_NANOS = TimeUnit.SECONDS.toNanos(1);
     private static final long REPORT_NANOS = TimeUnit.SECONDS.toNanos(5);
     /** The cutover starts only while the replication lag is below this value. */
-    private static final long CLOSE_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+    private static final long MAX_CUTOVER_LAG_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
     /**
      * How long to wait for a source cluster to name the new owner of a slot, or to replace a primary that has restarted
      * empty.
      */
-    private static final long SUCCESSOR_NANOS = TimeUnit.SECONDS.toNanos(10);
+    private static final long SUCCESSOR_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     private final ImportContext context;
-    private final ImportMark mark;
+    private final ImportMarker marker;
     private final SourceFinder finder;
-    private final SourceWatch source;
-    private final CutOver cutOver;
-    private final AtomicBoolean wanted = new AtomicBoolean();
-    private Lag lag = new Lag();
+    private final SourceTopologyMonitor source;
+    private final ImportCutover cutOver;
+    private final AtomicBoolean cutoverRequested = new AtomicBoolean();
+    private ImportLag lag = new ImportLag();
     private SourceServers servers;
-    private Crew crew;
-    private LossWatch watch;
-    private long beatNanos = System.nanoTime();
+    private FollowerGroup followers;
+    private KeyLossDetector lossDetector;
+    private long lastPeriodicNanos = System.nanoTime();
     /** Counts how often keys had to be copied again. Each time invalidates a running verification. */
     private int recopies;
 
@@ -70,16 +70,16 @@ public final class Import {
     /** Creates an import that starts with {@link #run}. */
     public Import(ImportOptions options, RestoreTarget target) {
         this.context = new ImportContext(options, target, new AtomicLong(), new ChangeWatch());
-        this.mark =
-                new ImportMark(target, options.address(), options.databases().pattern());
+        this.marker =
+                new ImportMarker(target, options.address(), options.databases().pattern());
         this.finder = new SourceFinder(options);
-        this.source = new SourceWatch(finder);
-        this.cutOver = new CutOver(context, mark);
+        this.source = new SourceTopologyMonitor(finder);
+        this.cutOver = new ImportCutover(context, marker);
     }
 
     /** Requests the cutover, which happens as soon as the cluster has caught up. May be called on any thread. */
     public void cutOver() {
-        wanted.set(true);
+        cutoverRequested.set(true);
     }
 
     /**
@@ -90,11 +90,11 @@ public final class Import {
      */
     public Optional<String> compareOnly() {
         try {
-            if (context.target().keys() == 0 || mark.exists()) {
+            if (context.target().keys() == 0 || marker.exists()) {
                 return Optional.empty();
             }
             List<SourceNode> nodes = finder.find();
-            new Preflight(context, mark).requireOtherCluster(nodes);
+            new Preflight(context, marker).requireOtherCluster(nodes);
             context.report("The cluster already holds keys, so nothing is imported.");
             SourceServers compared = SourceServers.continuing(List.of(), nodes, context.options());
             try (Verification verification = new Verification(context, compared, Verification.Progress.NONE)) {
@@ -115,61 +115,61 @@ public final class Import {
      * @throws CommandFailure if the import cannot continue; the message describes the state of the cluster
      */
     public Result run(ImportPlan plan) {
-        boolean begun = false;
+        boolean started = false;
         boolean done = false;
         try {
-            Preflight.Start start = new Preflight(context, mark).check(finder.find(), plan);
-            begun = true;
-            mark.track(start.servers());
-            mark.write();
-            try (LossWatch first = new LossWatch(context.target())) {
-                watch = first;
+            Preflight.Start start = new Preflight(context, marker).check(finder.find(), plan);
+            started = true;
+            marker.track(start.servers());
+            marker.write();
+            try (KeyLossDetector first = new KeyLossDetector(context.target())) {
+                lossDetector = first;
                 start(start.servers(), start.resumed());
-                Result result = followWhoeverServes(plan.verify());
+                Result result = followWithFailover(plan.verify());
                 done = true;
                 return result;
             }
         } catch (IOException e) {
-            throw new CommandFailure(ExitCode.FAILED, explain(e, begun), e);
+            throw new CommandFailure(ExitCode.FAILED, explain(e, started), e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new CommandFailure(ExitCode.INTERRUPTED, "Interrupted. To continue, run again with --resume.", e);
         } finally {
-            end();
-            if (begun && !done) {
-                mark.tryWrite();
+            stopFollowers();
+            if (started && !done) {
+                marker.tryWrite();
             }
         }
     }
 
-    private static String explain(IOException failure, boolean begun) {
+    private static String explain(IOException failure, boolean started) {
         if (failure instanceof SourceHistory.DivergedException) {
             return "The import has stopped: " + failure.getMessage()
                     + ". The cluster may hold the only copy, so its keys"
-                    + " were left as they are. To keep them, delete the key " + ImportMark.NAME
+                    + " were left as they are. To keep them, delete the key " + ImportMarker.NAME
                     + " and use the cluster."
                     + " To follow the source anyway and delete what it lacks, run again with --resume --accept-data-loss.";
         }
         if (failure instanceof Verification.DifferenceException) {
             return "The cutover was not performed: " + failure.getMessage() + ". The source accepts writes. Run again with --resume to copy all keys again.";
         }
-        return begun
+        return started
                 ? "The import stopped before it was complete: " + failure.getMessage() + ". The cluster holds only some of the keys. Fix the cause, then run again with --resume."
                 : "Nothing was imported: " + failure.getMessage() + ".";
     }
 
-    private void start(SourceServers followed, boolean sweeps) throws IOException, InterruptedException {
+    private void start(SourceServers followed, boolean mayHaveSurplus) throws IOException, InterruptedException {
         servers = followed;
-        mark.track(followed);
-        lag = new Lag();
-        crew = new Crew(context, followed);
-        crew.start(sweeps);
+        marker.track(followed);
+        lag = new ImportLag();
+        followers = new FollowerGroup(context, followed);
+        followers.start(mayHaveSurplus);
     }
 
-    private void end() {
-        if (crew != null) {
+    private void stopFollowers() {
+        if (followers != null) {
             try {
-                crew.close();
+                followers.close();
             } catch (IOException e) {
                 context.report("The buffer files cannot be closed: " + e.getMessage() + ".");
             }
@@ -177,7 +177,7 @@ public final class Import {
     }
 
     /** Follows the source. If a server fails, the import switches to its successor or to the new owner of its slots. */
-    private Result followWhoeverServes(boolean verify) throws IOException, InterruptedException {
+    private Result followWithFailover(boolean verify) throws IOException, InterruptedException {
         while (true) {
             try {
                 return follow(verify);
@@ -188,19 +188,19 @@ public final class Import {
     }
 
     private void awaitSuccessors(IOException failure) throws IOException, InterruptedException {
-        if (failure instanceof Verification.DifferenceException || crew.isClosed()) {
+        if (failure instanceof Verification.DifferenceException || followers.isClosed()) {
             throw failure;
         }
         boolean mayHaveSuccessor = failure instanceof SourceReader.MovedException
                 || (failure instanceof SourceHistory.DivergedException
-                        && crew.nodes().get(0).clustered());
+                        && followers.nodes().get(0).clustered());
         long since = System.nanoTime();
-        while (!turnToSuccessors()) {
-            if (!mayHaveSuccessor || System.nanoTime() - since > SUCCESSOR_NANOS) {
+        while (!trySwitchToSuccessors()) {
+            if (!mayHaveSuccessor || System.nanoTime() - since > SUCCESSOR_TIMEOUT_NANOS) {
                 servers.requireContinuous();
                 throw failure;
             }
-            mark.write();
+            marker.write();
             TimeUnit.MILLISECONDS.sleep(TICK_MILLIS);
         }
     }
@@ -209,24 +209,24 @@ public final class Import {
         long reported = System.nanoTime();
         boolean complete = false;
         while (true) {
-            crew.requireAll();
-            boolean copied = crew.hasCopied();
+            followers.requireHealthy();
+            boolean copied = followers.isInitialCopyDone();
             if (copied) {
-                lag.measure(crew);
+                lag.measure(followers);
             }
             if (copied && !complete) {
-                mark.write();
+                marker.write();
                 context.report("The initial copy is complete, and changes follow continuously.");
             }
             complete = copied;
-            if (wanted.get() && copied && lag.nanos() < CLOSE_NANOS && cutOver.isDue() && isStable()) {
+            if (cutoverRequested.get() && copied && lag.nanos() < MAX_CUTOVER_LAG_NANOS && cutOver.isDue() && checkStable()) {
                 Optional<Result> result =
-                        verify ? verifyAndCutOver() : cutOver.attempt(crew, this::isUnchanged, Optional.empty());
+                        verify ? verifyAndCutOver() : cutOver.attempt(followers, this::checkUnchanged, Optional.empty());
                 if (result.isPresent()) {
                     return result.get();
                 }
             }
-            beat();
+            runPeriodicTasks();
             if (System.nanoTime() - reported > REPORT_NANOS) {
                 reported = System.nanoTime();
                 context.report(progress(copied));
@@ -237,66 +237,66 @@ public final class Import {
 
     private String progress(boolean copied) {
         String text = context.keys().get() + " keys and changes have come from the source" + (copied ? "; " + lag + "." : ".");
-        int stale = crew.staleKeys().size();
-        boolean waits = wanted.get() && copied && lag.nanos() >= CLOSE_NANOS;
+        int stale = followers.staleKeys().size();
+        boolean waits = cutoverRequested.get() && copied && lag.nanos() >= MAX_CUTOVER_LAG_NANOS;
         return text
                 + (waits ? " The cutover waits until the lag is below half a second." : "")
                 + (stale > 0 ? " Large keys that will be read again by the cutover: " + stale + "." : "");
     }
 
     /** Does the periodic work that is due. */
-    private void beat() throws IOException, InterruptedException {
-        if (System.nanoTime() - beatNanos > SECOND_NANOS) {
-            turnToSuccessors();
-            requireNothingLost();
-            mark.write();
-            crew.tick();
-            beatNanos = System.nanoTime();
+    private void runPeriodicTasks() throws IOException, InterruptedException {
+        if (System.nanoTime() - lastPeriodicNanos > SECOND_NANOS) {
+            trySwitchToSuccessors();
+            checkNothingLost();
+            marker.write();
+            followers.tick();
+            lastPeriodicNanos = System.nanoTime();
         } else {
-            mark.writeIfAdvanced();
+            marker.writeIfAdvanced();
         }
     }
 
     /** Restarts the followers if the source's primaries or slots have changed, and returns whether they have. */
-    private boolean turnToSuccessors() throws IOException, InterruptedException {
-        Optional<List<SourceNode>> others = source.successorsOf(crew.nodes());
-        if (others.isPresent()) {
-            end();
+    private boolean trySwitchToSuccessors() throws IOException, InterruptedException {
+        Optional<List<SourceNode>> newNodes = source.successorsOf(followers.nodes());
+        if (newNodes.isPresent()) {
+            stopFollowers();
             recopies++;
-            SourceServers successors = SourceServers.continuing(servers.positions(), others.get(), context.options());
+            SourceServers successors = SourceServers.continuing(servers.positions(), newNodes.get(), context.options());
             context.report("The source's primaries or slots have changed. Copying all keys again.");
             start(successors, true);
         }
-        return others.isPresent();
+        return newNodes.isPresent();
     }
 
     /** Schedules another copy of slots that may have lost keys. Returns true if there are none. */
-    private boolean requireNothingLost() throws IOException {
-        SlotSet lost = watch.lost();
+    private boolean checkNothingLost() throws IOException {
+        SlotSet lost = lossDetector.pollLostSlots();
         if (!lost.isEmpty()) {
             recopies++;
             context.report("A primary of the cluster was added, removed, replaced or restarted. Copying slots " + lost + " again.");
-            crew.copyAgain(lost);
+            followers.copyAgain(lost);
         }
         return lost.isEmpty();
     }
 
-    private boolean isUnchanged() throws IOException {
-        return requireNothingLost() && source.confirms(crew.nodes());
+    private boolean checkUnchanged() throws IOException {
+        return checkNothingLost() && source.confirms(followers.nodes());
     }
 
     /**
      * Checks that neither side has changed. This also warms up the checks that are repeated while the source refuses
      * writes.
      */
-    private boolean isStable() throws IOException, InterruptedException {
-        if (isUnchanged()) {
+    private boolean checkStable() throws IOException, InterruptedException {
+        if (checkUnchanged()) {
             return true;
         }
-        if (source.isInDoubt()) {
+        if (source.isDiscoveryFailing()) {
             // A check of the individual servers may give a more specific error.
-            crew.requireInCharge();
-            source.requireAnswer();
+            followers.requireReceivesAllWrites();
+            source.throwIfTimedOut();
         }
         return false;
     }
@@ -307,7 +307,7 @@ public final class Import {
         try (Verification verification = new Verification(context, servers, supervision)) {
             verification.run();
             supervision.catchUp();
-            Optional<Result> result = cutOver.attempt(crew, this::isUnchanged, Optional.of(verification));
+            Optional<Result> result = cutOver.attempt(followers, this::checkUnchanged, Optional.of(verification));
             result.ifPresent(done -> context.report(verification.summary()));
             return result;
         } catch (UncheckedIOException e) {
@@ -325,31 +325,31 @@ public final class Import {
         @Override
         public void keepAlive() {
             try {
-                crew.requireAll();
-                beat();
+                followers.requireHealthy();
+                runPeriodicTasks();
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
                 throw new UncheckedIOException(new InterruptedIOException("interrupted"));
             }
-            if (recopies != recopiesAtStart || !crew.hasCopied()) {
+            if (recopies != recopiesAtStart || !followers.isInitialCopyDone()) {
                 throw new CancellationException();
             }
         }
 
         @Override
         public Set<SourceKey> catchUp() throws IOException, InterruptedException {
-            Checkpoint now = crew.checkpoint();
+            Checkpoint now = followers.checkpoint();
             for (Checkpoint.State state = now.state(); state != Checkpoint.State.REACHED; state = now.state()) {
                 keepAlive();
                 TimeUnit.MILLISECONDS.sleep(1);
-                now = state == Checkpoint.State.STALE ? crew.checkpoint() : now;
+                now = state == Checkpoint.State.STALE ? followers.checkpoint() : now;
             }
             // Keys that the cluster has lost in a failover must be copied again, not reported as differences.
-            requireNothingLost();
+            checkNothingLost();
             keepAlive();
-            return crew.staleKeys();
+            return followers.staleKeys();
         }
     }
 }

@@ -1,7 +1,7 @@
 package io.slotkeeper.transfer.importer;
 
 import io.slotkeeper.core.slot.KeySlot;
-import io.slotkeeper.resp.Answer;
+import io.slotkeeper.resp.ServerReply;
 import io.slotkeeper.resp.RespWriter;
 import io.slotkeeper.transfer.backup.RestoreFailure;
 import io.slotkeeper.transfer.backup.RestoreTarget;
@@ -70,7 +70,7 @@ final class KeyComparison implements Closeable {
     /**
      * @param bytes the key's memory usage; -1 if unknown
      */
-    private record Facts(String type, long ttlMillis, long expiresAtMillis, long bytes) {
+    private record KeyInfo(String type, long ttlMillis, long expiresAtMillis, long bytes) {
         boolean isSmall() {
             return bytes >= 0 && bytes <= SMALL_BYTES;
         }
@@ -96,7 +96,7 @@ final class KeyComparison implements Closeable {
      * @param quick compare large values only by their length
      */
     Map<SourceKey, Outcome> compare(List<SourceKey> keys, boolean quick, Runnable keepAlive) throws IOException {
-        return target.patiently(() -> {
+        return target.withRetries(() -> {
             try {
                 return compareOnce(keys, quick, keepAlive);
             } catch (IOException e) {
@@ -109,27 +109,27 @@ final class KeyComparison implements Closeable {
 
     private Map<SourceKey, Outcome> compareOnce(List<SourceKey> keys, boolean quick, Runnable keepAlive)
             throws IOException {
-        List<Side> ours = new ArrayList<>();
-        List<Side> theirs = new ArrayList<>();
+        List<Side> sourceSide = new ArrayList<>();
+        List<Side> targetSide = new ArrayList<>();
         for (SourceKey key : keys) {
-            byte[] name = databases.nameOf(key);
-            ours.add(new Side(source.link(key.database()), key.name()));
-            theirs.add(new Side(link(target.owner(KeySlot.of(name))), name));
+            byte[] name = databases.clusterName(key);
+            sourceSide.add(new Side(source.link(key.database()), key.name()));
+            targetSide.add(new Side(link(target.owner(KeySlot.of(name))), name));
         }
-        List<Facts> atSource = facts(ours);
-        List<Facts> atTarget = facts(theirs);
+        List<KeyInfo> atSource = keyInfo(sourceSide);
+        List<KeyInfo> atTarget = keyInfo(targetSide);
         List<Integer> small = IntStream.range(0, keys.size())
                 .filter(i -> atSource.get(i).isSmall() && atTarget.get(i).isSmall())
                 .boxed()
                 .toList();
-        Set<Integer> samePayload = samePayloads(small, ours, theirs);
+        Set<Integer> samePayload = samePayloads(small, sourceSide, targetSide);
         Map<SourceKey, Outcome> outcomes = new LinkedHashMap<>();
         for (int i = 0; i < keys.size(); i++) {
-            Facts facts = atSource.get(i);
-            Optional<Outcome> outcome = byFacts(facts, atTarget.get(i));
+            KeyInfo keyInfo = atSource.get(i);
+            Optional<Outcome> outcome = compareKeyInfo(keyInfo, atTarget.get(i));
             if (outcome.isEmpty() && !samePayload.contains(i)) {
-                ValueComparison values = new ValueComparison(ours.get(i), theirs.get(i), keepAlive);
-                outcome = Optional.of(byContent(values, facts.type(), quick && !facts.isSmall()));
+                ValueComparison values = new ValueComparison(sourceSide.get(i), targetSide.get(i), keepAlive);
+                outcome = Optional.of(compareContent(values, keyInfo.type(), quick && !keyInfo.isSmall()));
             }
             outcomes.put(keys.get(i), outcome.orElse(Outcome.SAME));
         }
@@ -145,38 +145,38 @@ final class KeyComparison implements Closeable {
         return link;
     }
 
-    private static List<Facts> facts(List<Side> keys) throws IOException {
+    private static List<KeyInfo> keyInfo(List<Side> keys) throws IOException {
         for (Side key : keys) {
             key.link().send(RespWriter.bytes("TIME"));
             key.send("PTTL", List.of());
             key.send("TYPE", List.of());
             key.send("MEMORY USAGE", List.of());
         }
-        List<Facts> facts = new ArrayList<>();
+        List<KeyInfo> keyInfo = new ArrayList<>();
         for (Side key : keys) {
-            Answer time = key.read();
+            ServerReply time = key.read();
             long ttl = key.read().integer();
-            Answer type = key.read();
+            ServerReply type = key.read();
             if (time.isError() || type.isError()) {
                 throw new RestoreFailure(key.link().node() + " refuses TIME or TYPE, which --verify needs");
             }
             // The size is optional, because the user may not be allowed to run MEMORY USAGE.
             long bytes = key.link().read().integer();
-            facts.add(new Facts(type.text(), ttl, ttl < 0 ? 0 : KeyReader.millis(time) + ttl, bytes));
+            keyInfo.add(new KeyInfo(type.text(), ttl, ttl < 0 ? 0 : KeyReader.millis(time) + ttl, bytes));
         }
-        return facts;
+        return keyInfo;
     }
 
-    private static Set<Integer> samePayloads(List<Integer> indexes, List<Side> ours, List<Side> theirs)
+    private static Set<Integer> samePayloads(List<Integer> indexes, List<Side> sourceSide, List<Side> targetSide)
             throws IOException {
         for (int i : indexes) {
-            ours.get(i).send("DUMP", List.of());
-            theirs.get(i).send("DUMP", List.of());
+            sourceSide.get(i).send("DUMP", List.of());
+            targetSide.get(i).send("DUMP", List.of());
         }
         Set<Integer> same = new HashSet<>();
         for (int i : indexes) {
-            Answer one = ours.get(i).read();
-            byte[] other = theirs.get(i).read().bytes();
+            ServerReply one = sourceSide.get(i).read();
+            byte[] other = targetSide.get(i).read().bytes();
             int end = other.length - PAYLOAD_TRAILER;
             if (!one.isError()
                     && end > 0
@@ -189,22 +189,22 @@ final class KeyComparison implements Closeable {
     }
 
     /** Compares existence, type and TTL. Returns empty if the result depends on the content. */
-    private static Optional<Outcome> byFacts(Facts ours, Facts theirs) {
-        if (theirs.type().equals(NO_KEY)) {
-            return Optional.of(ours.type().equals(NO_KEY) || ours.isAboutToExpire() ? Outcome.SAME : Outcome.MISSING);
+    private static Optional<Outcome> compareKeyInfo(KeyInfo sourceSide, KeyInfo targetSide) {
+        if (targetSide.type().equals(NO_KEY)) {
+            return Optional.of(sourceSide.type().equals(NO_KEY) || sourceSide.isAboutToExpire() ? Outcome.SAME : Outcome.MISSING);
         }
-        if (ours.type().equals(NO_KEY)) {
-            return Optional.of(theirs.isAboutToExpire() ? Outcome.SAME : Outcome.SURPLUS);
+        if (sourceSide.type().equals(NO_KEY)) {
+            return Optional.of(targetSide.isAboutToExpire() ? Outcome.SAME : Outcome.SURPLUS);
         }
-        if (!ours.type().equals(theirs.type())) {
+        if (!sourceSide.type().equals(targetSide.type())) {
             return Optional.of(Outcome.TYPE);
         }
-        return Math.abs(ours.expiresAtMillis() - theirs.expiresAtMillis()) > TTL_TOLERANCE_MILLIS
+        return Math.abs(sourceSide.expiresAtMillis() - targetSide.expiresAtMillis()) > TTL_TOLERANCE_MILLIS
                 ? Optional.of(Outcome.TTL)
                 : Optional.empty();
     }
 
-    private static Outcome byContent(ValueComparison values, String type, boolean lengthOnly) throws IOException {
+    private static Outcome compareContent(ValueComparison values, String type, boolean lengthOnly) throws IOException {
         if (!ValueComparison.supports(type)) {
             // Equal values of a module may have different payloads.
             return Outcome.PARTLY_COMPARED;

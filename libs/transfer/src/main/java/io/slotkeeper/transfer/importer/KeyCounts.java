@@ -1,6 +1,6 @@
 package io.slotkeeper.transfer.importer;
 
-import io.slotkeeper.resp.Answer;
+import io.slotkeeper.resp.ServerReply;
 import io.slotkeeper.transfer.backup.RestoreTarget;
 import io.slotkeeper.transfer.node.ShardMap;
 import java.io.IOException;
@@ -17,7 +17,7 @@ final class KeyCounts {
     private KeyCounts() {}
 
     /** @param keyspace a reply to {@code INFO keyspace} */
-    static long persistent(Answer keyspace, Set<Integer> databases) {
+    static long persistent(ServerReply keyspace, Set<Integer> databases) {
         return LINE.matcher(keyspace.text())
                 .results()
                 .filter(line -> databases.contains(Integer.valueOf(line.group(1))))

@@ -1,6 +1,6 @@
 package io.slotkeeper.transfer.importer;
 
-import io.slotkeeper.resp.Answer;
+import io.slotkeeper.resp.ServerReply;
 import io.slotkeeper.resp.RespWriter;
 import io.slotkeeper.transfer.node.NodeLink;
 import io.slotkeeper.transfer.node.RefusedByNodeException;
@@ -26,14 +26,14 @@ final class KeyReader {
     private static final byte[] USAGE = RespWriter.bytes("USAGE");
     private static final byte[][] REPLICATION = {RespWriter.bytes("INFO"), RespWriter.bytes("replication")};
     private static final String OFFSET = "master_repl_offset";
-    private static final int PAGE = 1024;
-    private static final int MOST_KEYS = 64;
-    private static final long MOST_BYTES = HeapGate.FREE_BYTES;
+    private static final int PAGE_KEYS = 1024;
+    private static final int MAX_GROUP_KEYS = 64;
+    private static final long MAX_GROUP_BYTES = HeapGate.LARGE_VALUE_BYTES;
 
     private final SourceReader source;
     private boolean reportsSizes = true;
     /** The size estimate for a server that refuses {@code MEMORY USAGE}. */
-    private double usualBytes = MOST_BYTES / 4.0;
+    private double averageBytes = MAX_GROUP_BYTES / 4.0;
 
     /** Receives the values, one at a time. A value may be delivered twice. */
     interface Receiver {
@@ -56,13 +56,13 @@ final class KeyReader {
     /** Reads the keys, skipping those that are not imported from this server. */
     void read(Collection<SourceKey> keys, Receiver receiver) throws IOException, InterruptedException {
         for (List<SourceKey> page :
-                SourceKey.pages(keys.stream().filter(source::owns).toList(), PAGE)) {
-            long[] sizes = source.patiently(() -> sizes(page));
+                SourceKey.pages(keys.stream().filter(source::owns).toList(), PAGE_KEYS)) {
+            long[] sizes = source.withRetries(() -> sizes(page));
             int from = 0;
             while (from < page.size()) {
                 int to = from + 1;
                 long bytes = estimate(sizes[from]);
-                while (to < page.size() && to - from < MOST_KEYS && bytes + estimate(sizes[to]) <= MOST_BYTES) {
+                while (to < page.size() && to - from < MAX_GROUP_KEYS && bytes + estimate(sizes[to]) <= MAX_GROUP_BYTES) {
                     bytes += estimate(sizes[to++]);
                 }
                 readGroup(page.subList(from, to), bytes, receiver);
@@ -72,7 +72,7 @@ final class KeyReader {
     }
 
     private long estimate(long size) {
-        return size < 0 ? (long) usualBytes : size;
+        return size < 0 ? (long) averageBytes : size;
     }
 
     /** Returns the memory usage of the keys, with -1 for an unknown size. */
@@ -85,9 +85,9 @@ final class KeyReader {
                 link.send(MEMORY, USAGE, key.name());
             }
             for (int i = 0; i < sizes.length; i++) {
-                Answer size = link.read();
-                sizes[i] = size.isAbsent() ? 0 : size.integer();
-                reportsSizes &= !size.code().equals("NOPERM") && !size.code().equals("ERR");
+                ServerReply size = link.read();
+                sizes[i] = size.isNil() ? 0 : size.integer();
+                reportsSizes &= !size.errorCode().equals("NOPERM") && !size.errorCode().equals("ERR");
             }
         }
         return sizes;
@@ -95,9 +95,9 @@ final class KeyReader {
 
     private void readGroup(List<SourceKey> keys, long bytes, Receiver receiver)
             throws IOException, InterruptedException {
-        boolean entered = bytes > MOST_BYTES && HeapGate.enter();
+        boolean entered = bytes > MAX_GROUP_BYTES && HeapGate.enter();
         try {
-            receiver.onGroupEnd(keys, source.patiently(() -> exchange(keys, receiver)));
+            receiver.onGroupEnd(keys, source.withRetries(() -> exchange(keys, receiver)));
         } catch (UncheckedIOException e) {
             throw e.getCause();
         } finally {
@@ -118,55 +118,55 @@ final class KeyReader {
         }
         link.send(REPLICATION);
         long sent = System.nanoTime();
-        Answer before = replication(link);
-        long offset = before.number(OFFSET);
+        ServerReply before = replication(link);
+        long offset = before.infoNumber(OFFSET);
         for (SourceKey key : keys) {
             long waiting = System.nanoTime();
             deliver(link, key, offset, waiting - sent, receiver);
             // Exclude the time that the receiver spent writing to the cluster from the source's cost.
             sent += System.nanoTime() - waiting;
         }
-        return replication(link).number(OFFSET);
+        return replication(link).infoNumber(OFFSET);
     }
 
-    private Answer replication(NodeLink link) throws IOException {
-        Answer replication = link.read();
+    private ServerReply replication(NodeLink link) throws IOException {
+        ServerReply replication = link.read();
         if (replication.isError()) {
             throw new RefusedByNodeException(link.node(), "INFO", replication);
         }
         source.history().check(replication);
-        source.history().advanceTo(replication.number(OFFSET));
+        source.history().advanceTo(replication.infoNumber(OFFSET));
         return replication;
     }
 
     private void deliver(NodeLink link, SourceKey key, long offset, long costNanos, Receiver receiver)
             throws IOException {
-        long begun = System.nanoTime();
+        long startNanos = System.nanoTime();
         KeyState state = state(link, key, link.read(), link.read(), link.read());
-        usualBytes += 0.1 * (state.payload().length - usualBytes);
+        averageBytes += 0.1 * (state.payload().length - averageBytes);
         try {
-            receiver.onValue(key, state, offset, costNanos + System.nanoTime() - begun);
+            receiver.onValue(key, state, offset, costNanos + System.nanoTime() - startNanos);
         } catch (IOException e) {
             // Wrap the exception, so that a failure of the cluster is not retried as a failure of the source.
             throw new UncheckedIOException(e);
         }
     }
 
-    private static KeyState state(NodeLink link, SourceKey key, Answer time, Answer left, Answer dump)
+    private static KeyState state(NodeLink link, SourceKey key, ServerReply time, ServerReply ttl, ServerReply dump)
             throws IOException {
-        for (Answer answer : List.of(time, left, dump)) {
-            SourceReader.requireAnswered(link, "DUMP", key, answer);
+        for (ServerReply answer : List.of(time, ttl, dump)) {
+            SourceReader.requireNoError(link, "DUMP", key, answer);
         }
-        if (dump.isAbsent()) {
+        if (dump.isNil()) {
             return KeyState.absent();
         }
         // A key that expires within this millisecond must not become persistent.
-        long expires = left.integer() < 0 ? 0 : millis(time) + Math.max(1, left.integer());
+        long expires = ttl.integer() < 0 ? 0 : millis(time) + Math.max(1, ttl.integer());
         return new KeyState(DumpPayload.portable(dump.bytes()), expires);
     }
 
     /** Converts a reply to {@code TIME} into milliseconds since 1970. */
-    static long millis(Answer time) {
+    static long millis(ServerReply time) {
         return time.elements().get(0).integer() * 1000 + time.elements().get(1).integer() / 1000;
     }
 }

@@ -12,17 +12,17 @@ import java.util.Set;
  * which the cluster's copy was taken, so that later commands can be replayed on that copy.
  *
  * <p>A key whose changes cannot be replayed becomes stale. Stale keys are read again at intervals that cost about 1 %
- * of the source's time, and once more during the cutover. Used by one thread, except for {@link #hurry}.
+ * of the source's time, and once more during the cutover. Used by one thread, except for {@link #setUrgent}.
  */
 final class LargeKeys {
-    private static final int LARGE = 64 * 1024;
+    private static final int LARGE_BYTES = 64 * 1024;
     private static final int PAUSE_PER_COST = 100;
-    private static final int MOST_PINNED = 10_000;
+    private static final int MAX_PINNED = 10_000;
 
     private final Map<SourceKey, Copy> copies = new HashMap<>();
     private final Set<SourceKey> stale = new LinkedHashSet<>();
     private final Set<SourceKey> pinned = new HashSet<>();
-    private volatile boolean hurried;
+    private volatile boolean urgent;
 
     /** How a command of the stream relates to the cluster's copy of its key. */
     enum Relation {
@@ -44,11 +44,11 @@ final class LargeKeys {
 
     /** Records that the key is being replaced in the cluster by its value at this offset. */
     void onCopy(SourceKey key, long bytes, boolean expires, long offset, long costNanos) {
-        if (bytes < LARGE && copies.isEmpty() && pinned.isEmpty()) {
+        if (bytes < LARGE_BYTES && copies.isEmpty() && pinned.isEmpty()) {
             return;
         }
         stale.remove(key);
-        if (bytes < LARGE && !pinned.contains(key)) {
+        if (bytes < LARGE_BYTES && !pinned.contains(key)) {
             copies.remove(key);
             return;
         }
@@ -61,7 +61,7 @@ final class LargeKeys {
     }
 
     /** Records that the latest copy may also contain writes up to this offset. */
-    void mayContain(SourceKey key, long offset) {
+    void setUpperOffset(SourceKey key, long offset) {
         Copy copy = copies.get(key);
         if (copy != null) {
             copy.to = offset;
@@ -94,7 +94,7 @@ final class LargeKeys {
      * Tracks a small key too, starting with its next copy. This is needed when a large list receives elements from it.
      */
     void pin(SourceKey key) {
-        if (pinned.size() < MOST_PINNED) {
+        if (pinned.size() < MAX_PINNED) {
             pinned.add(key);
         }
     }
@@ -121,13 +121,13 @@ final class LargeKeys {
     List<SourceKey> due() {
         long now = System.nanoTime();
         return stale.stream()
-                .filter(key -> hurried || now - copies.get(key).dueNanos >= 0)
+                .filter(key -> urgent || now - copies.get(key).dueNanos >= 0)
                 .toList();
     }
 
     /** While this is set, all stale keys are due. */
-    void hurry(boolean on) {
-        hurried = on;
+    void setUrgent(boolean on) {
+        urgent = on;
     }
 
     /** Forgets all keys. Call it before all keys are copied again. */

@@ -9,44 +9,44 @@ import java.util.Optional;
 final class Preflight {
     private final ImportContext context;
     private final ImportOptions options;
-    private final ImportMark mark;
+    private final ImportMarker marker;
 
     /** @param resumed whether the cluster holds keys of an earlier import */
     record Start(SourceServers servers, boolean resumed) {}
 
-    Preflight(ImportContext context, ImportMark mark) {
+    Preflight(ImportContext context, ImportMarker marker) {
         this.context = context;
         this.options = context.options();
-        this.mark = mark;
+        this.marker = marker;
     }
 
     Start check(List<SourceNode> nodes, ImportPlan plan) throws IOException, InterruptedException {
         requireOtherCluster(nodes);
-        Optional<ImportMark.Rest> earlier = mark.rest();
+        Optional<ImportMarker.EarlierImport> earlier = marker.findEarlierImport();
         if (earlier.isPresent()) {
             requireResumable(earlier.get(), plan);
         } else {
             requireEmpty();
         }
-        List<SourcePosition> imported = earlier.filter(rest -> !plan.acceptDataLoss())
-                .flatMap(ImportMark.Rest::positions)
+        List<SourcePosition> imported = earlier.filter(unfinished -> !plan.acceptDataLoss())
+                .flatMap(ImportMarker.EarlierImport::positions)
                 .orElse(List.of());
         SourceServers servers = SourceServers.continuing(imported, nodes, options);
-        if (earlier.filter(rest -> rest.positions().isEmpty()).isPresent() && !plan.acceptDataLoss()) {
+        if (earlier.filter(unfinished -> unfinished.positions().isEmpty()).isPresent() && !plan.acceptDataLoss()) {
             requireMostKeys(servers);
         }
         // Check this after lifting a leftover fence, because a slot migration on the source cannot finish while it is
         // fenced.
         for (SourceNode node : nodes) {
             try (SourceReader reader = servers.reader(node)) {
-                reader.requireInCharge();
+                reader.requireReceivesAllWrites();
             }
         }
         if (!options.managed().writersStopped()) {
             SourceFence.requirePossible(nodes, options.access());
         }
-        earlier.ifPresent(rest ->
-                context.report("Resuming the unfinished import from " + rest.source() + ". Copying all keys again."));
+        earlier.ifPresent(unfinished ->
+                context.report("Resuming the unfinished import from " + unfinished.source() + ". Copying all keys again."));
         return new Start(servers, earlier.isPresent());
     }
 
@@ -67,7 +67,7 @@ final class Preflight {
         }
     }
 
-    private void requireResumable(ImportMark.Rest earlier, ImportPlan plan) throws IOException {
+    private void requireResumable(ImportMarker.EarlierImport earlier, ImportPlan plan) throws IOException {
         if (!plan.resume()) {
             throw new IOException("an import from " + earlier.source() + " is unfinished, and the cluster holds some of its keys. Add --resume to continue it; this deletes all keys that" + " the source does not have, including keys written by other clients");
         }
@@ -85,10 +85,10 @@ final class Preflight {
      * Lifts the fence of the earlier import, and returns the result as text. A failure is only reported, because a
      * server that is permanently down must not block the import.
      */
-    private String lift(ImportMark.Rest rest) {
-        try (SourceFence fence = SourceFence.of(rest.fence(), options.access())) {
+    private String lift(ImportMarker.EarlierImport unfinished) {
+        try (SourceFence fence = SourceFence.of(unfinished.fence(), options.access())) {
             fence.lift();
-            return rest.source() + " accepts writes again";
+            return unfinished.source() + " accepts writes again";
         } catch (IOException e) {
             return "the fence could not be lifted on every server (" + e.getMessage() + "); run CONFIG SET min-replicas-to-write 0 on those that are still running";
         }
@@ -106,10 +106,10 @@ final class Preflight {
                         Keyspace.parse(reader.ask("INFO", "keyspace").text()).keys();
             }
         }
-        long here = context.target().keys() - 1;
-        if (2 * atSource < here) {
+        long inCluster = context.target().keys() - 1;
+        if (2 * atSource < inCluster) {
             throw new SourceHistory.DivergedException(
-                    "the source has only " + atSource + " keys, but the unfinished import has left " + here + " in the cluster");
+                    "the source has only " + atSource + " keys, but the unfinished import has left " + inCluster + " in the cluster");
         }
     }
 }

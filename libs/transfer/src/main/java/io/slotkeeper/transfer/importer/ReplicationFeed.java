@@ -1,6 +1,6 @@
 package io.slotkeeper.transfer.importer;
 
-import io.slotkeeper.transfer.backup.FullCopy;
+import io.slotkeeper.transfer.backup.FullSync;
 import io.slotkeeper.transfer.backup.LostNodeException;
 import io.slotkeeper.transfer.node.NodeAccess;
 import io.slotkeeper.transfer.node.NodeLink;
@@ -22,48 +22,48 @@ import java.util.regex.Pattern;
  */
 final class ReplicationFeed implements Closeable {
     private static final int CHUNK = 1 << 16;
-    private static final long PAUSE_MILLIS = 200;
-    private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(60);
+    private static final long RETRY_DELAY_MILLIS = 200;
+    private static final long RETRY_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(60);
     private static final Pattern EXPIRING_FIELDS = Pattern.compile("keys_with_volatile_items=[1-9]");
 
     private final ShardNode node;
     private final NodeAccess access;
     private final SourceHistory imported;
-    private final Spool dump;
+    private final Spool rdb;
     private final Spool stream;
-    private final boolean countsForNobody;
-    private final FullCopy copy;
+    private final boolean acksAreHarmless;
+    private final FullSync fullSync;
     private volatile NodeLink link;
-    private volatile String history;
+    private volatile String currentReplicationId;
     private volatile boolean online;
     private volatile boolean closed;
-    private volatile boolean flowing;
-    private long received;
+    private volatile boolean streaming;
+    private long receivedOffset;
 
     private ReplicationFeed(ShardNode node, NodeAccess access, SourceHistory imported, Path directory)
             throws IOException {
         this.node = node;
         this.access = access;
         this.imported = imported;
-        this.dump = new Spool(directory);
+        this.rdb = new Spool(directory);
         this.stream = new Spool(directory);
         this.link = imported.connect(node, access);
         try {
-            String wanted = link.ask("CONFIG", "GET", "min-replicas-to-write").setting();
-            this.countsForNobody = wanted.equals("0");
+            String minReplicas = link.ask("CONFIG", "GET", "min-replicas-to-write").configValue();
+            this.acksAreHarmless = minReplicas.equals("0");
             // Announce the version only if needed: CLUSTER SETSLOT waits for replicas that announce one, and this feed
             // acknowledges nothing.
             if (EXPIRING_FIELDS.matcher(link.ask("INFO", "keyspace").text()).find()) {
-                FullCopy.acceptValkeyFormat(link);
+                FullSync.acceptValkeyFormat(link);
             }
-            this.copy = FullCopy.begin(link);
+            this.fullSync = FullSync.start(link);
         } catch (IOException | RuntimeException e) {
             link.close();
             throw e;
         }
-        this.received = copy.offset();
-        this.history = copy.history();
-        imported.onFullSync(copy.history(), copy.offset());
+        this.receivedOffset = fullSync.offset();
+        this.currentReplicationId = fullSync.replicationId();
+        imported.onFullSync(fullSync.replicationId(), fullSync.offset());
     }
 
     /**
@@ -72,7 +72,7 @@ final class ReplicationFeed implements Closeable {
      * @param directory the directory for buffer files
      * @throws io.slotkeeper.transfer.node.RefusedByNodeException if the server refuses replication
      */
-    static ReplicationFeed begin(ShardNode node, NodeAccess access, SourceHistory imported, Path directory)
+    static ReplicationFeed start(ShardNode node, NodeAccess access, SourceHistory imported, Path directory)
             throws IOException {
         ReplicationFeed feed = new ReplicationFeed(node, access, imported, directory);
         Thread thread = new Thread(feed::run, "import-feed");
@@ -81,8 +81,8 @@ final class ReplicationFeed implements Closeable {
         return feed;
     }
 
-    Spool dump() {
-        return dump;
+    Spool rdb() {
+        return rdb;
     }
 
     Spool stream() {
@@ -91,7 +91,7 @@ final class ReplicationFeed implements Closeable {
 
     /** Returns the offset at which the stream begins. */
     long offset() {
-        return copy.offset();
+        return fullSync.offset();
     }
 
     /**
@@ -100,18 +100,18 @@ final class ReplicationFeed implements Closeable {
      * @param replicationId the server's {@code master_replid}; empty if it does not report one
      */
     boolean follows(String replicationId) {
-        return replicationId.isEmpty() || replicationId.equals(history);
+        return replicationId.isEmpty() || replicationId.equals(currentReplicationId);
     }
 
     private void run() {
         try {
-            copy.copyTo(dump.output(), count -> {});
-            dump.end(null);
+            fullSync.copyTo(rdb.output(), count -> {});
+            rdb.end(null);
         } catch (LostNodeException e) {
-            dump.end(new BrokenOffException(e.getMessage()));
+            rdb.end(new FullSyncRequiredException(e.getMessage()));
             return;
         } catch (IOException e) {
-            dump.end(e);
+            rdb.end(e);
             return;
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -122,7 +122,7 @@ final class ReplicationFeed implements Closeable {
             online = true;
             acknowledge(link);
             while (!closed) {
-                pass(stream.output());
+                copyStream(stream.output());
                 resume();
             }
             stream.end(null);
@@ -148,8 +148,8 @@ final class ReplicationFeed implements Closeable {
      * that case they are sent only until the stream begins: a server whose fork was still running at the first
      * acknowledgement waits for another.
      */
-    void stayConnected() {
-        if (online && (countsForNobody || !flowing)) {
+    void keepAlive() {
+        if (online && (acksAreHarmless || !streaming)) {
             try {
                 acknowledge(link);
             } catch (IOException e) {
@@ -160,7 +160,7 @@ final class ReplicationFeed implements Closeable {
     }
 
     /** Copies the stream until the connection is lost. */
-    private void pass(OutputStream into) throws IOException {
+    private void copyStream(OutputStream into) throws IOException {
         byte[] chunk = new byte[CHUNK];
         while (true) {
             int count;
@@ -173,24 +173,24 @@ final class ReplicationFeed implements Closeable {
                 return;
             }
             into.write(chunk, 0, count);
-            received += count;
-            flowing = true;
+            receivedOffset += count;
+            streaming = true;
         }
     }
 
     private void resume() throws IOException, InterruptedException {
-        long deadline = System.nanoTime() + PATIENCE_NANOS;
+        long deadline = System.nanoTime() + RETRY_TIMEOUT_NANOS;
         online = false;
         link.close();
-        if (stream.waiting() > 0) {
+        if (stream.unreadBytes() > 0) {
             // The buffered commands will still be applied, so the server must not have lost them.
-            imported.advanceTo(received);
+            imported.advanceTo(receivedOffset);
         }
         while (!closed && !online) {
             try {
                 link = imported.connect(node, access);
-                online = goesOn();
-            } catch (BrokenOffException | SourceHistory.DivergedException e) {
+                online = requestPartialResync();
+            } catch (FullSyncRequiredException | SourceHistory.DivergedException e) {
                 throw e;
             } catch (IOException e) {
                 link.close();
@@ -198,41 +198,41 @@ final class ReplicationFeed implements Closeable {
                     throw e;
                 }
                 // Give the source time to become available.
-                TimeUnit.MILLISECONDS.sleep(PAUSE_MILLIS);
+                TimeUnit.MILLISECONDS.sleep(RETRY_DELAY_MILLIS);
             }
         }
     }
 
-    private boolean goesOn() throws IOException {
+    private boolean requestPartialResync() throws IOException {
         link.require("REPLCONF", "capa", "eof", "capa", "psync2");
         link.send(
                 "PSYNC".getBytes(StandardCharsets.US_ASCII),
-                history.getBytes(StandardCharsets.US_ASCII),
-                Long.toString(received + 1).getBytes(StandardCharsets.US_ASCII));
+                currentReplicationId.getBytes(StandardCharsets.US_ASCII),
+                Long.toString(receivedOffset + 1).getBytes(StandardCharsets.US_ASCII));
         link.flush();
-        String answer = "";
-        while (answer.isEmpty()) {
-            answer = new String(link.readLine(), StandardCharsets.UTF_8);
+        String reply = "";
+        while (reply.isEmpty()) {
+            reply = new String(link.readLine(), StandardCharsets.UTF_8);
         }
-        if (answer.startsWith("+FULLRESYNC")) {
+        if (reply.startsWith("+FULLRESYNC")) {
             link.close();
-            throw new BrokenOffException(node + " requires a full sync, because it has restarted or was disconnected for too long");
+            throw new FullSyncRequiredException(node + " requires a full sync, because it has restarted or was disconnected for too long");
         }
-        if (!answer.startsWith("+CONTINUE")) {
-            throw new IOException(node + " refused to continue its replication stream: " + answer);
+        if (!reply.startsWith("+CONTINUE")) {
+            throw new IOException(node + " refused to continue its replication stream: " + reply);
         }
-        String renamed = answer.substring("+CONTINUE".length()).strip();
-        if (!renamed.isEmpty()) {
-            history = renamed;
+        String newReplicationId = reply.substring("+CONTINUE".length()).strip();
+        if (!newReplicationId.isEmpty()) {
+            currentReplicationId = newReplicationId;
         }
         return true;
     }
 
     /** The replication cannot continue where it was interrupted, so another full sync is needed. */
-    static final class BrokenOffException extends IOException {
+    static final class FullSyncRequiredException extends IOException {
         private static final long serialVersionUID = 1L;
 
-        BrokenOffException(String message) {
+        FullSyncRequiredException(String message) {
             super(message);
         }
     }
@@ -241,7 +241,7 @@ final class ReplicationFeed implements Closeable {
     public void close() throws IOException {
         closed = true;
         link.close();
-        dump.close();
+        rdb.close();
         stream.close();
     }
 }

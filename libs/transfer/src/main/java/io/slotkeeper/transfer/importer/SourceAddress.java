@@ -14,8 +14,8 @@ import java.util.Optional;
  * @param database the database that the address names, as in {@code redis://HOST/3}
  */
 public record SourceAddress(String host, int port, boolean tls, Optional<Integer> database) {
-    private static final int PORT = 6379;
-    private static final String FORM = "is not a valid source address: use redis://HOST:PORT, or rediss:// for TLS";
+    private static final int DEFAULT_PORT = 6379;
+    private static final String INVALID_ADDRESS = "is not a valid source address: use redis://HOST:PORT, or rediss:// for TLS";
 
     /**
      * Parses an address that a user has entered.
@@ -36,14 +36,14 @@ public record SourceAddress(String host, int port, boolean tls, Optional<Integer
             if (url.getHost() != null && scheme.matches("rediss?") && path.matches("[0-9]{0,5}")) {
                 return new SourceAddress(
                         url.getHost().replaceAll("^\\[|]$", ""),
-                        url.getPort() < 0 ? PORT : url.getPort(),
+                        url.getPort() < 0 ? DEFAULT_PORT : url.getPort(),
                         scheme.equals("rediss"),
                         path.isEmpty() ? Optional.empty() : Optional.of(Integer.valueOf(path)));
             }
         } catch (java.net.URISyntaxException e) {
-            throw new IllegalArgumentException("'" + given + "' " + FORM, e);
+            throw new IllegalArgumentException("'" + given + "' " + INVALID_ADDRESS, e);
         }
-        throw new IllegalArgumentException("'" + given + "' " + FORM);
+        throw new IllegalArgumentException("'" + given + "' " + INVALID_ADDRESS);
     }
 
     @Override

@@ -1,7 +1,7 @@
 package io.slotkeeper.transfer.importer;
 
 import io.slotkeeper.core.protocol.FenceValue;
-import io.slotkeeper.resp.Answer;
+import io.slotkeeper.resp.ServerReply;
 import io.slotkeeper.transfer.node.NodeAccess;
 import io.slotkeeper.transfer.node.NodeLink;
 import io.slotkeeper.transfer.node.ShardNode;
@@ -32,9 +32,9 @@ import org.slf4j.LoggerFactory;
  */
 final class SourceFence implements Closeable {
     private static final Logger LOG = LoggerFactory.getLogger(SourceFence.class);
-    private static final String REPLICAS = "min-replicas-to-write";
-    private static final String LAG = "min-replicas-max-lag";
-    private static final String MORE_THAN_ANYBODY_HAS = "255";
+    private static final String MIN_REPLICAS_SETTING = "min-replicas-to-write";
+    private static final String MAX_LAG_SETTING = "min-replicas-max-lag";
+    private static final String FENCE_REPLICA_COUNT = "255";
     private static final Pattern REPLICA = Pattern.compile("(?m)^slave[0-9]+:ip=([^,]+),port=([1-9][0-9]{0,4}),");
     /**
      * How long a managed source is watched. An agent reads the settings about once a second, so the agent or its leader
@@ -45,7 +45,7 @@ final class SourceFence implements Closeable {
     private static final long POLL_MILLIS = 50;
 
     private final NodeAccess access;
-    private final Map<ShardNode, String> before = new LinkedHashMap<>();
+    private final Map<ShardNode, String> previousValues = new LinkedHashMap<>();
     private final Map<ShardNode, NodeLink> links = new HashMap<>();
     private final Set<ShardNode> managed = new HashSet<>();
     private final List<ShardNode> primaries = new ArrayList<>();
@@ -53,8 +53,8 @@ final class SourceFence implements Closeable {
 
     private enum State {
         OPEN,
-        SHUT,
-        KEPT
+        TEMPORARY,
+        PERMANENT
     }
 
     private SourceFence(NodeAccess access) {
@@ -65,15 +65,15 @@ final class SourceFence implements Closeable {
     static void requirePossible(List<SourceNode> nodes, NodeAccess access) throws IOException {
         for (SourceNode node : nodes) {
             try (NodeLink link = NodeLink.open(node.address(), access)) {
-                String lag = link.ask("CONFIG", "GET", LAG).setting();
-                if (lag.isEmpty() || link.ask("CONFIG", "SET", LAG, lag).isError()) {
-                    throw impossible(node.address());
+                String lag = link.ask("CONFIG", "GET", MAX_LAG_SETTING).configValue();
+                if (lag.isEmpty() || link.ask("CONFIG", "SET", MAX_LAG_SETTING, lag).isError()) {
+                    throw configRefused(node.address());
                 }
             }
         }
     }
 
-    private static IOException impossible(ShardNode node) {
+    private static IOException configRefused(ShardNode node) {
         return new IOException(node + " refuses CONFIG, so the cutover cannot make it refuse writes. Add" + " --writers-stopped, and stop all of its writers yourself before you confirm the cutover");
     }
 
@@ -83,7 +83,7 @@ final class SourceFence implements Closeable {
      * @param listener receives a warning for each replica that cannot be fenced
      * @throws IOException if a primary cannot be fenced
      */
-    static SourceFence around(List<SourceNode> nodes, NodeAccess access, Consumer<String> listener) throws IOException {
+    static SourceFence prepare(List<SourceNode> nodes, NodeAccess access, Consumer<String> listener) throws IOException {
         SourceFence fence = new SourceFence(access);
         try {
             for (SourceNode node : nodes) {
@@ -108,19 +108,19 @@ final class SourceFence implements Closeable {
     private boolean isManaged(ShardNode node) throws IOException {
         return link(node)
                 .ask("CONFIG", "GET", "cluster-replica-no-failover")
-                .setting()
+                .configValue()
                 .equals("yes");
     }
 
     private void addReplicasOf(ShardNode primary, Consumer<String> listener) throws IOException {
-        Answer replication = link(primary).require("INFO", "replication");
+        ServerReply replication = link(primary).require("INFO", "replication");
         Matcher found = REPLICA.matcher(replication.text());
         while (found.find()) {
             ShardNode replica = new ShardNode("", found.group(1), Integer.parseInt(found.group(2)));
             try {
                 // Seen from this host, the address may belong to another server.
-                String history = link(replica).require("INFO", "replication").info("master_replid");
-                if (!history.equals(replication.info("master_replid"))) {
+                String replicationId = link(replica).require("INFO", "replication").infoField("master_replid");
+                if (!replicationId.equals(replication.infoField("master_replid"))) {
                     throw new IOException("the server at that address does not replicate " + primary);
                 }
                 add(replica);
@@ -134,23 +134,23 @@ final class SourceFence implements Closeable {
 
     private void add(ShardNode node) throws IOException {
         NodeLink link = link(node);
-        String present = link.ask("CONFIG", "GET", REPLICAS).setting();
-        if (present.isEmpty()) {
-            throw impossible(node);
+        String current = link.ask("CONFIG", "GET", MIN_REPLICAS_SETTING).configValue();
+        if (current.isEmpty()) {
+            throw configRefused(node);
         }
-        if (link.ask("CONFIG", "GET", LAG).setting().equals("0")) {
+        if (link.ask("CONFIG", "GET", MAX_LAG_SETTING).configValue().equals("0")) {
             // A lag of 0 disables min-replicas-to-write.
-            link.require("CONFIG", "SET", LAG, "10");
+            link.require("CONFIG", "SET", MAX_LAG_SETTING, "10");
         }
-        before.put(node, present);
+        previousValues.put(node, current);
     }
 
-    /** Recreates a fence from the result of {@link #notes}. */
-    static SourceFence of(Map<String, String> notes, NodeAccess access) {
+    /** Recreates a fence from the result of {@link #previousSettings}. */
+    static SourceFence of(Map<String, String> previousSettings, NodeAccess access) {
         SourceFence fence = new SourceFence(access);
-        notes.forEach((address, value) -> {
+        previousSettings.forEach((address, value) -> {
             int colon = address.lastIndexOf(':');
-            fence.before.put(
+            fence.previousValues.put(
                     new ShardNode("", address.substring(0, colon), Integer.parseInt(address.substring(colon + 1))),
                     value);
         });
@@ -158,27 +158,27 @@ final class SourceFence implements Closeable {
     }
 
     /** Returns the previous {@code min-replicas-to-write} of each server, by address. */
-    Map<String, String> notes() {
-        Map<String, String> notes = new LinkedHashMap<>();
-        before.forEach((node, value) -> notes.put(node.toString(), value));
-        return notes;
+    Map<String, String> previousSettings() {
+        Map<String, String> previousSettings = new LinkedHashMap<>();
+        previousValues.forEach((node, value) -> previousSettings.put(node.toString(), value));
+        return previousSettings;
     }
 
     /**
      * Fences all servers; they accept no write once this method returns. A timer lifts the fence after the given time,
-     * even if the caller is blocked, unless {@link #keep} is called first.
+     * even if the caller is blocked, unless {@link #makePermanent} is called first.
      */
-    synchronized void shutFor(long nanos) throws IOException {
-        state = State.SHUT;
+    synchronized void fenceFor(long nanos) throws IOException {
+        state = State.TEMPORARY;
         CompletableFuture.delayedExecutor(nanos, TimeUnit.NANOSECONDS).execute(this::expire);
-        for (ShardNode node : before.keySet()) {
-            set(node, managed.contains(node) ? Integer.toString(FenceValue.CUT_OVER) : MORE_THAN_ANYBODY_HAS);
+        for (ShardNode node : previousValues.keySet()) {
+            set(node, managed.contains(node) ? Integer.toString(FenceValue.CUT_OVER) : FENCE_REPLICA_COUNT);
         }
     }
 
     private synchronized void expire() {
         try {
-            if (isShut()) {
+            if (isActive()) {
                 lift();
             }
         } catch (IOException e) {
@@ -188,16 +188,16 @@ final class SourceFence implements Closeable {
     }
 
     /** Returns whether the temporary fence is in place and has not expired. */
-    synchronized boolean isShut() {
-        return state == State.SHUT;
+    synchronized boolean isActive() {
+        return state == State.TEMPORARY;
     }
 
     /** Makes the fence permanent. Returns false if it has already expired. */
-    synchronized boolean keep() {
-        if (isShut()) {
-            state = State.KEPT;
+    synchronized boolean makePermanent() {
+        if (isActive()) {
+            state = State.PERMANENT;
         }
-        return state == State.KEPT;
+        return state == State.PERMANENT;
     }
 
     /**
@@ -206,31 +206,31 @@ final class SourceFence implements Closeable {
      *
      * @throws IOException if a primary accepts writes
      */
-    void requireRefusal() throws IOException, InterruptedException {
-        long begun = System.nanoTime();
+    void requireWritesRefused() throws IOException, InterruptedException {
+        long startNanos = System.nanoTime();
         while (true) {
             for (ShardNode node : primaries) {
-                requireRefusal(node);
+                requireWritesRefused(node);
             }
-            if (managed.isEmpty() || System.nanoTime() - begun > MANAGED_WATCH_NANOS) {
+            if (managed.isEmpty() || System.nanoTime() - startNanos > MANAGED_WATCH_NANOS) {
                 return;
             }
             TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
         }
     }
 
-    private synchronized void requireRefusal(ShardNode node) throws IOException {
+    private synchronized void requireWritesRefused(ShardNode node) throws IOException {
         NodeLink link = link(node);
-        String setting = link.require("CONFIG", "GET", REPLICAS).setting();
+        String setting = link.require("CONFIG", "GET", MIN_REPLICAS_SETTING).configValue();
         long required = setting.matches("[0-9]{1,9}") ? Long.parseLong(setting) : 0;
         if (managed.contains(node) && FenceValue.isFence(setting)) {
             required = FenceValue.requiredReplicas(setting);
         }
-        long replicas = link.require("INFO", "replication").number("min_slaves_good_slaves");
+        long replicas = link.require("INFO", "replication").infoNumber("min_slaves_good_slaves");
         if (required < FenceValue.CUT_OVER
                 || replicas >= required
-                || link.require("CONFIG", "GET", LAG).setting().equals("0")) {
-            throw new IOException(node + " accepts writes again, because something has reset its " + REPLICAS
+                || link.require("CONFIG", "GET", MAX_LAG_SETTING).configValue().equals("0")) {
+            throw new IOException(node + " accepts writes again, because something has reset its " + MIN_REPLICAS_SETTING
                     + (managed.contains(node) ? " (Slotkeeper 0.2 does so under --write-safety strict)" : "")
                     + ". Prevent that, or stop all writers and add --writers-stopped");
         }
@@ -244,7 +244,7 @@ final class SourceFence implements Closeable {
     synchronized void lift() throws IOException {
         state = State.OPEN;
         List<IOException> failures = new ArrayList<>();
-        for (Map.Entry<ShardNode, String> node : before.entrySet()) {
+        for (Map.Entry<ShardNode, String> node : previousValues.entrySet()) {
             try {
                 set(node.getKey(), node.getValue());
             } catch (IOException e) {
@@ -257,7 +257,7 @@ final class SourceFence implements Closeable {
     }
 
     private void set(ShardNode node, String replicas) throws IOException {
-        link(node).require("CONFIG", "SET", REPLICAS, replicas);
+        link(node).require("CONFIG", "SET", MIN_REPLICAS_SETTING, replicas);
     }
 
     private NodeLink link(ShardNode node) throws IOException {

@@ -3,7 +3,7 @@ package io.slotkeeper.transfer.importer;
 import io.slotkeeper.commandline.RedisAccess;
 import io.slotkeeper.core.slot.SlotRange;
 import io.slotkeeper.core.slot.SlotSet;
-import io.slotkeeper.resp.Answer;
+import io.slotkeeper.resp.ServerReply;
 import io.slotkeeper.resp.Keyspace;
 import io.slotkeeper.transfer.node.NodeAccess;
 import io.slotkeeper.transfer.node.NodeLink;
@@ -24,13 +24,13 @@ import java.util.Set;
 final class SourceFinder {
     private final ImportOptions options;
     /** The nodes of the cluster, or the Sentinels of the group. Seeds that have failed come last. */
-    private final Set<ShardNode> informants = new LinkedHashSet<>();
+    private final Set<ShardNode> seeds = new LinkedHashSet<>();
     /** The slots that a source cluster is known to serve. */
     private SlotSet served = SlotSet.empty();
 
     SourceFinder(ImportOptions options) {
         this.options = options;
-        informants.add(node(options.address().host(), options.address().port()));
+        seeds.add(node(options.address().host(), options.address().port()));
     }
 
     /**
@@ -39,61 +39,61 @@ final class SourceFinder {
      * @throws IOException if no seed is reachable, or the source is in a state that cannot be imported
      */
     List<SourceNode> find() throws IOException {
-        List<SourceNode> nodes = askAnybody();
+        List<SourceNode> nodes = queryAnySeed();
         for (SourceNode node : nodes) {
             check(node);
         }
         return nodes;
     }
 
-    private List<SourceNode> askAnybody() throws IOException {
+    private List<SourceNode> queryAnySeed() throws IOException {
         List<IOException> failures = new ArrayList<>();
-        for (ShardNode informant : List.copyOf(informants)) {
+        for (ShardNode seed : List.copyOf(seeds)) {
             try {
-                return ask(informant);
+                return query(seed);
             } catch (IOException e) {
                 failures.add(e);
-                informants.remove(informant);
-                informants.add(informant);
+                seeds.remove(seed);
+                seeds.add(seed);
             }
         }
         throw failures.get(0);
     }
 
-    private List<SourceNode> ask(ShardNode named) throws IOException {
-        try (NodeLink link = NodeLink.open(named, options.access())) {
+    private List<SourceNode> query(ShardNode seedAddress) throws IOException {
+        try (NodeLink link = NodeLink.open(seedAddress, options.access())) {
             return switch (mode(link.require("INFO", "server"))) {
                 case "sentinel" -> List.of(single(group(link)));
                 case "cluster" -> cluster(link);
                 default -> {
-                    if (informants.size() > 1) {
-                        throw new IOException(named + " no longer belongs to the source");
+                    if (seeds.size() > 1) {
+                        throw new IOException(seedAddress + " no longer belongs to the source");
                     }
-                    yield List.of(single(named));
+                    yield List.of(single(seedAddress));
                 }
             };
         } catch (IOException e) {
             if (options.access().login().password().isEmpty()) {
                 throw e;
             }
-            return List.of(single(byOpenSentinel(named, e)));
+            return List.of(single(querySentinelWithoutAuth(seedAddress, e)));
         }
     }
 
     /** Returns the server's mode. Valkey reports it as {@code server_mode} instead of {@code redis_mode}. */
-    private static String mode(Answer server) {
-        String mode = server.info("server_mode");
-        return mode.isEmpty() ? server.info("redis_mode") : mode;
+    private static String mode(ServerReply server) {
+        String mode = server.infoField("server_mode");
+        return mode.isEmpty() ? server.infoField("redis_mode") : mode;
     }
 
     /**
      * Retries the address as a Sentinel without a password. Sentinels often have no password even if their servers do,
      * and then refuse {@code AUTH}.
      */
-    private ShardNode byOpenSentinel(ShardNode named, IOException refusal) throws IOException {
+    private ShardNode querySentinelWithoutAuth(ShardNode seedAddress, IOException refusal) throws IOException {
         NodeAccess open = new NodeAccess(
-                RedisAccess.none(), options.access().tls(), options.access().namesCompared());
-        try (NodeLink link = NodeLink.open(named, open)) {
+                RedisAccess.none(), options.access().tls(), options.access().verifyHostname());
+        try (NodeLink link = NodeLink.open(seedAddress, open)) {
             if (mode(link.ask("INFO", "server")).equals("sentinel")) {
                 return group(link);
             }
@@ -113,9 +113,9 @@ final class SourceFinder {
 
     private void check(SourceNode node) throws IOException {
         try (NodeLink link = NodeLink.open(node.address(), options.access())) {
-            Answer replication = link.require("INFO", "replication");
-            if (replication.info("role").equals("slave")) {
-                throw new IOException(node.address() + " is a replica: import from its primary, " + replication.info("master_host") + ":" + replication.info("master_port"));
+            ServerReply replication = link.require("INFO", "replication");
+            if (replication.infoField("role").equals("slave")) {
+                throw new IOException(node.address() + " is a replica: import from its primary, " + replication.infoField("master_host") + ":" + replication.infoField("master_port"));
             }
             checkDatabases(link);
             if (node.clustered()) {
@@ -143,61 +143,61 @@ final class SourceFinder {
     private void checkDatabases(NodeLink link) throws IOException {
         for (int database :
                 Keyspace.parse(link.require("INFO", "keyspace").text()).otherDatabases()) {
-            options.databases().takes(database);
+            options.databases().includes(database);
         }
     }
 
     private ShardNode group(NodeLink sentinel) throws IOException {
         List<String> names = new ArrayList<>();
-        for (Answer group : sentinel.require("SENTINEL", "MASTERS").elements()) {
+        for (ServerReply group : sentinel.require("SENTINEL", "MASTERS").elements()) {
             names.add(group.elements().get(1).text());
         }
         String name = options.sentinelName().orElse(names.size() == 1 ? names.get(0) : "");
         if (!names.contains(name)) {
             throw new IOException(sentinel.node() + " monitors " + (names.isEmpty() ? "no primary" : String.join(", ", names)) + ": choose a group with --sentinel-name");
         }
-        for (Answer other : sentinel.ask("SENTINEL", "SENTINELS", name).elements()) {
+        for (ServerReply other : sentinel.ask("SENTINEL", "SENTINELS", name).elements()) {
             // The first fields are name, ip and port, each preceded by its label.
-            List<Answer> fields = other.elements();
-            informants.add(
+            List<ServerReply> fields = other.elements();
+            seeds.add(
                     node(fields.get(3).text(), Integer.parseInt(fields.get(5).text())));
         }
-        List<Answer> address =
+        List<ServerReply> address =
                 sentinel.require("SENTINEL", "GET-MASTER-ADDR-BY-NAME", name).elements();
         return node(address.get(0).text(), Integer.parseInt(address.get(1).text()));
     }
 
     private List<SourceNode> cluster(NodeLink link) throws IOException {
-        List<Answer> ranges = link.require("CLUSTER", "SLOTS").elements();
+        List<ServerReply> ranges = link.require("CLUSTER", "SLOTS").elements();
         List<SourceNode> primaries = primaries(ranges, link);
         requireServed(link.node(), primaries.stream().map(SourceNode::slots).reduce(SlotSet.empty(), SlotSet::union));
         ranges.stream()
                 .flatMap(range -> range.elements().stream().skip(2))
-                .map(entry -> listed(entry, link))
-                .forEach(each -> informants.add(node(each.host(), each.port())));
+                .map(entry -> parseNode(entry, link))
+                .forEach(each -> seeds.add(node(each.host(), each.port())));
         return primaries;
     }
 
-    private static List<SourceNode> primaries(List<Answer> ranges, NodeLink teller) {
+    private static List<SourceNode> primaries(List<ServerReply> ranges, NodeLink reporter) {
         Map<ShardNode, SlotSet> owners = new LinkedHashMap<>();
-        for (Answer range : ranges) {
-            List<Answer> parts = range.elements();
+        for (ServerReply range : ranges) {
+            List<ServerReply> parts = range.elements();
             SlotSet slots = SlotSet.of(new SlotRange(
                     (int) parts.get(0).integer(), (int) parts.get(1).integer()));
-            owners.merge(listed(parts.get(2), teller), slots, SlotSet::union);
+            owners.merge(parseNode(parts.get(2), reporter), slots, SlotSet::union);
         }
         return owners.entrySet().stream()
                 .map(owner -> new SourceNode(owner.getKey(), owner.getValue(), true))
                 .toList();
     }
 
-    private static ShardNode listed(Answer entry, NodeLink teller) {
-        List<Answer> fields = entry.elements();
+    private static ShardNode parseNode(ServerReply entry, NodeLink reporter) {
+        List<ServerReply> fields = entry.elements();
         String host = fields.get(0).text();
         // A server that does not know its own external address leaves the host empty.
         return new ShardNode(
                 fields.get(2).text(),
-                (host.isEmpty() || host.equals("?")) ? teller.node().host() : host,
+                (host.isEmpty() || host.equals("?")) ? reporter.node().host() : host,
                 (int) fields.get(1).integer());
     }
 
@@ -205,16 +205,16 @@ final class SourceFinder {
      * Throws if slots have lost their owner. A node that has left its cluster or has forgotten a primary would
      * otherwise let the import succeed without those keys.
      */
-    private void requireServed(ShardNode teller, SlotSet slots) throws IOException {
+    private void requireServed(ShardNode reporter, SlotSet slots) throws IOException {
         if (slots.isEmpty()) {
-            throw new IOException(teller + " knows no node that owns slots: import from a node that belongs to the cluster");
+            throw new IOException(reporter + " knows no node that owns slots: import from a node that belongs to the cluster");
         }
         if (!slots.containsAll(served)) {
-            throw new IOException(teller + " no longer knows an owner of the slots " + served.minus(slots));
+            throw new IOException(reporter + " no longer knows an owner of the slots " + served.minus(slots));
         }
         if (served.isEmpty() && !slots.equals(SlotSet.all())) {
             options.listener()
-                    .accept(teller + " knows no owner of the slots " + SlotSet.all().minus(slots) + ", so their keys are not imported.");
+                    .accept(reporter + " knows no owner of the slots " + SlotSet.all().minus(slots) + ", so their keys are not imported.");
         }
         served = slots;
     }

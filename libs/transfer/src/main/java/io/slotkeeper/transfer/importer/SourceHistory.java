@@ -1,6 +1,6 @@
 package io.slotkeeper.transfer.importer;
 
-import io.slotkeeper.resp.Answer;
+import io.slotkeeper.resp.ServerReply;
 import io.slotkeeper.transfer.node.NodeAccess;
 import io.slotkeeper.transfer.node.NodeLink;
 import io.slotkeeper.transfer.node.ShardNode;
@@ -34,7 +34,7 @@ final class SourceHistory {
     }
 
     static String runId(NodeLink link) throws IOException {
-        return link.require("INFO", "server").info("run_id");
+        return link.require("INFO", "server").infoField("run_id");
     }
 
     /** Connects to the server and checks it. */
@@ -53,14 +53,14 @@ final class SourceHistory {
      * Checks an {@code INFO replication} reply from a connection that {@link #connect} has opened. The server may have
      * become a replica since.
      */
-    synchronized void check(Answer replication) throws DivergedException {
+    synchronized void check(ServerReply replication) throws DivergedException {
         check(position.runId(), replication);
     }
 
-    private synchronized void check(String runId, Answer replication) throws DivergedException {
+    private synchronized void check(String runId, ServerReply replication) throws DivergedException {
         diverged = diverged || !position.isContinuedBy(runId, replication);
         requireContinuous();
-        position = new SourcePosition(position.address(), runId, replication.info("master_replid"), position.offset());
+        position = new SourcePosition(position.address(), runId, replication.infoField("master_replid"), position.offset());
     }
 
     synchronized void requireContinuous() throws DivergedException {

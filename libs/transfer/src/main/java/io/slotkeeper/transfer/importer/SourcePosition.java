@@ -1,6 +1,6 @@
 package io.slotkeeper.transfer.importer;
 
-import io.slotkeeper.resp.Answer;
+import io.slotkeeper.resp.ServerReply;
 
 /**
  * The position up to which the data of one source server has been imported.
@@ -12,30 +12,30 @@ import io.slotkeeper.resp.Answer;
  */
 record SourcePosition(String address, String runId, String replicationId, long offset) {
     /** Returns the current position of a server, from its {@code INFO replication}. */
-    static SourcePosition of(String address, String runId, Answer replication) {
+    static SourcePosition of(String address, String runId, ServerReply replication) {
         return new SourcePosition(
-                address, runId, replication.info("master_replid"), replication.number("master_repl_offset"));
+                address, runId, replication.infoField("master_replid"), replication.infoNumber("master_repl_offset"));
     }
 
     /**
      * Returns whether a server with this run ID and this {@code INFO replication} has received every write up to this
      * position.
      */
-    boolean isContinuedBy(String otherRunId, Answer replication) {
+    boolean isContinuedBy(String otherRunId, ServerReply replication) {
         boolean sameProcess = runId.equals(otherRunId);
-        String current = replication.info("master_replid");
-        String previous = replication.info("master_replid2");
+        String current = replication.infoField("master_replid");
+        String previous = replication.infoField("master_replid2");
         if (replicationId.isEmpty()) {
             return sameProcess;
         }
         if (current.equals(replicationId)) {
-            return sameProcess || replication.number("master_repl_offset") >= offset;
+            return sameProcess || replication.infoNumber("master_repl_offset") >= offset;
         }
         if (previous.equals(replicationId)) {
-            return replication.number("second_repl_offset") > offset;
+            return replication.infoNumber("second_repl_offset") > offset;
         }
         // A primary generates a new replication ID when it creates or frees its backlog.
-        return sameProcess && replication.info("role").equals("master") && previous.matches("0*");
+        return sameProcess && replication.infoField("role").equals("master") && previous.matches("0*");
     }
 
     SourcePosition advancedTo(long newer) {

@@ -1,7 +1,7 @@
 package io.slotkeeper.transfer.importer;
 
 import io.slotkeeper.core.slot.KeySlot;
-import io.slotkeeper.resp.Answer;
+import io.slotkeeper.resp.ServerReply;
 import io.slotkeeper.resp.RespWriter;
 import io.slotkeeper.transfer.node.HalfMovedSlots;
 import io.slotkeeper.transfer.node.KeyText;
@@ -24,9 +24,9 @@ import java.util.concurrent.TimeUnit;
  */
 final class SourceReader implements Closeable {
     private static final byte[] EXISTS = RespWriter.bytes("EXISTS");
-    private static final int EXISTENCES = 1000;
-    private static final long PAUSE_MILLIS = 200;
-    private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(60);
+    private static final int SCAN_COUNT = 1000;
+    private static final long RETRY_DELAY_MILLIS = 200;
+    private static final long RETRY_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(60);
 
     private final SourceNode node;
     private final NodeAccess access;
@@ -35,8 +35,8 @@ final class SourceReader implements Closeable {
     private final Map<Integer, NodeLink> links = new HashMap<>();
 
     /** A request that can be repeated. */
-    interface Question<T> {
-        T ask() throws IOException;
+    interface Request<T> {
+        T run() throws IOException;
     }
 
     SourceReader(SourceNode node, NodeAccess access, SourceHistory history, Databases databases) {
@@ -55,24 +55,24 @@ final class SourceReader implements Closeable {
         return (!node.clustered() || node.slots().contains(KeySlot.of(key.name()))) && databases.selects(key);
     }
 
-    static void requireAnswered(NodeLink link, String command, SourceKey key, Answer answer) throws IOException {
-        if (answer.code().equals("MOVED") || answer.code().equals("ASK")) {
+    static void requireNoError(NodeLink link, String command, SourceKey key, ServerReply reply) throws IOException {
+        if (reply.errorCode().equals("MOVED") || reply.errorCode().equals("ASK")) {
             throw new MovedException("the key '" + KeyText.of(key.name()) + "' has moved from " + link.node() + " to another server of the source: do not migrate the source's slots during the import");
         }
-        if (answer.isError()) {
-            throw new RefusedByNodeException(link.node(), command, answer);
+        if (reply.isError()) {
+            throw new RefusedByNodeException(link.node(), command, reply);
         }
     }
 
     /** Lists all keys of a database, one page at a time. */
-    void scan(int database, KeyPages pages) throws IOException, InterruptedException {
+    void scan(int database, PageConsumer pages) throws IOException, InterruptedException {
         String cursor = "0";
         do {
             String from = cursor;
-            List<Answer> page = patiently(() -> link(database)
-                    .require("SCAN", from, "COUNT", Integer.toString(EXISTENCES))
+            List<ServerReply> page = withRetries(() -> link(database)
+                    .require("SCAN", from, "COUNT", Integer.toString(SCAN_COUNT))
                     .elements());
-            pages.take(page.get(1).elements().stream()
+            pages.accept(page.get(1).elements().stream()
                     .map(name -> new SourceKey(database, name.bytes()))
                     .toList());
             cursor = page.get(0).text();
@@ -80,22 +80,22 @@ final class SourceReader implements Closeable {
     }
 
     /** Receives one page of keys. */
-    interface KeyPages {
-        void take(List<SourceKey> keys) throws IOException, InterruptedException;
+    interface PageConsumer {
+        void accept(List<SourceKey> keys) throws IOException, InterruptedException;
     }
 
     /** Returns those of the keys that belong to this server but do not exist on it. */
     List<SourceKey> absent(Collection<SourceKey> keys) throws IOException, InterruptedException {
         List<SourceKey> own = keys.stream().filter(this::owns).toList();
-        return patiently(() -> {
+        return withRetries(() -> {
             for (SourceKey key : own) {
                 link(key.database()).send(EXISTS, key.name());
             }
             List<SourceKey> absent = new ArrayList<>();
             for (SourceKey key : own) {
                 NodeLink link = link(key.database());
-                Answer count = link.read();
-                requireAnswered(link, "EXISTS", key, count);
+                ServerReply count = link.read();
+                requireNoError(link, "EXISTS", key, count);
                 if (count.integer() == 0) {
                     absent.add(key);
                 }
@@ -105,10 +105,10 @@ final class SourceReader implements Closeable {
     }
 
     /** Throws unless this server receives all writes to its keys: it must be a primary without half-migrated slots. */
-    void requireInCharge() throws IOException, InterruptedException {
-        Answer replication = ask("INFO", "replication");
-        if (replication.info("role").equals("slave")) {
-            throw new IOException(node.address() + " has become a replica: import from its primary, " + replication.info("master_host") + ":" + replication.info("master_port"));
+    void requireReceivesAllWrites() throws IOException, InterruptedException {
+        ServerReply replication = ask("INFO", "replication");
+        if (replication.infoField("role").equals("slave")) {
+            throw new IOException(node.address() + " has become a replica: import from its primary, " + replication.infoField("master_host") + ":" + replication.infoField("master_port"));
         }
         if (node.clustered()) {
             HalfMovedSlots.requireNone(node.address(), ask("CLUSTER", "NODES"));
@@ -116,20 +116,20 @@ final class SourceReader implements Closeable {
     }
 
     /** Runs a command over the connection for database 0, with retries. */
-    Answer ask(String... words) throws IOException, InterruptedException {
-        return patiently(() -> link(0).ask(words));
+    ServerReply ask(String... words) throws IOException, InterruptedException {
+        return withRetries(() -> link(0).ask(words));
     }
 
     /** Runs a command with binary arguments over the connection for database 0, with retries. */
-    Answer ask(List<byte[]> words) throws IOException, InterruptedException {
-        return patiently(() -> {
+    ServerReply ask(List<byte[]> words) throws IOException, InterruptedException {
+        return withRetries(() -> {
             NodeLink link = link(0);
             link.send(words.toArray(new byte[0][]));
-            Answer answer = link.read();
-            if (answer.code().equals("BUSY") || answer.code().equals("LOADING")) {
-                throw new RefusedByNodeException(link.node(), "a request", answer);
+            ServerReply reply = link.read();
+            if (reply.errorCode().equals("BUSY") || reply.errorCode().equals("LOADING")) {
+                throw new RefusedByNodeException(link.node(), "a request", reply);
             }
-            return answer;
+            return reply;
         });
     }
 
@@ -138,8 +138,8 @@ final class SourceReader implements Closeable {
         return KeyCounts.persistent(ask("INFO", "keyspace"), databases.numbers());
     }
 
-    /** Like {@link #ask(String...)}, but without retries. Returns empty if the request fails. */
-    Optional<Answer> askOnce(String... words) {
+    /** Like {@link #run(String...)}, but without retries. Returns empty if the request fails. */
+    Optional<ServerReply> askOnce(String... words) {
         try {
             return Optional.of(link(0).ask(words));
         } catch (IOException e) {
@@ -149,7 +149,7 @@ final class SourceReader implements Closeable {
     }
 
     /**
-     * Returns the connection for a database. Use it only inside {@link #patiently}, or call {@link #close} after a
+     * Returns the connection for a database. Use it only inside {@link #withRetries}, or call {@link #close} after a
      * failure.
      */
     NodeLink link(int database) throws IOException {
@@ -165,21 +165,21 @@ final class SourceReader implements Closeable {
     }
 
     /** Runs a request, and retries it for up to a minute while the server or the network fails. */
-    <T> T patiently(Question<T> question) throws IOException, InterruptedException {
-        long deadline = System.nanoTime() + PATIENCE_NANOS;
+    <T> T withRetries(Request<T> request) throws IOException, InterruptedException {
+        long deadline = System.nanoTime() + RETRY_TIMEOUT_NANOS;
         while (true) {
             try {
-                return question.ask();
+                return request.run();
             } catch (MovedException | SourceHistory.DivergedException e) {
                 throw e;
             } catch (IOException e) {
                 close();
-                boolean forGood = e instanceof RefusedByNodeException refused && refused.isForGood();
-                if (forGood || System.nanoTime() - deadline > 0) {
+                boolean permanent = e instanceof RefusedByNodeException refused && refused.isAuthError();
+                if (permanent || System.nanoTime() - deadline > 0) {
                     throw e;
                 }
                 // Give the source time to become available.
-                TimeUnit.MILLISECONDS.sleep(PAUSE_MILLIS);
+                TimeUnit.MILLISECONDS.sleep(RETRY_DELAY_MILLIS);
             }
         }
     }

@@ -1,6 +1,6 @@
 package io.slotkeeper.transfer.importer;
 
-import io.slotkeeper.resp.Answer;
+import io.slotkeeper.resp.ServerReply;
 import io.slotkeeper.transfer.node.NodeLink;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -30,7 +30,7 @@ final class SourceServers {
         for (SourceNode node : nodes) {
             try (NodeLink link = NodeLink.open(node.address(), options.access())) {
                 String runId = SourceHistory.runId(link);
-                Answer replication = link.require("INFO", "replication");
+                ServerReply replication = link.require("INFO", "replication");
                 missing.removeIf(position -> position.isContinuedBy(runId, replication));
                 servers.histories.put(
                         node, new SourceHistory(SourcePosition.of(node.address().toString(), runId, replication)));

@@ -19,11 +19,11 @@ import java.util.Deque;
  * exits for any reason. Supports one writer and one reader.
  */
 final class Spool implements Closeable {
-    private static final long SEGMENT = 64L << 20;
+    private static final long SEGMENT_BYTES = 64L << 20;
 
     private final Path directory;
     private final Deque<Segment> segments = new ArrayDeque<>();
-    private long waiting;
+    private long unreadBytes;
     private boolean ended;
     private IOException failure;
 
@@ -44,8 +44,8 @@ final class Spool implements Closeable {
     }
 
     /** Returns the number of unread bytes. */
-    synchronized long waiting() {
-        return waiting;
+    synchronized long unreadBytes() {
+        return unreadBytes;
     }
 
     /** Returns a stream that writes to the spool. Closing the stream has no effect; call {@link #end} instead. */
@@ -75,7 +75,7 @@ final class Spool implements Closeable {
 
     private synchronized void store(byte[] bytes, int from, int count) throws IOException {
         Segment last = segments.peekLast();
-        if (last == null || last.written >= SEGMENT) {
+        if (last == null || last.written >= SEGMENT_BYTES) {
             last = new Segment(directory);
             segments.add(last);
         }
@@ -83,14 +83,14 @@ final class Spool implements Closeable {
         while (source.hasRemaining()) {
             last.written += last.file.write(source, last.written);
         }
-        waiting += count;
+        unreadBytes += count;
         notifyAll();
     }
 
     /** Marks the end of the input. The reader gets all buffered bytes, and then the failure if there is one. */
-    synchronized void end(IOException why) {
+    synchronized void end(IOException cause) {
         ended = true;
-        failure = why;
+        failure = cause;
         notifyAll();
     }
 
@@ -113,12 +113,12 @@ final class Spool implements Closeable {
     /**
      * Reads some bytes.
      *
-     * @param patienceMillis how long to wait for the first byte
+     * @param timeoutMillis how long to wait for the first byte
      * @return the number of bytes; 0 on a timeout, and -1 at the end
      */
-    synchronized int take(byte[] into, int from, int count, long patienceMillis) throws IOException {
-        awaitBytes(patienceMillis);
-        if (waiting == 0) {
+    synchronized int take(byte[] into, int from, int count, long timeoutMillis) throws IOException {
+        awaitBytes(timeoutMillis);
+        if (unreadBytes == 0) {
             if (failure != null) {
                 throw new IOException(failure.getMessage(), failure);
             }
@@ -128,7 +128,7 @@ final class Spool implements Closeable {
         ByteBuffer target = ByteBuffer.wrap(into, from, (int) Math.min(count, first.written - first.read));
         int taken = first.file.read(target, first.read);
         first.read += taken;
-        waiting -= taken;
+        unreadBytes -= taken;
         if (first.read == first.written) {
             recycle(first);
         }
@@ -145,11 +145,11 @@ final class Spool implements Closeable {
         }
     }
 
-    private void awaitBytes(long patienceMillis) throws InterruptedIOException {
-        long deadline = System.nanoTime() / 1_000_000 + Math.min(patienceMillis, Integer.MAX_VALUE);
+    private void awaitBytes(long timeoutMillis) throws InterruptedIOException {
+        long deadline = System.nanoTime() / 1_000_000 + Math.min(timeoutMillis, Integer.MAX_VALUE);
         try {
-            long left = Math.min(patienceMillis, Integer.MAX_VALUE);
-            while (waiting == 0 && !ended && left > 0) {
+            long left = Math.min(timeoutMillis, Integer.MAX_VALUE);
+            while (unreadBytes == 0 && !ended && left > 0) {
                 wait(left);
                 left = deadline - System.nanoTime() / 1_000_000;
             }
@@ -166,6 +166,6 @@ final class Spool implements Closeable {
             segment.file.close();
         }
         segments.clear();
-        waiting = 0;
+        unreadBytes = 0;
     }
 }

@@ -1,10 +1,10 @@
 package io.slotkeeper.transfer.importer;
 
 import io.slotkeeper.core.slot.SlotSet;
-import io.slotkeeper.resp.Answer;
+import io.slotkeeper.resp.ServerReply;
 import io.slotkeeper.transfer.node.NodeAccess;
-import io.slotkeeper.transfer.rdb.DumpReader;
-import io.slotkeeper.transfer.rdb.DumpedKey;
+import io.slotkeeper.transfer.rdb.RdbReader;
+import io.slotkeeper.transfer.rdb.RdbKey;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -24,8 +24,8 @@ import java.util.function.Consumer;
  * </pre>
  */
 final class StreamFollower implements Follower {
-    private static final long PATIENCE_MILLIS = 20;
-    private static final int MOST_BROKEN_DUMPS = 5;
+    private static final long READ_TIMEOUT_MILLIS = 20;
+    private static final int MAX_FAILED_SYNCS = 5;
 
     private final SourceNode node;
     private final NodeAccess access;
@@ -33,41 +33,41 @@ final class StreamFollower implements Follower {
     private final Path directory;
     private final Consumer<String> listener;
     private final SourceReader control;
-    private final Functions functions;
+    private final FunctionCopier functions;
     private final LargeKeys large = new LargeKeys();
     private final CommandKeys commandKeys;
     private final SourceReader reader;
-    private final Copier copier;
-    private final AtomicReference<SlotSet> again = new AtomicReference<>(SlotSet.empty());
+    private final KeyCopier copier;
+    private final AtomicReference<SlotSet> slotsToCopy = new AtomicReference<>(SlotSet.empty());
     private volatile ReplicationFeed feed;
-    private boolean sweeps;
-    private int brokenDumps;
+    private boolean mayHaveSurplus;
+    private int failedSyncs;
     private int database;
     private volatile boolean copying;
     private volatile boolean copied;
     private volatile boolean closed;
-    private volatile long applied = -1;
+    private volatile long appliedOffset = -1;
 
     /**
      * Starts the full sync.
      *
-     * @param sweeps whether the cluster may hold keys that the server does not have
+     * @param mayHaveSurplus whether the cluster may hold keys that the server does not have
      * @throws io.slotkeeper.transfer.node.RefusedByNodeException if the server refuses replication
      */
-    StreamFollower(ImportContext context, SourceServers servers, SourceNode node, boolean sweeps) throws IOException {
+    StreamFollower(ImportContext context, SourceServers servers, SourceNode node, boolean mayHaveSurplus) throws IOException {
         ImportOptions options = context.options();
         this.node = node;
         this.access = options.access();
         this.databases = options.databases();
         this.directory = options.directory();
         this.listener = options.listener();
-        this.sweeps = sweeps;
+        this.mayHaveSurplus = mayHaveSurplus;
         this.control = servers.reader(node);
         this.reader = servers.reader(node);
-        this.feed = ReplicationFeed.begin(node.address(), access, reader.history(), directory);
-        this.copier = new Copier(context, reader, large);
+        this.feed = ReplicationFeed.start(node.address(), access, reader.history(), directory);
+        this.copier = new KeyCopier(context, reader, large);
         this.commandKeys = new CommandKeys(reader::ask);
-        this.functions = new Functions(reader, context.target(), listener);
+        this.functions = new FunctionCopier(reader, context.target(), listener);
     }
 
     @Override
@@ -82,11 +82,11 @@ final class StreamFollower implements Follower {
             try {
                 load();
                 follow();
-            } catch (ReplicationFeed.BrokenOffException e) {
-                beginAgain(e);
+            } catch (ReplicationFeed.FullSyncRequiredException e) {
+                restartFullSync(e);
             } catch (IOException e) {
-                if (e.getCause() instanceof ReplicationFeed.BrokenOffException broken) {
-                    beginAgain(broken);
+                if (e.getCause() instanceof ReplicationFeed.FullSyncRequiredException broken) {
+                    restartFullSync(broken);
                 } else if (!closed) {
                     throw e;
                 }
@@ -94,36 +94,36 @@ final class StreamFollower implements Follower {
         }
     }
 
-    private void beginAgain(ReplicationFeed.BrokenOffException why) throws IOException, InterruptedException {
-        brokenDumps = copied ? 0 : brokenDumps + 1;
-        if (brokenDumps == MOST_BROKEN_DUMPS) {
+    private void restartFullSync(ReplicationFeed.FullSyncRequiredException cause) throws IOException, InterruptedException {
+        failedSyncs = copied ? 0 : failedSyncs + 1;
+        if (failedSyncs == MAX_FAILED_SYNCS) {
             throw new IOException(
-                    node.address() + " has aborted " + brokenDumps + " full syncs in a row; see its log for the cause", why);
+                    node.address() + " has aborted " + failedSyncs + " full syncs in a row; see its log for the cause", cause);
         }
         HeapGate.leave();
         copied = false;
-        applied = -1;
+        appliedOffset = -1;
         feed.close();
         large.clear();
         // This retries until a server that is just starting responds.
         reader.ask("PING");
-        listener.accept("Restarting the full sync: " + why.getMessage() + ".");
-        feed = ReplicationFeed.begin(node.address(), access, reader.history(), directory);
-        sweeps = true;
+        listener.accept("Restarting the full sync: " + cause.getMessage() + ".");
+        feed = ReplicationFeed.start(node.address(), access, reader.history(), directory);
+        mayHaveSurplus = true;
     }
 
     private void load() throws IOException, InterruptedException {
-        HeapGate.Input input = new HeapGate.Input(feed.dump().input());
-        DumpReader dump = new DumpReader(input, true);
-        while (!closed && loadKey(dump)) {
+        HeapGate.Input input = new HeapGate.Input(feed.rdb().input());
+        RdbReader rdb = new RdbReader(input, true);
+        while (!closed && loadKey(rdb)) {
             input.endValue();
         }
         input.endValue();
-        copier.settle();
+        copier.drain();
         functions.copy();
-        if (sweeps) {
-            copier.sweep(SlotSet.all());
-            sweeps = false;
+        if (mayHaveSurplus) {
+            copier.deleteSurplusKeys(SlotSet.all());
+            mayHaveSurplus = false;
         }
         copied = true;
     }
@@ -132,15 +132,15 @@ final class StreamFollower implements Follower {
      * Loads one key, and returns false at the end of the RDB. This is a separate method so that a value can be
      * garbage-collected before the next one is read.
      */
-    private boolean loadKey(DumpReader dump) throws IOException {
-        Optional<DumpedKey> next = dump.next();
+    private boolean loadKey(RdbReader rdb) throws IOException {
+        Optional<RdbKey> next = rdb.next();
         if (next.isEmpty()) {
             return false;
         }
-        DumpedKey key = next.get();
+        RdbKey key = next.get();
         SourceKey name = new SourceKey(key.database(), key.name());
         // Keys in slots of other nodes are left over from a migration, and must not replace those of the owner.
-        if (databases.takes(key.database()) && reader.owns(name)) {
+        if (databases.includes(key.database()) && reader.owns(name)) {
             copier.onValue(name, new KeyState(key.payload(), key.expiresAtMillis()), feed.offset(), 0);
         }
         return true;
@@ -151,7 +151,7 @@ final class StreamFollower implements Follower {
         database = 0;
         while (!closed) {
             copying = true;
-            SlotSet lost = again.getAndSet(SlotSet.empty());
+            SlotSet lost = slotsToCopy.getAndSet(SlotSet.empty());
             if (!lost.isEmpty()) {
                 copier.copyAll(lost);
                 functions.copyAgain();
@@ -165,8 +165,8 @@ final class StreamFollower implements Follower {
     }
 
     private void applyNext(StreamReader stream) throws IOException, InterruptedException {
-        List<StreamCommand> commands = stream.read(PATIENCE_MILLIS);
-        Batch batch = new Batch(databases, reader::owns, large, commandKeys, database);
+        List<StreamCommand> commands = stream.read(READ_TIMEOUT_MILLIS);
+        ChangeBatch batch = new ChangeBatch(databases, reader::owns, large, commandKeys, database);
         for (StreamCommand command : commands) {
             batch.add(command);
         }
@@ -174,13 +174,13 @@ final class StreamFollower implements Follower {
         reader.history().advanceTo(batch.lastWrite());
         apply(batch);
         if (!commands.isEmpty()) {
-            applied = commands.get(commands.size() - 1).position();
-        } else if (applied < 0) {
-            applied = stream.position();
+            appliedOffset = commands.get(commands.size() - 1).position();
+        } else if (appliedOffset < 0) {
+            appliedOffset = stream.position();
         }
     }
 
-    private void apply(Batch batch) throws IOException, InterruptedException {
+    private void apply(ChangeBatch batch) throws IOException, InterruptedException {
         copier.apply(batch.replays(), batch.reread());
         if (batch.hasTouchedAll()) {
             copier.copyAll(SlotSet.all());
@@ -191,25 +191,25 @@ final class StreamFollower implements Follower {
     }
 
     @Override
-    public boolean isCopied() {
+    public boolean isInitialCopyDone() {
         return copied;
     }
 
     @Override
     public Checkpoint checkpoint() throws IOException {
-        Optional<Answer> told = control.askOnce("INFO", "replication");
-        if (told.isEmpty()) {
+        Optional<ServerReply> reply = control.askOnce("INFO", "replication");
+        if (reply.isEmpty()) {
             // Do not retry here: the caller has to look for a successor meanwhile.
             return () -> Checkpoint.State.STALE;
         }
-        Answer replication = told.get();
+        ServerReply replication = reply.get();
         control.history().check(replication);
-        ReplicationFeed asked = feed;
-        boolean followed = asked.follows(replication.info("master_replid"));
-        long end = replication.number("master_repl_offset");
+        ReplicationFeed feedAtCheckpoint = feed;
+        boolean followed = feedAtCheckpoint.follows(replication.infoField("master_replid"));
+        long end = replication.infoNumber("master_repl_offset");
         return () -> {
-            boolean reached = copied && applied >= end && again.get().isEmpty() && !copying;
-            if (!followed || !asked.equals(feed)) {
+            boolean reached = copied && appliedOffset >= end && slotsToCopy.get().isEmpty() && !copying;
+            if (!followed || !feedAtCheckpoint.equals(feed)) {
                 return Checkpoint.State.STALE;
             }
             return reached ? Checkpoint.State.REACHED : Checkpoint.State.AHEAD;
@@ -222,8 +222,8 @@ final class StreamFollower implements Follower {
     }
 
     @Override
-    public void hurry(boolean on) {
-        large.hurry(on);
+    public void setUrgent(boolean on) {
+        large.setUrgent(on);
     }
 
     @Override
@@ -232,18 +232,18 @@ final class StreamFollower implements Follower {
     }
 
     @Override
-    public void requireInCharge() throws IOException, InterruptedException {
-        control.requireInCharge();
+    public void requireReceivesAllWrites() throws IOException, InterruptedException {
+        control.requireReceivesAllWrites();
     }
 
     @Override
     public void copyAgain(SlotSet slots) {
-        again.accumulateAndGet(slots, SlotSet::union);
+        slotsToCopy.accumulateAndGet(slots, SlotSet::union);
     }
 
     @Override
     public void tick() {
-        feed.stayConnected();
+        feed.keepAlive();
     }
 
     @Override

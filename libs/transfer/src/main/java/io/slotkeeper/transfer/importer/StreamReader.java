@@ -11,8 +11,8 @@ import java.util.List;
 /** Parses the commands of a replication stream, in batches of whatever is available. Used by one thread. */
 final class StreamReader implements CommandScanner.Listener {
     private static final int CHUNK = 1 << 18;
-    private static final int MOST_COMMANDS = 20_000;
-    private static final long MOST_BYTES = HeapGate.FREE_BYTES;
+    private static final int MAX_BATCH_COMMANDS = 20_000;
+    private static final long MAX_BATCH_BYTES = HeapGate.LARGE_VALUE_BYTES;
 
     private final Spool spool;
     private final CommandScanner scanner = new CommandScanner(this);
@@ -21,7 +21,7 @@ final class StreamReader implements CommandScanner.Listener {
     private List<byte[]> words = new ArrayList<>();
     private byte[] word = {};
     private int filled;
-    private boolean whole;
+    private boolean commandComplete;
     /** The size of the command that is being read. */
     private long commandBytes;
 
@@ -38,21 +38,21 @@ final class StreamReader implements CommandScanner.Listener {
 
     /** Returns whether the reader holds the beginning of a command for which it has entered the {@link HeapGate}. */
     boolean holdsLargeCommand() {
-        return commandBytes > HeapGate.FREE_BYTES;
+        return commandBytes > HeapGate.LARGE_VALUE_BYTES;
     }
 
     /**
      * Reads the available commands.
      *
-     * @param patienceMillis how long to wait for data; the result is empty after a timeout
+     * @param timeoutMillis how long to wait for data; the result is empty after a timeout
      * @throws IOException if the stream has ended
      */
-    List<StreamCommand> read(long patienceMillis) throws IOException {
+    List<StreamCommand> read(long timeoutMillis) throws IOException {
         List<StreamCommand> commands = new ArrayList<>();
-        long end = position + MOST_BYTES;
-        long patience = patienceMillis;
-        while (commands.size() < MOST_COMMANDS && position < end) {
-            int count = spool.take(chunk, 0, CHUNK, patience);
+        long end = position + MAX_BATCH_BYTES;
+        long waitMillis = timeoutMillis;
+        while (commands.size() < MAX_BATCH_COMMANDS && position < end) {
+            int count = spool.take(chunk, 0, CHUNK, waitMillis);
             if (count < 0) {
                 throw new EOFException("the replication stream has ended");
             }
@@ -61,7 +61,7 @@ final class StreamReader implements CommandScanner.Listener {
             }
             scan(Arrays.copyOf(chunk, count), commands);
             // Wait for the rest of a partial command, but not for the next command.
-            patience = scanner.isBetweenCommands() ? 0 : patienceMillis;
+            waitMillis = scanner.isBetweenCommands() ? 0 : timeoutMillis;
         }
         return commands;
     }
@@ -79,18 +79,18 @@ final class StreamReader implements CommandScanner.Listener {
             }
             position += next - at;
             at = next;
-            if (whole) {
+            if (commandComplete) {
                 commands.add(new StreamCommand(words, position));
                 words = new ArrayList<>();
                 word = new byte[0];
                 commandBytes = 0;
-                whole = false;
+                commandComplete = false;
             }
         }
     }
 
     @Override
-    public void wordBegins(int index, long length) {
+    public void onArgumentStart(int index, long length) {
         if (length > Integer.MAX_VALUE - 64) {
             throw new IllegalArgumentException("an argument of " + length + " bytes is too large");
         }
@@ -107,18 +107,18 @@ final class StreamReader implements CommandScanner.Listener {
     }
 
     @Override
-    public void part(byte[] bytes, int from, int count) {
+    public void onArgumentBytes(byte[] bytes, int from, int count) {
         System.arraycopy(bytes, from, word, filled, count);
         filled += count;
     }
 
     @Override
-    public void wordEnds() {
+    public void onArgumentEnd() {
         words.add(word);
     }
 
     @Override
-    public void commandEnds() {
-        whole = true;
+    public void onCommandEnd() {
+        commandComplete = true;
     }
 }

@@ -1,6 +1,6 @@
 package io.slotkeeper.transfer.importer;
 
-import io.slotkeeper.resp.Answer;
+import io.slotkeeper.resp.ServerReply;
 import io.slotkeeper.resp.RespWriter;
 import io.slotkeeper.transfer.node.NodeLink;
 import io.slotkeeper.transfer.node.RefusedByNodeException;
@@ -23,7 +23,7 @@ final class ValueComparison {
     private static final Map<String, String> LENGTH_COMMANDS = Map.of(
             "string", "STRLEN", "list", "LLEN", "set", "SCARD", "zset", "ZCARD", "hash", "HLEN", "stream", "XLEN");
     private static final int CHUNK_BYTES = 1 << 20;
-    private static final int MOST_ELEMENTS = 512;
+    private static final int MAX_ELEMENTS = 512;
     private static final int FIRST_ELEMENTS = 4;
     private static final Set<String> GROUP_FIELDS = Set.of("name", "pending", "last-delivered-id");
 
@@ -53,11 +53,11 @@ final class ValueComparison {
         /**
          * Reads a reply. Errors about the value or an unknown command are returned, and all other errors are thrown.
          */
-        Answer read() throws IOException {
-            Answer answer = link.read();
+        ServerReply read() throws IOException {
+            ServerReply answer = link.read();
             if (answer.isError()
-                    && !answer.code().equals("WRONGTYPE")
-                    && !answer.code().equals("ERR")) {
+                    && !answer.errorCode().equals("WRONGTYPE")
+                    && !answer.errorCode().equals("ERR")) {
                 throw new RefusedByNodeException(link.node(), "a read of --verify", answer);
             }
             return answer;
@@ -67,7 +67,7 @@ final class ValueComparison {
             return link;
         }
 
-        private Answer ask(String command, List<byte[]> arguments) throws IOException {
+        private ServerReply ask(String command, List<byte[]> arguments) throws IOException {
             send(command, arguments);
             return read();
         }
@@ -75,7 +75,7 @@ final class ValueComparison {
 
     /** Checks one page of a scan of the source against the target. */
     private interface PageCheck {
-        boolean matches(List<Answer> page) throws IOException;
+        boolean matches(List<ServerReply> page) throws IOException;
     }
 
     /** @param keepAlive is called between chunks */
@@ -117,15 +117,15 @@ final class ValueComparison {
                 };
     }
 
-    private Answer nextChunk(String command, List<byte[]> arguments) throws IOException {
+    private ServerReply nextChunk(String command, List<byte[]> arguments) throws IOException {
         keepAlive.run();
-        Answer chunk = source.ask(command, arguments);
+        ServerReply chunk = source.ask(command, arguments);
         long fitting = (long) count * CHUNK_BYTES / Math.max(1, bytes(chunk));
-        count = (int) Math.max(1, Math.min(fitting, Math.min(MOST_ELEMENTS, 4L * count)));
+        count = (int) Math.max(1, Math.min(fitting, Math.min(MAX_ELEMENTS, 4L * count)));
         return chunk;
     }
 
-    private static long bytes(Answer answer) {
+    private static long bytes(ServerReply answer) {
         return answer.bytes().length
                 + answer.elements().stream().mapToLong(ValueComparison::bytes).sum();
     }
@@ -150,11 +150,11 @@ final class ValueComparison {
     private boolean scan(String command, PageCheck check) throws IOException {
         String cursor = "0";
         do {
-            Answer page = nextChunk(command, words(cursor, "COUNT", Integer.toString(count)));
+            ServerReply page = nextChunk(command, words(cursor, "COUNT", Integer.toString(count)));
             if (page.isError()) {
                 return false;
             }
-            List<Answer> elements = page.elements().get(1).elements();
+            List<ServerReply> elements = page.elements().get(1).elements();
             if (!elements.isEmpty() && !check.matches(elements)) {
                 return false;
             }
@@ -163,25 +163,25 @@ final class ValueComparison {
         return true;
     }
 
-    private boolean sameMembers(List<Answer> members) throws IOException {
-        Answer found = target.ask("SMISMEMBER", every(members, 0, 1));
+    private boolean sameMembers(List<ServerReply> members) throws IOException {
+        ServerReply found = target.ask("SMISMEMBER", every(members, 0, 1));
         return !found.isError() && found.elements().stream().allMatch(each -> each.integer() == 1);
     }
 
-    private boolean sameScores(List<Answer> pairs) throws IOException {
-        List<Answer> scores = target.ask("ZMSCORE", every(pairs, 0, 2)).elements();
-        return sameValues(pairs, scores, (one, other) -> !other.isAbsent() && score(one) == score(other));
+    private boolean sameScores(List<ServerReply> pairs) throws IOException {
+        List<ServerReply> scores = target.ask("ZMSCORE", every(pairs, 0, 2)).elements();
+        return sameValues(pairs, scores, (one, other) -> !other.isNil() && score(one) == score(other));
     }
 
     /**
      * Parses a score. Scores are compared as numbers, because server versions print the same score with different
      * digits.
      */
-    private static double score(Answer answer) {
+    private static double score(ServerReply answer) {
         return Double.parseDouble(answer.text().replace("inf", "Infinity"));
     }
 
-    private boolean sameFields(List<Answer> pairs) throws IOException {
+    private boolean sameFields(List<ServerReply> pairs) throws IOException {
         List<byte[]> fields = every(pairs, 0, 2);
         if (!sameValues(pairs, target.ask("HMGET", fields).elements(), ValueComparison::same)) {
             return false;
@@ -193,18 +193,18 @@ final class ValueComparison {
 
     /** Returns the expiry times of hash fields. On a server without {@code HPEXPIRETIME}, no field expires. */
     private static List<Long> fieldExpiries(Side side, List<byte[]> arguments, int fields) throws IOException {
-        Answer times = side.ask("HPEXPIRETIME", arguments);
+        ServerReply times = side.ask("HPEXPIRETIME", arguments);
         return times.isError()
                 ? Collections.nCopies(fields, -1L)
-                : times.elements().stream().map(Answer::integer).toList();
+                : times.elements().stream().map(ServerReply::integer).toList();
     }
 
-    private static boolean sameValues(List<Answer> pairs, List<Answer> values, BiPredicate<Answer, Answer> equal) {
+    private static boolean sameValues(List<ServerReply> pairs, List<ServerReply> values, BiPredicate<ServerReply, ServerReply> equal) {
         return 2 * values.size() == pairs.size()
                 && IntStream.range(0, values.size()).allMatch(i -> equal.test(pairs.get(2 * i + 1), values.get(i)));
     }
 
-    private static List<byte[]> every(List<Answer> answers, int first, int step) {
+    private static List<byte[]> every(List<ServerReply> answers, int first, int step) {
         return IntStream.iterate(first, i -> i < answers.size(), i -> i + step)
                 .mapToObj(i -> answers.get(i).bytes())
                 .toList();
@@ -215,7 +215,7 @@ final class ValueComparison {
         while (true) {
             int wanted = count + 1;
             List<byte[]> range = words(start, "+", "COUNT", Integer.toString(wanted));
-            Answer entries = nextChunk("XRANGE", range);
+            ServerReply entries = nextChunk("XRANGE", range);
             if (!same(entries, target.ask("XRANGE", range))) {
                 return false;
             }
@@ -233,8 +233,8 @@ final class ValueComparison {
 
     private static List<String> groups(Side side) throws IOException {
         List<String> facts = new ArrayList<>();
-        for (Answer group : side.ask("XINFO GROUPS", List.of()).elements()) {
-            List<Answer> fields = group.elements();
+        for (ServerReply group : side.ask("XINFO GROUPS", List.of()).elements()) {
+            List<ServerReply> fields = group.elements();
             for (int i = 0; i + 1 < fields.size(); i += 2) {
                 if (GROUP_FIELDS.contains(fields.get(i).text())) {
                     facts.add(fields.get(i + 1).text());
@@ -244,11 +244,11 @@ final class ValueComparison {
         return facts;
     }
 
-    private static boolean same(Answer one, Answer other) {
-        List<Answer> ours = one.elements();
-        List<Answer> theirs = other.elements();
+    private static boolean same(ServerReply one, ServerReply other) {
+        List<ServerReply> ours = one.elements();
+        List<ServerReply> theirs = other.elements();
         return !one.isError()
-                && one.isAbsent() == other.isAbsent()
+                && one.isNil() == other.isNil()
                 && Arrays.equals(one.bytes(), other.bytes())
                 && ours.size() == theirs.size()
                 && IntStream.range(0, ours.size()).allMatch(i -> same(ours.get(i), theirs.get(i)));

@@ -26,8 +26,8 @@ import java.util.function.BooleanSupplier;
  * </pre>
  */
 final class Verification implements Closeable {
-    private static final int MOST_LISTED = 100;
-    private static final int MOST_HELD_KEYS = 10_000;
+    private static final int MAX_LISTED = 100;
+    private static final int MAX_HELD_KEYS = 10_000;
     private static final long COMPLETION_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private final ImportContext context;
@@ -65,7 +65,7 @@ final class Verification implements Closeable {
 
         DifferenceException(long keys) {
             super(keys + (keys == 1 ? " key differs" : " keys differ") + " between the source and the cluster"
-                    + (keys > MOST_LISTED ? " (the first " + MOST_LISTED + " are listed)" : ""));
+                    + (keys > MAX_LISTED ? " (the first " + MAX_LISTED + " are listed)" : ""));
         }
     }
 
@@ -89,9 +89,9 @@ final class Verification implements Closeable {
                 server.source().scan(database, keys -> inspect(server, keys));
             }
         }
-        for (ShardMap.Shard shard : context.target().presentShards()) {
-            context.target().patiently(() -> {
-                Copier.scanCluster(context.target(), shard, shard.slots(), context.databases(), this::findSurplus);
+        for (ShardMap.Shard shard : context.target().fetchShards()) {
+            context.target().withRetries(() -> {
+                KeyCopier.scanCluster(context.target(), shard, shard.slots(), context.databases(), this::findSurplus);
                 return null;
             });
         }
@@ -128,7 +128,7 @@ final class Verification implements Closeable {
     }
 
     private void recheckIfMany() throws IOException, InterruptedException {
-        if (suspects.size() >= MOST_HELD_KEYS) {
+        if (suspects.size() >= MAX_HELD_KEYS) {
             recheck();
         }
     }
@@ -151,7 +151,7 @@ final class Verification implements Closeable {
         outcomes.forEach((key, outcome) -> {
             if (!outcome.differs() || changes.isUnchanged(key)) {
                 count(key, outcome);
-            } else if (changing.size() < MOST_HELD_KEYS) {
+            } else if (changing.size() < MAX_HELD_KEYS) {
                 changing.add(key);
             } else {
                 incomplete++;
@@ -168,11 +168,11 @@ final class Verification implements Closeable {
      * @param fenced whether the source still refuses writes; differences are meaningless once the fence has expired
      */
     void complete(BooleanSupplier fenced) throws IOException {
-        long begun = System.nanoTime();
+        long startNanos = System.nanoTime();
         Map<SourceKey, Outcome> outcomes = new LinkedHashMap<>();
         for (KeyComparison server : servers) {
             for (List<SourceKey> page : pages(server, changing)) {
-                if (System.nanoTime() - begun < COMPLETION_NANOS) {
+                if (System.nanoTime() - startNanos < COMPLETION_NANOS) {
                     outcomes.putAll(server.compare(page, true, () -> {}));
                 }
             }
@@ -187,7 +187,7 @@ final class Verification implements Closeable {
     private void count(SourceKey key, Outcome outcome) {
         if (outcome == Outcome.PARTLY_COMPARED) {
             incomplete++;
-        } else if (outcome.differs() && differences++ < MOST_LISTED) {
+        } else if (outcome.differs() && differences++ < MAX_LISTED) {
             context.report("Difference: '" + KeyText.of(key.name()) + "'"
                     + (key.database() == 0 ? "" : " of database " + key.database()) + ": " + outcome.text() + ".");
         }

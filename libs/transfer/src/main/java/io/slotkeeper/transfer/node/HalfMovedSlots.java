@@ -1,7 +1,7 @@
 package io.slotkeeper.transfer.node;
 
 import io.slotkeeper.core.slot.SlotSet;
-import io.slotkeeper.resp.Answer;
+import io.slotkeeper.resp.ServerReply;
 import java.io.IOException;
 import java.util.regex.Pattern;
 
@@ -20,7 +20,7 @@ public final class HalfMovedSlots {
      *
      * @param clusterNodes its reply to {@code CLUSTER NODES}; an error reply passes the check
      */
-    public static void requireNone(ShardNode primary, Answer clusterNodes) throws IOException {
+    public static void requireNone(ShardNode primary, ServerReply clusterNodes) throws IOException {
         if (clusterNodes.isError()) {
             return;
         }

@@ -9,7 +9,7 @@ import javax.net.ssl.SSLContext;
  *
  * @param login the user and password
  * @param tls the TLS context; empty for unencrypted connections
- * @param namesCompared whether a certificate must match the node's address; a private CA signs only the nodes'
+ * @param verifyHostname whether a certificate must match the node's address; a private CA signs only the nodes'
  *     certificates, so it needs no such check
  */
-public record NodeAccess(RedisAccess login, Optional<SSLContext> tls, boolean namesCompared) {}
+public record NodeAccess(RedisAccess login, Optional<SSLContext> tls, boolean verifyHostname) {}

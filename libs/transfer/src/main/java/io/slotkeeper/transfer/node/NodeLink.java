@@ -1,7 +1,7 @@
 package io.slotkeeper.transfer.node;
 
 import io.slotkeeper.commandline.RedisAccess;
-import io.slotkeeper.resp.Answer;
+import io.slotkeeper.resp.ServerReply;
 import io.slotkeeper.resp.RespReader;
 import io.slotkeeper.resp.RespWriter;
 import java.io.BufferedInputStream;
@@ -17,27 +17,27 @@ import javax.net.ssl.SSLSocket;
 
 /** A logged-in connection to one node. Used by one thread at a time. */
 public final class NodeLink implements Closeable {
-    private static final int CONNECT_MILLIS = 5_000;
+    private static final int CONNECT_TIMEOUT_MILLIS = 5_000;
     /** The read and write timeout. A single big key may block a server for this long. */
-    private static final int ANSWER_MILLIS = 60_000;
+    private static final int REPLY_TIMEOUT_MILLIS = 60_000;
 
-    private static final int BUFFER = 1 << 16;
+    private static final int BUFFER_BYTES = 1 << 16;
     private static final byte[] LINE_BREAK = {'\r', '\n'};
     /** Large enough for a RESP length header. */
-    private static final int LINE = 32;
+    private static final int HEADER_BYTES = 32;
 
     private final ShardNode node;
     private final Socket socket;
     private final InputStream in;
-    private final RespReader answers;
+    private final RespReader replies;
     private final OutputStream out;
 
     private NodeLink(ShardNode node, Socket socket, Socket plain) throws IOException {
         this.node = node;
         this.socket = socket;
-        this.in = new BufferedInputStream(socket.getInputStream(), BUFFER);
-        this.answers = new RespReader(in, node.toString());
-        this.out = new BufferedOutputStream(new TimedOutput(socket.getOutputStream(), plain, ANSWER_MILLIS), BUFFER);
+        this.in = new BufferedInputStream(socket.getInputStream(), BUFFER_BYTES);
+        this.replies = new RespReader(in, node.toString());
+        this.out = new BufferedOutputStream(new TimedOutput(socket.getOutputStream(), plain, REPLY_TIMEOUT_MILLIS), BUFFER_BYTES);
     }
 
     /**
@@ -52,8 +52,8 @@ public final class NodeLink implements Closeable {
             // Reset on close. Otherwise the kernel keeps sending after a close or a kill, and an old write may
             // overwrite a newer one.
             plain.setSoLinger(true, 0);
-            plain.setSoTimeout(ANSWER_MILLIS);
-            plain.connect(new InetSocketAddress(node.host(), node.port()), CONNECT_MILLIS);
+            plain.setSoTimeout(REPLY_TIMEOUT_MILLIS);
+            plain.connect(new InetSocketAddress(node.host(), node.port()), CONNECT_TIMEOUT_MILLIS);
             NodeLink link = new NodeLink(node, access.tls().isPresent() ? secured(access, node, plain) : plain, plain);
             link.logIn(access.login());
             return link;
@@ -66,7 +66,7 @@ public final class NodeLink implements Closeable {
     private static Socket secured(NodeAccess access, ShardNode node, Socket plain) throws IOException {
         SSLSocket secured = (SSLSocket)
                 access.tls().orElseThrow().getSocketFactory().createSocket(plain, node.host(), node.port(), true);
-        if (access.namesCompared()) {
+        if (access.verifyHostname()) {
             SSLParameters parameters = secured.getSSLParameters();
             parameters.setEndpointIdentificationAlgorithm("HTTPS");
             secured.setSSLParameters(parameters);
@@ -76,7 +76,7 @@ public final class NodeLink implements Closeable {
 
     private void logIn(RedisAccess login) throws IOException {
         if (login.password().isPresent()) {
-            String password = login.presentPassword();
+            String password = login.currentPassword();
             if (login.user().isPresent()) {
                 require("AUTH", login.user().get(), password);
             } else {
@@ -101,13 +101,13 @@ public final class NodeLink implements Closeable {
      * @throws RefusedByNodeException if the node replies {@code BUSY} or {@code LOADING}, which callers would mistake
      *     for an unsupported command
      */
-    public Answer ask(String... words) throws IOException {
+    public ServerReply ask(String... words) throws IOException {
         out.write(new RespWriter().command(words).toArray());
-        Answer answer = read();
-        if (RefusedByNodeException.BUSY.contains(answer.code())) {
-            throw new RefusedByNodeException(node, words[0], answer);
+        ServerReply reply = read();
+        if (RefusedByNodeException.BUSY.contains(reply.errorCode())) {
+            throw new RefusedByNodeException(node, words[0], reply);
         }
-        return answer;
+        return reply;
     }
 
     /**
@@ -115,20 +115,20 @@ public final class NodeLink implements Closeable {
      *
      * @throws RefusedByNodeException if the reply is an error
      */
-    public Answer require(String... words) throws IOException {
-        Answer answer = ask(words);
-        if (answer.isError()) {
-            throw new RefusedByNodeException(node, words[0], answer);
+    public ServerReply require(String... words) throws IOException {
+        ServerReply reply = ask(words);
+        if (reply.isError()) {
+            throw new RefusedByNodeException(node, words[0], reply);
         }
-        return answer;
+        return reply;
     }
 
     /** Buffers a command, which the next {@link #read} or {@link #flush} sends. */
     public void send(byte[]... words) throws IOException {
-        out.write(new RespWriter(LINE).begin(words.length).toArray());
+        out.write(new RespWriter(HEADER_BYTES).arrayHeader(words.length).toArray());
         for (byte[] word : words) {
             // Write each argument directly, to avoid copying large values.
-            out.write(new RespWriter(LINE).beginWord(word.length).toArray());
+            out.write(new RespWriter(HEADER_BYTES).bulkStringHeader(word.length).toArray());
             out.write(word);
             out.write(LINE_BREAK);
         }
@@ -139,18 +139,18 @@ public final class NodeLink implements Closeable {
     }
 
     /** Flushes the buffered commands and reads the next reply. */
-    public Answer read() throws IOException {
+    public ServerReply read() throws IOException {
         out.flush();
-        return answers.read();
+        return replies.read();
     }
 
     /** Reads a line, without its line break. */
     public byte[] readLine() throws IOException {
-        return answers.readLine();
+        return replies.readLine();
     }
 
     /** Sets the timeout for all later reads. */
-    public void patience(int millis) throws IOException {
+    public void setReadTimeout(int millis) throws IOException {
         socket.setSoTimeout(millis);
     }
 

@@ -1,6 +1,6 @@
 package io.slotkeeper.transfer.node;
 
-import io.slotkeeper.resp.Answer;
+import io.slotkeeper.resp.ServerReply;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Set;
@@ -18,19 +18,19 @@ public final class RefusedByNodeException extends IOException {
      * Creates the exception. The message names the command without its arguments, because one of them may be a
      * password.
      */
-    public RefusedByNodeException(ShardNode node, String command, Answer error) {
+    public RefusedByNodeException(ShardNode node, String command, ServerReply error) {
         super(node + " refuses " + command + ": " + error.text());
-        this.code = error.code();
+        this.code = error.errorCode();
         this.command = command;
     }
 
     /** Creates the exception from a reply that was read as a raw line. */
     public RefusedByNodeException(ShardNode node, String command, String line) {
-        this(node, command, Answer.line('-', line.replaceFirst("^[-+]", "").getBytes(StandardCharsets.UTF_8)));
+        this(node, command, ServerReply.scalar('-', line.replaceFirst("^[-+]", "").getBytes(StandardCharsets.UTF_8)));
     }
 
     /** Returns whether the node refused this particular command. */
-    public boolean isByCommand(String name) {
+    public boolean isForCommand(String name) {
         return command.equals(name);
     }
 
@@ -42,12 +42,12 @@ public final class RefusedByNodeException extends IOException {
     }
 
     /** Returns whether the node has reached its {@code maxmemory}. */
-    public boolean isFull() {
+    public boolean isOutOfMemory() {
         return code.equals("OOM");
     }
 
     /** Returns whether the error is permanent, because only different credentials or permissions can fix it. */
-    public boolean isForGood() {
+    public boolean isAuthError() {
         return code.equals("NOPERM") || code.equals("NOAUTH") || code.equals("WRONGPASS");
     }
 }

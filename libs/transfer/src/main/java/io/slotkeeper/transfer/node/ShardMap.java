@@ -84,7 +84,7 @@ public record ShardMap(long version, List<Shard> shards) {
     }
 
     /** Returns the slots that have a different owner in {@code after}. */
-    public static SlotSet moved(List<Shard> before, List<Shard> after) {
+    public static SlotSet movedSlots(List<Shard> before, List<Shard> after) {
         Map<String, SlotSet> owned = before.stream().collect(Collectors.toMap(Shard::id, Shard::slots));
         return after.stream()
                 .map(shard -> shard.slots().minus(owned.getOrDefault(shard.id(), SlotSet.empty())))
@@ -92,7 +92,7 @@ public record ShardMap(long version, List<Shard> shards) {
     }
 
     /** Returns whether the same shards own the same slots in both maps. */
-    public boolean isOwnedAs(ShardMap other) {
+    public boolean hasSameOwners(ShardMap other) {
         return slots().equals(other.slots());
     }
 

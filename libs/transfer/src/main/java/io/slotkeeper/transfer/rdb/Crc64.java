@@ -3,7 +3,7 @@ package io.slotkeeper.transfer.rdb;
 /** The checksum of RDBs and {@code DUMP} payloads: CRC-64/Jones, reflected, with an initial value of 0. */
 final class Crc64 {
     private static final long POLYNOMIAL = 0x95ac9329ac4bc9b5L;
-    private static final int AT_ONCE = 8;
+    private static final int SLICE_BYTES = 8;
     private static final int BYTE = 0xff;
     /**
      * Slicing-by-8 tables. Table n is for a byte that is followed by n more bytes, so that eight bytes are processed at
@@ -14,7 +14,7 @@ final class Crc64 {
     private Crc64() {}
 
     private static long[][] tables() {
-        long[][] tables = new long[AT_ONCE][BYTE + 1];
+        long[][] tables = new long[SLICE_BYTES][BYTE + 1];
         for (int i = 0; i <= BYTE; i++) {
             long crc = i;
             for (int bit = 0; bit < Byte.SIZE; bit++) {
@@ -23,7 +23,7 @@ final class Crc64 {
             tables[0][i] = crc;
         }
         for (int i = 0; i <= BYTE; i++) {
-            for (int table = 1; table < AT_ONCE; table++) {
+            for (int table = 1; table < SLICE_BYTES; table++) {
                 long before = tables[table - 1][i];
                 tables[table][i] = tables[0][(int) before & BYTE] ^ (before >>> Byte.SIZE);
             }
@@ -32,8 +32,8 @@ final class Crc64 {
     }
 
     /** Continues a checksum over the bytes from {@code from} (inclusive) to {@code to} (exclusive). */
-    static long update(long begun, byte[] bytes, int from, int to) {
-        long crc = begun;
+    static long update(long initial, byte[] bytes, int from, int to) {
+        long crc = initial;
         int at = from;
         // Unrolled by hand: the commands run with the C1 compiler only, which does not unroll loops.
         long[] t0 = TABLES[0];
@@ -44,7 +44,7 @@ final class Crc64 {
         long[] t5 = TABLES[5];
         long[] t6 = TABLES[6];
         long[] t7 = TABLES[7];
-        for (; at <= to - AT_ONCE; at += AT_ONCE) {
+        for (; at <= to - SLICE_BYTES; at += SLICE_BYTES) {
             int low = (int) crc;
             int high = (int) (crc >>> Integer.SIZE);
             crc = t7[(low ^ bytes[at]) & BYTE]

@@ -23,8 +23,8 @@ public final class DumpPayload {
         }
 
         /** Reads the value that follows this header. */
-        DumpInput value(byte[] payload) {
-            return new DumpInput(payload, typeIndex + 1, payload.length - TRAILER);
+        RdbInput value(byte[] payload) {
+            return new RdbInput(payload, typeIndex + 1, payload.length - TRAILER);
         }
     }
 
@@ -51,7 +51,7 @@ public final class DumpPayload {
             return Optional.empty();
         }
         int version = version(payload);
-        DumpInput in = new DumpInput(payload, 0, payload.length - TRAILER);
+        RdbInput in = new RdbInput(payload, 0, payload.length - TRAILER);
         try {
             int tag = in.read();
             if (tag == KeyMetadata.OPCODE && !ValueType.isOfValkey(version)) {

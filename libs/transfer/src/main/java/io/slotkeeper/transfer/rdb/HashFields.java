@@ -34,7 +34,7 @@ final class HashFields {
         };
     }
 
-    static void scan(DumpInput in, ValueShape shape, Visitor visitor) throws IOException {
+    static void scan(RdbInput in, ValueShape shape, Visitor visitor) throws IOException {
         switch (shape) {
             case VALKEY_TTL_TABLE -> valkeyTable(in, visitor);
             case TTL_TABLE -> redisTable(in, in.littleEndian(Long.BYTES) - 1, visitor);
@@ -49,7 +49,7 @@ final class HashFields {
         }
     }
 
-    private static void valkeyTable(DumpInput in, Visitor visitor) throws IOException {
+    private static void valkeyTable(RdbInput in, Visitor visitor) throws IOException {
         for (long left = in.length(); left > 0; left--) {
             Consumer<PayloadWriter> nameAndValue = pair(in);
             visitor.onField(nameAndValue, in.littleEndian(Long.BYTES));
@@ -57,14 +57,14 @@ final class HashFields {
     }
 
     /** Each field begins with its expiry time as an offset from the base, or with 0 if it has none. */
-    private static void redisTable(DumpInput in, long base, Visitor visitor) throws IOException {
+    private static void redisTable(RdbInput in, long base, Visitor visitor) throws IOException {
         for (long left = in.length(); left > 0; left--) {
             long offset = in.number();
             visitor.onField(pair(in), offset == 0 ? NO_TTL : base + offset);
         }
     }
 
-    private static void listpack(DumpInput in, Visitor visitor) throws IOException {
+    private static void listpack(RdbInput in, Visitor visitor) throws IOException {
         Listpack elements = new Listpack(in.text());
         while (elements.hasNext()) {
             byte[] name = elements.nextText();
@@ -79,7 +79,7 @@ final class HashFields {
         }
     }
 
-    private static Consumer<PayloadWriter> pair(DumpInput in) throws IOException {
+    private static Consumer<PayloadWriter> pair(RdbInput in) throws IOException {
         long from = in.position();
         in.skipText();
         in.skipText();

@@ -15,7 +15,7 @@ final class KeyMetadata {
     private KeyMetadata() {}
 
     /** Skips what follows the opcode: for each class its name, version and flags in 32 bits, then the module's data. */
-    static void scan(DumpInput in, Set<ValueFeature> found) throws IOException {
+    static void scan(RdbInput in, Set<ValueFeature> found) throws IOException {
         found.add(ValueFeature.KEY_METADATA);
         for (long classes = in.length(); classes > 0; classes--) {
             if ((in.littleEndian(Integer.BYTES) & ALLOW_IGNORE) == 0) {

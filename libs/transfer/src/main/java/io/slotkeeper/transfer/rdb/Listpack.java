@@ -12,7 +12,7 @@ final class Listpack {
     private static final int END = 0xff;
 
     private final byte[] bytes;
-    private final DumpInput in;
+    private final RdbInput in;
     /** The current element if it is an integer. */
     private long integer;
     /** The length of the current element if it is a string, else -1. */
@@ -22,16 +22,16 @@ final class Listpack {
     /** The size of the current element without its back length. */
     private int size;
 
-    Listpack(byte[] bytes) throws DumpFormatException {
+    Listpack(byte[] bytes) throws RdbFormatException {
         if (bytes.length <= HEADER_BYTES || (bytes[bytes.length - 1] & 0xff) != END) {
             throw damaged();
         }
         this.bytes = bytes;
-        this.in = new DumpInput(bytes, HEADER_BYTES, bytes.length - 1);
+        this.in = new RdbInput(bytes, HEADER_BYTES, bytes.length - 1);
     }
 
     /** Returns a copy with the given {@link ListpackPadding}; empty if the listpack already has it. */
-    static Optional<byte[]> repadded(byte[] bytes, boolean padded) throws DumpFormatException {
+    static Optional<byte[]> repadded(byte[] bytes, boolean padded) throws RdbFormatException {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         int copied = 0;
         for (Listpack elements = new Listpack(bytes); elements.hasNext(); ) {
@@ -59,19 +59,19 @@ final class Listpack {
         return in.position() < bytes.length - 1;
     }
 
-    private void next() throws DumpFormatException {
+    private void next() throws RdbFormatException {
         try {
             advance();
         } catch (IOException e) {
             // Replace the message: its positions are relative to the listpack and would mislead.
-            DumpFormatException damaged = damaged();
+            RdbFormatException damaged = damaged();
             damaged.initCause(e);
             throw damaged;
         }
     }
 
     /** Returns the next element; an integer is returned in decimal. */
-    byte[] nextText() throws DumpFormatException {
+    byte[] nextText() throws RdbFormatException {
         next();
         if (textLength < 0) {
             return Long.toString(integer).getBytes(StandardCharsets.US_ASCII);
@@ -79,7 +79,7 @@ final class Listpack {
         return Arrays.copyOfRange(bytes, textStart, textStart + textLength);
     }
 
-    long nextInteger() throws DumpFormatException {
+    long nextInteger() throws RdbFormatException {
         next();
         if (textLength >= 0) {
             throw damaged();
@@ -129,7 +129,7 @@ final class Listpack {
         return bytes[(int) in.position()] == 0 ? needed + 1 : needed;
     }
 
-    private static DumpFormatException damaged() {
-        return new DumpFormatException("the data is damaged: a listpack is malformed");
+    private static RdbFormatException damaged() {
+        return new RdbFormatException("the data is damaged: a listpack is malformed");
     }
 }

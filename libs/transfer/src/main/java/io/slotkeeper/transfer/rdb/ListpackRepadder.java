@@ -50,7 +50,7 @@ final class ListpackRepadder {
     }
 
     private void walk(Changes changes) throws IOException {
-        DumpInput in = header.value(payload);
+        RdbInput in = header.value(payload);
         switch (header.type()) {
             case SET_LISTPACK, HASH_LISTPACK, ZSET_LISTPACK, HASH_LISTPACK_EX_PRE_GA -> check(in, changes);
             case HASH_LISTPACK_EX -> {
@@ -78,12 +78,12 @@ final class ListpackRepadder {
         }
     }
 
-    private void check(DumpInput in, Changes changes) throws IOException {
+    private void check(RdbInput in, Changes changes) throws IOException {
         long from = in.position();
         long size = in.skipText();
         if (size >= SHORTEST_AFFECTED && size <= LONGEST_CHECKED) {
             long to = in.position();
-            byte[] listpack = new DumpInput(payload, (int) from, (int) to).text();
+            byte[] listpack = new RdbInput(payload, (int) from, (int) to).text();
             Listpack.repadded(listpack, padded).ifPresent(repadded -> changes.replace(from, to, repadded));
         }
     }

@@ -5,7 +5,7 @@ import java.util.Optional;
 /** Decompresses LZF, which RDBs use for strings. */
 final class Lzf {
     private static final int BYTE = 0xff;
-    private static final int LONGEST_LITERAL = 32;
+    private static final int MAX_LITERAL = 32;
     private static final int LONG_COPY = 7;
     /** The longest back reference has 3 bytes and yields 264. */
     private static final int MAX_EXPANSION = 88;
@@ -22,7 +22,7 @@ final class Lzf {
         int done = 0;
         while (at < in.length) {
             int control = in[at++] & BYTE;
-            if (control < LONGEST_LITERAL) {
+            if (control < MAX_LITERAL) {
                 int count = control + 1;
                 if (at + count > in.length || done + count > length) {
                     return Optional.empty();

@@ -7,14 +7,14 @@ import java.util.EnumSet;
 final class PayloadConverter {
     private static final int LONGEST_SCORE = 252;
 
-    private final DumpInput in;
+    private final RdbInput in;
     private final PayloadWriter out;
     /** Elements written so far. */
     private long count;
     /** A stream has been copied up to this position. */
     private long copied;
 
-    private PayloadConverter(DumpInput in, PayloadWriter out) {
+    private PayloadConverter(RdbInput in, PayloadWriter out) {
         this.in = in;
         this.out = out;
     }

@@ -29,8 +29,8 @@ final class PayloadWriter {
     static byte[] write(byte[] source, int version, Content content) throws IOException {
         PayloadWriter measured = new PayloadWriter(source, null);
         content.writeTo(measured);
-        if (measured.size > DumpInput.MAX_ARRAY) {
-            throw new DumpFormatException("the converted value has more than 2 GiB");
+        if (measured.size > RdbInput.MAX_ARRAY) {
+            throw new RdbFormatException("the converted value has more than 2 GiB");
         }
         byte[] payload = new byte[(int) measured.size + DumpPayload.TRAILER];
         content.writeTo(new PayloadWriter(source, payload));
@@ -80,10 +80,10 @@ final class PayloadWriter {
         } else if (value < 1 << 14) {
             bigEndian(1 << 14 | value, 2);
         } else if (value < 1L << 32) {
-            put(DumpInput.LENGTH_32);
+            put(RdbInput.LENGTH_32);
             bigEndian(value, Integer.BYTES);
         } else {
-            put(DumpInput.LENGTH_64);
+            put(RdbInput.LENGTH_64);
             bigEndian(value, Long.BYTES);
         }
     }
@@ -97,7 +97,7 @@ final class PayloadWriter {
     void fillCount(long position, long count) {
         long end = size;
         size = position;
-        put(DumpInput.LENGTH_32);
+        put(RdbInput.LENGTH_32);
         bigEndian(count, Integer.BYTES);
         size = end;
     }

@@ -100,7 +100,7 @@ public record RdbDialect(int redisVersion, int valkeyVersion, ListpackPadding pa
      * Returns why the key cannot be converted for this server; empty if it can be, or needs no conversion. The key
      * needs no payload.
      */
-    public Optional<String> obstacle(DumpedKey key) {
+    public Optional<String> obstacle(RdbKey key) {
         return obstacle(key.type(), key.features());
     }
 
@@ -127,7 +127,7 @@ public record RdbDialect(int redisVersion, int valkeyVersion, ListpackPadding pa
      * Returns what the conversion of the key drops; empty if it drops nothing, or if there is an obstacle. The key
      * needs no payload.
      */
-    public Optional<String> loss(DumpedKey key) {
+    public Optional<String> loss(RdbKey key) {
         if (loads(key.type().since()) || obstacle(key).isPresent()) {
             return Optional.empty();
         }
@@ -144,7 +144,7 @@ public record RdbDialect(int redisVersion, int valkeyVersion, ListpackPadding pa
      * Returns a payload that this server loads: the same array if it can read the value as it is, else a converted copy. A payload that has an
      * obstacle, an unknown type or damage is returned unchanged, so {@code RESTORE} rejects it.
      *
-     * @param payload from {@link DumpReader} or {@code DUMP}. If only the RDB version of a {@code DUMP} reply is too high, its trailer is
+     * @param payload from {@link RdbReader} or {@code DUMP}. If only the RDB version of a {@code DUMP} reply is too high, its trailer is
      *     rewritten in place, as by {@link DumpPayload#portable}.
      */
     public byte[] adapt(byte[] payload) {
@@ -166,7 +166,7 @@ public record RdbDialect(int redisVersion, int valkeyVersion, ListpackPadding pa
             return loads(DumpPayload.version(loadable)) ? loadable : DumpPayload.portable(loadable);
         }
         Set<ValueFeature> features = EnumSet.noneOf(ValueFeature.class);
-        DumpInput value = header.value(payload);
+        RdbInput value = header.value(payload);
         header.type().shape().scan(value, features);
         Optional<ValueType> target = substitute(header.type(), features);
         // Bytes after the value would be state that this program does not know and would drop.

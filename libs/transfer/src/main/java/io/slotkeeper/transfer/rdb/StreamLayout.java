@@ -26,12 +26,12 @@ final class StreamLayout {
         void skip() throws IOException;
     }
 
-    private final DumpInput in;
+    private final RdbInput in;
     private final int encoding;
     private final Set<ValueFeature> found;
     private final SectionListener listener;
 
-    StreamLayout(DumpInput in, int encoding, Set<ValueFeature> found, SectionListener listener) {
+    StreamLayout(RdbInput in, int encoding, Set<ValueFeature> found, SectionListener listener) {
         this.in = in;
         this.encoding = encoding;
         this.found = found;

@@ -48,7 +48,7 @@ enum ValueShape {
     }
 
     /** Skips one value and adds the features that it uses to the set. */
-    void scan(DumpInput in, Set<ValueFeature> found) throws IOException {
+    void scan(RdbInput in, Set<ValueFeature> found) throws IOException {
         switch (this) {
             case TEXT -> in.skipText();
             case TEXTS, PAIRS, OLD_SCORES, SCORES, NODES -> {
@@ -68,7 +68,7 @@ enum ValueShape {
         }
     }
 
-    private void element(DumpInput in) throws IOException {
+    private void element(RdbInput in) throws IOException {
         if (this == NODES) {
             in.length();
         }
@@ -84,7 +84,7 @@ enum ValueShape {
     }
 
     /** Skips an array: the insert position, if there is one, and then each element with its index and its kind. */
-    private static void array(DumpInput in) throws IOException {
+    private static void array(RdbInput in) throws IOException {
         long elements = in.length();
         if (in.number() != 0) {
             in.number();
@@ -101,7 +101,7 @@ enum ValueShape {
     }
 
     /** Skips the data of a module up to its end marker. */
-    static void module(DumpInput in) throws IOException {
+    static void module(RdbInput in) throws IOException {
         for (long kind = in.length(); kind != 0; kind = in.length()) {
             switch ((int) kind) {
                 case 1, 2 -> in.number();

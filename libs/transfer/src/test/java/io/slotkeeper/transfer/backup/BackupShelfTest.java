@@ -24,8 +24,8 @@ class BackupShelfTest {
     @TempDir
     Path directory;
 
-    private BackupShelf shelf() {
-        return new BackupShelf(new LocalFolder(directory));
+    private BackupSeries shelf() {
+        return new BackupSeries(new LocalFolder(directory));
     }
 
     private static Instant hour(int hours) {
@@ -33,7 +33,7 @@ class BackupShelfTest {
     }
 
     private Path backup(int hours, String file) throws IOException {
-        Path place = Files.createDirectories(Path.of(shelf().place(hour(hours)).toString()));
+        Path place = Files.createDirectories(Path.of(shelf().folderFor(hour(hours)).toString()));
         Files.createFile(place.resolve("s1.rdb"));
         Files.createFile(place.resolve(file));
         return place;
@@ -90,7 +90,7 @@ class BackupShelfTest {
     void killedBackupIsRemovedAndRunningOneIsNot() throws IOException {
         backup(0, FolderTarget.UNFINISHED);
         Path complete = backup(2, Manifest.NAME);
-        Folder running = shelf().place(hour(1));
+        Folder running = shelf().folderFor(hour(1));
         try (Folder.Claim claim = running.claim(FolderTarget.UNFINISHED)) {
             shelf().removeAbandoned();
             assertThat(contents()).containsExactlyInAnyOrder(complete, Path.of(running.toString()));

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.slotkeeper.commandline.RedisAccess;
 import io.slotkeeper.core.slot.SlotRange;
 import io.slotkeeper.core.slot.SlotSet;
-import io.slotkeeper.testkit.HalfMoved;
+import io.slotkeeper.testkit.HalfMigratedSlot;
 import io.slotkeeper.transfer.node.NodeAccess;
 import io.slotkeeper.transfer.node.ShardMap;
 import io.slotkeeper.transfer.node.ShardNode;
@@ -19,18 +19,18 @@ class ShardDumpIT {
 
     @Test
     void aShardWhoseKeysArePartlyElsewhereGivesNoDump() throws IOException, InterruptedException {
-        try (HalfMoved nodes = new HalfMoved()) {
+        try (HalfMigratedSlot nodes = new HalfMigratedSlot()) {
             ShardMap.Shard shard = new ShardMap.Shard(
                     "s1",
                     1,
-                    SlotSet.of(SlotRange.of(HalfMoved.SLOT)),
+                    SlotSet.of(SlotRange.of(HalfMigratedSlot.SLOT)),
                     List.of(new ShardNode(
                             "", nodes.owner().getHost(), nodes.owner().getPort())));
-            try (ShardDump prepared = ShardDump.prepare(shard, ACCESS)) {
-                nodes.beginToMove();
+            try (ShardSnapshot prepared = ShardSnapshot.prepare(shard, ACCESS)) {
+                nodes.startMigration();
                 assertThatThrownBy(prepared::start).hasMessageContainingAll("the slots 77 of", "half moved");
             }
-            assertThatThrownBy(() -> ShardDump.prepare(shard, ACCESS)).hasMessageContaining("half moved");
+            assertThatThrownBy(() -> ShardSnapshot.prepare(shard, ACCESS)).hasMessageContaining("half moved");
         }
     }
 }

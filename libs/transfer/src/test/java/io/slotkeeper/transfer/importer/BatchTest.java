@@ -2,7 +2,7 @@ package io.slotkeeper.transfer.importer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.slotkeeper.resp.Answer;
+import io.slotkeeper.resp.ServerReply;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -16,8 +16,8 @@ class BatchTest {
     private static final int LARGE = 1 << 17;
 
     private final LargeKeys large = new LargeKeys();
-    private final CommandKeys refused = new CommandKeys(words -> Answer.line('-', bytes("NOPERM")));
-    private final Batch batch = new Batch(Databases.parse(List.of("0", "1=one:")), key -> true, large, refused, 0);
+    private final CommandKeys refused = new CommandKeys(words -> ServerReply.scalar('-', bytes("NOPERM")));
+    private final ChangeBatch batch = new ChangeBatch(Databases.parse(List.of("0", "1=one:")), key -> true, large, refused, 0);
     private long position;
 
     private BatchTest add(String command) throws Exception {
@@ -125,7 +125,7 @@ class BatchTest {
     @Test
     void aCommandThatTheCopyMayContainIsNotReplayed() throws Exception {
         large.onCopy(key(0, "big"), LARGE, false, 5, 0);
-        large.mayContain(key(0, "big"), 10);
+        large.setUpperOffset(key(0, "big"), 10);
         add("RPUSH big a").add("RPUSH big b");
 
         assertThat(forwards()).isEmpty();
@@ -139,7 +139,7 @@ class BatchTest {
 
         assertThat(batch.reread()).doesNotContain(key(0, "big"));
         assertThat(large.due()).isEmpty();
-        large.hurry(true);
+        large.setUrgent(true);
         assertThat(large.due()).containsExactly(key(0, "big"));
     }
 

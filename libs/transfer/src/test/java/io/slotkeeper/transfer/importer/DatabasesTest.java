@@ -20,29 +20,29 @@ class DatabasesTest {
     @Test
     void withoutARuleOnlyTheFirstIsTakenAndOthersAreNamed() throws IOException {
         Databases databases = Databases.parse(List.of());
-        assertThat(databases.takes(0)).isTrue();
-        assertThatThrownBy(() -> databases.takes(2)).hasMessageContaining("database 2", "--database");
+        assertThat(databases.includes(0)).isTrue();
+        assertThatThrownBy(() -> databases.includes(2)).hasMessageContaining("database 2", "--database");
     }
 
     @Test
     void keysOfSeveralGetPrefixesAndAreFoundAgain() throws IOException {
         Databases databases = Databases.parse(List.of("0", "3=three:"));
-        assertThat(databases.takes(1)).isFalse();
-        assertThat(databases.nameOf(key(0, "a"))).isEqualTo(bytes("a"));
-        assertThat(databases.nameOf(key(3, "a"))).isEqualTo(bytes("three:a"));
-        assertThat(databases.keyOf(bytes("three:a"))).contains(key(3, "a"));
-        assertThat(databases.keyOf(bytes("threea"))).contains(key(0, "threea"));
+        assertThat(databases.includes(1)).isFalse();
+        assertThat(databases.clusterName(key(0, "a"))).isEqualTo(bytes("a"));
+        assertThat(databases.clusterName(key(3, "a"))).isEqualTo(bytes("three:a"));
+        assertThat(databases.sourceKey(bytes("three:a"))).contains(key(3, "a"));
+        assertThat(databases.sourceKey(bytes("threea"))).contains(key(0, "threea"));
     }
 
     @Test
     void twoKeysNeverGetTheSameName() {
         assertThatThrownBy(() -> Databases.parse(List.of("0", "3"))).hasMessageContaining("3=db3:");
         Databases databases = Databases.parse(List.of("0", "3=three:"));
-        assertThatThrownBy(() -> databases.nameOf(key(0, "three:a"))).hasMessageContaining("three:a", "another prefix");
+        assertThatThrownBy(() -> databases.clusterName(key(0, "three:a"))).hasMessageContaining("three:a", "another prefix");
     }
 
     @Test
     void keysThatNoRuleMakesAreNobodys() {
-        assertThat(Databases.parse(List.of("3=three:")).keyOf(bytes("a"))).isEmpty();
+        assertThat(Databases.parse(List.of("3=three:")).sourceKey(bytes("a"))).isEmpty();
     }
 }

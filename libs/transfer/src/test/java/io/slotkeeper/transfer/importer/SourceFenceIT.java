@@ -54,19 +54,19 @@ class SourceFenceIT {
 
     @Test
     void itEndsByItselfAndCannotBeKeptThen() throws IOException {
-        fence.shutFor(PAUSE.toNanos());
+        fence.fenceFor(PAUSE.toNanos());
 
         await().atMost(SOON).ignoreExceptions().untilAsserted(() -> source.command("SET", "key", "v"));
-        assertThat(fence.keep()).isFalse();
+        assertThat(fence.makePermanent()).isFalse();
     }
 
     @Test
     void aManagedSourceGetsAValueThatItsLeaderLeavesAlone() throws IOException {
         source.command("CONFIG", "SET", "cluster-replica-no-failover", "yes");
         SourceNode node = new SourceNode(new ShardNode("", "127.0.0.1", server.port()), SlotSet.all(), true);
-        try (SourceFence managed = SourceFence.around(List.of(node), OPEN, warning -> {})) {
-            managed.shutFor(SOON.toNanos());
-            managed.keep();
+        try (SourceFence managed = SourceFence.prepare(List.of(node), OPEN, warning -> {})) {
+            managed.fenceFor(SOON.toNanos());
+            managed.makePermanent();
             String value = source.config(FenceValue.SETTING);
 
             assertThat(FenceValue.isFence(value)).isFalse();
@@ -75,7 +75,7 @@ class SourceFenceIT {
             assertThatThrownBy(() -> source.command("SET", "key", "v")).hasMessageStartingWith("NOREPLICAS");
 
             source.command("CONFIG", "SET", FenceValue.SETTING, "0");
-            assertThatThrownBy(managed::requireRefusal).hasMessageContaining("accepts writes again");
+            assertThatThrownBy(managed::requireWritesRefused).hasMessageContaining("accepts writes again");
         }
     }
 
@@ -84,8 +84,8 @@ class SourceFenceIT {
         // Its lock keeps it from ending in between, however slow the machine is.
         SourceFence locked = fence;
         synchronized (locked) {
-            fence.shutFor(PAUSE.toNanos());
-            assertThat(fence.keep()).isTrue();
+            fence.fenceFor(PAUSE.toNanos());
+            assertThat(fence.makePermanent()).isTrue();
         }
 
         await().during(PAUSE.multipliedBy(3)).atMost(SOON).untilAsserted(() -> assertThatThrownBy(

@@ -74,7 +74,7 @@ class SourceFinderIT {
     @Test
     void keysInAnotherDatabaseOfAClusterAreNotLeftBehindUnasked() {
         Optional<RedisBinary> valkey = RedisBinary.find(binary -> binary.isValkey() && binary.major() >= 9);
-        assumeTrue(valkey.isPresent(), "no Valkey 9 here; name one in " + RedisBinary.FURTHER);
+        assumeTrue(valkey.isPresent(), "no Valkey 9 here; name one in " + RedisBinary.EXTRA_SERVERS_VARIABLE);
         try (NativeCluster cluster = NativeCluster.start(
                         valkey.orElseThrow(), 1, 0, NODE_TIMEOUT, options -> options.withLine("cluster-databases 4"));
                 RedisProbe node = new RedisProbe(cluster.addresses().get(0))) {

@@ -2,7 +2,7 @@ package io.slotkeeper.transfer.importer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.slotkeeper.resp.Answer;
+import io.slotkeeper.resp.ServerReply;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -36,7 +36,7 @@ class SourcePositionTest {
         String info = "role:" + role + "\r\nmaster_replid:" + id + "\r\nmaster_replid2:" + previous
                 + "\r\nmaster_repl_offset:" + offset + "\r\nsecond_repl_offset:" + switched + "\r\n";
 
-        assertThat(IMPORTED.isContinuedBy(run, Answer.line('$', info.getBytes(StandardCharsets.US_ASCII))))
+        assertThat(IMPORTED.isContinuedBy(run, ServerReply.scalar('$', info.getBytes(StandardCharsets.US_ASCII))))
                 .as(name)
                 .isEqualTo(expected);
     }

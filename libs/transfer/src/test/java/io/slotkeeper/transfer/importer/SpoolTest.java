@@ -30,7 +30,7 @@ class SpoolTest {
             for (int i = 0; i < MUCH / chunk.length; i++) {
                 out.write(chunk);
             }
-            assertThat(spool.waiting()).isEqualTo(MUCH);
+            assertThat(spool.unreadBytes()).isEqualTo(MUCH);
             try (Stream<Path> files = Files.list(directory)) {
                 assertThat(files).as("files that a killed process would leave").isEmpty();
             }

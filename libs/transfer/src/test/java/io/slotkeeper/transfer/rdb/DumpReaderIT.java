@@ -65,9 +65,9 @@ class DumpReaderIT {
             NEWER.forEach(command -> runIfKnown(redis, command));
             Map<String, String> before = digests(redis);
             redis.save();
-            List<DumpedKey> keys = read(cluster.servers().get(0));
+            List<RdbKey> keys = read(cluster.servers().get(0));
             redis.flushAll();
-            for (DumpedKey key : keys) {
+            for (RdbKey key : keys) {
                 assertThat(redis.restore(
                                 key.name(),
                                 key.expiresAtMillis(),
@@ -84,7 +84,7 @@ class DumpReaderIT {
     @Test
     void aDumpOfValkeyIsReadWhileSlotsComeIn() throws IOException {
         RedisBinary valkey = RedisBinary.find(binary -> binary.isValkey() && binary.major() >= 9)
-                .orElseGet(() -> Assumptions.abort("needs Valkey 9: name it in " + RedisBinary.FURTHER));
+                .orElseGet(() -> Assumptions.abort("needs Valkey 9: name it in " + RedisBinary.EXTRA_SERVERS_VARIABLE));
         try (NativeCluster cluster = NativeCluster.start(valkey, 2, 0, Duration.ofSeconds(15));
                 RedisProbe source = new RedisProbe(cluster.addresses().get(0));
                 RedisProbe target = new RedisProbe(cluster.addresses().get(1))) {
@@ -98,7 +98,7 @@ class DumpReaderIT {
             target.command("SAVE");
 
             assertThat(read(cluster.servers().get(1)))
-                    .extracting(DumpedKey::slot)
+                    .extracting(RdbKey::slot)
                     .contains(16_000);
         }
     }
@@ -161,12 +161,12 @@ class DumpReaderIT {
         return digests;
     }
 
-    private static List<DumpedKey> read(RedisServer server) throws IOException {
+    private static List<RdbKey> read(RedisServer server) throws IOException {
         Path dump = server.options().directory().resolve("dump.rdb");
-        List<DumpedKey> keys = new ArrayList<>();
+        List<RdbKey> keys = new ArrayList<>();
         try (InputStream in = Files.newInputStream(dump)) {
-            DumpReader reader = new DumpReader(in, true);
-            for (Optional<DumpedKey> next = reader.next(); next.isPresent(); next = reader.next()) {
+            RdbReader reader = new RdbReader(in, true);
+            for (Optional<RdbKey> next = reader.next(); next.isPresent(); next = reader.next()) {
                 keys.add(next.get());
             }
         }

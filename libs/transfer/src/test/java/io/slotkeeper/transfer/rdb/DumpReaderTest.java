@@ -25,9 +25,9 @@ class DumpReaderTest {
         return out.toByteArray();
     }
 
-    private static DumpedKey read(byte[] dump) throws IOException {
-        DumpReader reader = new DumpReader(new ByteArrayInputStream(dump), true);
-        DumpedKey key = reader.next().orElseThrow();
+    private static RdbKey read(byte[] dump) throws IOException {
+        RdbReader reader = new RdbReader(new ByteArrayInputStream(dump), true);
+        RdbKey key = reader.next().orElseThrow();
         assertThat(reader.next()).isEmpty();
         return key;
     }
@@ -41,7 +41,7 @@ class DumpReaderTest {
     @Test
     void aPayloadNamesTheEarliestVersionThatKnowsItsType() throws IOException {
         for (String magic : new String[] {"REDIS0010", "REDIS0012", "VALKEY080"}) {
-            DumpedKey key = read(dump(magic, TEXT, true));
+            RdbKey key = read(dump(magic, TEXT, true));
             assertThat(key.name()).containsExactly('k');
             assertThat(key.payload()).startsWith(TEXT, 2, 'a', 'b', 6, 0).hasSize(14);
         }
@@ -66,7 +66,7 @@ class DumpReaderTest {
     @Test
     void whatIsNewerThanThisProgramIsNamed() {
         assertThatThrownBy(() -> read(dump("REDIS0019", 99, true)))
-                .isInstanceOf(DumpFormatException.class)
+                .isInstanceOf(RdbFormatException.class)
                 .hasMessageContaining("a value of type 99 of version 19");
         assertThatThrownBy(() -> read(dump("VALKEY080", 24, true)))
                 .as("a type of Redis in an RDB of Valkey")

@@ -59,10 +59,10 @@ final class RdbBytes {
         return payload;
     }
 
-    static List<DumpedKey> keys(byte[] file, boolean payloads) throws IOException {
-        DumpReader reader = new DumpReader(new ByteArrayInputStream(file), payloads);
-        List<DumpedKey> keys = new ArrayList<>();
-        for (Optional<DumpedKey> next = reader.next(); next.isPresent(); next = reader.next()) {
+    static List<RdbKey> keys(byte[] file, boolean payloads) throws IOException {
+        RdbReader reader = new RdbReader(new ByteArrayInputStream(file), payloads);
+        List<RdbKey> keys = new ArrayList<>();
+        for (Optional<RdbKey> next = reader.next(); next.isPresent(); next = reader.next()) {
             keys.add(next.get());
         }
         reader.requireEndOfFile();

@@ -23,7 +23,7 @@ import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-/** Damaged input yields a DumpFormatException, and the memory that the reader allocates follows the bytes that it has read. */
+/** Damaged input yields a RdbFormatException, and the memory that the reader allocates follows the bytes that it has read. */
 class RdbDamageTest {
     private static final int MIB = 1 << 20;
     private static final ThreadMXBean THREADS = (ThreadMXBean) ManagementFactory.getThreadMXBean();
@@ -56,7 +56,7 @@ class RdbDamageTest {
             assertThat(keys(file, true)).isNotEmpty();
             for (int length = 0; length < file.length; length++) {
                 byte[] truncated = Arrays.copyOf(file, length);
-                assertThatThrownBy(() -> keys(truncated, true)).isInstanceOf(DumpFormatException.class);
+                assertThatThrownBy(() -> keys(truncated, true)).isInstanceOf(RdbFormatException.class);
             }
         }
     }
@@ -70,7 +70,7 @@ class RdbDamageTest {
             input.assume(!Arrays.equals(damaged, file));
             long before = THREADS.getCurrentThreadAllocatedBytes();
 
-            assertThrows(DumpFormatException.class, () -> keys(damaged, payloads));
+            assertThrows(RdbFormatException.class, () -> keys(damaged, payloads));
 
             long allocated = THREADS.getCurrentThreadAllocatedBytes() - before;
             assertThat(allocated).isLessThan(8L * MIB);
@@ -113,7 +113,7 @@ class RdbDamageTest {
         byte[] file = rdb("REDIS0010", 0, "large", string, 0, "small", "v");
 
         long before = THREADS.getCurrentThreadAllocatedBytes();
-        List<DumpedKey> keys = keys(file, true);
+        List<RdbKey> keys = keys(file, true);
         long withPayloads = THREADS.getCurrentThreadAllocatedBytes();
         assertThat(keys(file, false)).hasSize(2);
         long withoutPayloads = THREADS.getCurrentThreadAllocatedBytes();

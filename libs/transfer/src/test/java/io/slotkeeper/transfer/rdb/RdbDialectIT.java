@@ -57,13 +57,13 @@ class RdbDialectIT {
     @ParameterizedTest
     @MethodSource("directions")
     void everyValueArrivesUnchangedOrHasAnObstacle(RedisBinary from, RedisBinary to) throws IOException {
-        assumeTrue(SERVERS.size() > 1, "needs a second server: name it in " + RedisBinary.FURTHER);
+        assumeTrue(SERVERS.size() > 1, "needs a second server: name it in " + RedisBinary.EXTRA_SERVERS_VARIABLE);
         SampleServer source = SERVERS.get(from);
         SampleServer target = SERVERS.get(to);
         RdbDialect dialect = target.dialect();
         RdbDialect common = dialect.commonWith(source.dialect());
-        List<DumpedKey> keys = RdbBytes.keys(FILES.get(from), true);
-        List<DumpedKey> withoutPayloads = RdbBytes.keys(FILES.get(from), false);
+        List<RdbKey> keys = RdbBytes.keys(FILES.get(from), true);
+        List<RdbKey> withoutPayloads = RdbBytes.keys(FILES.get(from), false);
         for (int i = 0; i < keys.size(); i++) {
             String name = new String(keys.get(i).name(), StandardCharsets.US_ASCII);
             if (name.startsWith("padded") && dialect.padding() == ListpackPadding.UNKNOWN) {
@@ -110,7 +110,7 @@ class RdbDialectIT {
         SampleServer server = SERVERS.get(binary);
         Object hash = List.of(Map.of("a", "1"), List.of(-2L, -2L, -2L));
         List<Object> expected = List.of(hash, hash, List.of("a", "1"), List.of("a", "1"), List.of("a=1.0"));
-        List<DumpedKey> keys = RdbBytes.keys(file, true);
+        List<RdbKey> keys = RdbBytes.keys(file, true);
         for (int i = 0; i < expected.size(); i++) {
             server.restore("copy", server.dialect().adapt(keys.get(i).payload()));
             assertThat(server.describe("copy", server.dialect())).isEqualTo(expected.get(i));
@@ -121,7 +121,7 @@ class RdbDialectIT {
     @MethodSource("binaries")
     void aHashWhoseFieldsHaveAllExpiredIsAccepted(RedisBinary binary) {
         SampleServer server = SERVERS.get(binary);
-        assumeTrue(server.hasFieldTtls(), "needs Redis 7.4 or Valkey 9: name it in " + RedisBinary.FURTHER);
+        assumeTrue(server.hasFieldTtls(), "needs Redis 7.4 or Valkey 9: name it in " + RedisBinary.EXTRA_SERVERS_VARIABLE);
         List<byte[]> payloads = List.of(
                 RdbBytes.payload(80, 22, 1, "f", "v", 40L),
                 RdbBytes.payload(12, 22, 1, 40, "f", "v"),

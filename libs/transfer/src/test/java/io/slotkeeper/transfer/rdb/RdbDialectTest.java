@@ -98,7 +98,7 @@ class RdbDialectTest {
         assertThat(REDIS_8_8.adapt(payload(80, 22, 1, "f", "v", 0L)))
                 .isEqualTo(payload(12, 24, 1L, ONE_FIELD, 1, "f", "v"));
 
-        DumpedKey distant = key("VALKEY080", true, 22, "k", 1, "f", "v", Long.MAX_VALUE);
+        RdbKey distant = key("VALKEY080", true, 22, "k", 1, "f", "v", Long.MAX_VALUE);
         assertThat(REDIS_8_8.adapt(distant.payload()))
                 .isEqualTo(payload(12, 24, HashFields.LATEST_IN_REDIS, ONE_FIELD, 1, "f", "v"));
         assertThat(REDIS_8_8.loss(distant)).hasValue("the part of hash field TTLs beyond the year 4199");
@@ -107,7 +107,7 @@ class RdbDialectTest {
 
     @Test
     void aHashWithoutAnyTtlLeftBecomesAPlainHash() throws IOException {
-        DumpedKey key = key("REDIS0012", true, 25, "k", 40L, ttlListpack(0));
+        RdbKey key = key("REDIS0012", true, 25, "k", 40L, ttlListpack(0));
 
         assertThat(REDIS_7_0.obstacle(key)).isEmpty();
         assertThat(REDIS_7_0.adapt(key.payload())).isEqualTo(payload(6, 4, ONE_FIELD, "f", "5"));
@@ -123,7 +123,7 @@ class RdbDialectTest {
     }
 
     private static void assertObstacle(RdbDialect dialect, String obstacle, Object... record) throws IOException {
-        DumpedKey key = key("REDIS0014", false, record);
+        RdbKey key = key("REDIS0014", false, record);
         assertThat(dialect.obstacle(key)).hasValue(obstacle);
         assertThat(REDIS_8_8.obstacle(key)).isEmpty();
         byte[] payload = key("REDIS0014", true, record).payload();
@@ -132,7 +132,7 @@ class RdbDialectTest {
 
     @Test
     void onlyProducerStateThatIsDroppedIsALoss() throws IOException {
-        DumpedKey used = key("REDIS0014", false, 27, "k", stream(5, true, false));
+        RdbKey used = key("REDIS0014", false, 27, "k", stream(5, true, false));
 
         assertThat(VALKEY_9.loss(used)).hasValue("the deduplication state of idempotent stream producers");
         assertThat(REDIS_8_6.loss(used)).isEmpty();
@@ -167,7 +167,7 @@ class RdbDialectTest {
         assertThat(VALKEY_9.adapt(new byte[0])).isEmpty();
     }
 
-    private static DumpedKey key(String magic, boolean payloads, Object... record) throws IOException {
+    private static RdbKey key(String magic, boolean payloads, Object... record) throws IOException {
         return RdbBytes.keys(RdbBytes.rdb(magic, record), payloads).get(0);
     }
 }

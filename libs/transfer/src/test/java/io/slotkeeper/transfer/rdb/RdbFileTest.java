@@ -26,7 +26,7 @@ class RdbFileTest {
     void keyMetadataGoesIntoThePayloadOfItsKey() throws IOException {
         byte[] file = rdb("REDIS0014", 252, 5000L, RdbSamples.METADATA, KEY, 0, "plain", "w");
 
-        List<DumpedKey> keys = keys(file, true);
+        List<RdbKey> keys = keys(file, true);
 
         assertThat(keys.get(0).name()).isEqualTo(ascii("k"));
         assertThat(keys.get(0).expiresAtMillis()).isEqualTo(5000);
@@ -55,7 +55,7 @@ class RdbFileTest {
                 "m",
                 RdbSamples.MODULE);
 
-        assertThat(keys(file, false)).extracting(DumpedKey::needsModule).containsExactly(false, false, true, true);
+        assertThat(keys(file, false)).extracting(RdbKey::needsModule).containsExactly(false, false, true, true);
     }
 
     @Test
@@ -76,7 +76,7 @@ class RdbFileTest {
 
     @Test
     void aKeyExpiresAtItsTime() throws IOException {
-        List<DumpedKey> keys = keys(rdb("REDIS0009", 253, 5, 0, 0, 0, KEY, KEY), false);
+        List<RdbKey> keys = keys(rdb("REDIS0009", 253, 5, 0, 0, 0, KEY, KEY), false);
 
         assertThat(keys.get(0).isExpiredAt(4999)).isFalse();
         assertThat(keys.get(0).isExpiredAt(5000)).isTrue();
@@ -92,7 +92,7 @@ class RdbFileTest {
     }
 
     private static boolean isAofBase(Object... fields) throws IOException {
-        DumpReader reader = new DumpReader(new ByteArrayInputStream(rdb("REDIS0010", fields)), false);
+        RdbReader reader = new RdbReader(new ByteArrayInputStream(rdb("REDIS0010", fields)), false);
         assertThat(reader.next()).isEmpty();
         return reader.isAofBase();
     }
@@ -111,10 +111,10 @@ class RdbFileTest {
     @ParameterizedTest
     @ValueSource(strings = {"x", "*x", "REDIS0010", "0123456789abcdef", MARKER + "0"})
     void otherBytesAfterTheEndAreDamage(String rest) {
-        assertThatThrownBy(() -> followedBy(rest)).isExactlyInstanceOf(DumpFormatException.class);
+        assertThatThrownBy(() -> followedBy(rest)).isExactlyInstanceOf(RdbFormatException.class);
     }
 
-    private static List<DumpedKey> followedBy(String rest) throws IOException {
+    private static List<RdbKey> followedBy(String rest) throws IOException {
         return keys(bytes(rdb("REDIS0010", KEY), ascii(rest)), false);
     }
 
@@ -122,8 +122,8 @@ class RdbFileTest {
     void nextDoesNotWaitForBytesAfterTheEnd() throws IOException {
         InputStream closed = InputStream.nullInputStream();
         closed.close();
-        DumpReader reader =
-                new DumpReader(new SequenceInputStream(new ByteArrayInputStream(rdb("REDIS0010", KEY)), closed), true);
+        RdbReader reader =
+                new RdbReader(new SequenceInputStream(new ByteArrayInputStream(rdb("REDIS0010", KEY)), closed), true);
 
         assertThat(reader.next()).isPresent();
         assertThat(reader.next()).isEmpty();

@@ -23,17 +23,17 @@ import org.slf4j.LoggerFactory;
  */
 public final class Access {
     private static final Logger LOG = LoggerFactory.getLogger(Access.class);
-    private static final long LOOK_MILLIS = 2000;
+    private static final long RELOAD_INTERVAL_MILLIS = 2000;
 
     private final Vertx vertx;
     private final AccessOptions options;
-    private Optional<ServedIdentity> identity = Optional.empty();
+    private Optional<ReloadableKeyManager> identity = Optional.empty();
     private volatile Optional<AccessTokens> tokens = Optional.empty();
     private volatile Optional<AccessPasswords> passwords = Optional.empty();
     /** The modification times of the files at the last load. Only one worker thread accesses this field at a time. */
-    private List<FileTime> changed = List.of();
+    private List<FileTime> loadedTimes = List.of();
 
-    private volatile String problem = "";
+    private volatile String lastProblem = "";
     private long timer = -1;
 
     private Access(Vertx vertx, AccessOptions options) {
@@ -48,11 +48,11 @@ public final class Access {
             return Future.succeededFuture(access);
         }
         return vertx.executeBlocking(() -> {
-                    access.changed = access.times();
+                    access.loadedTimes = access.modificationTimes();
                     access.read();
                     return access;
                 })
-                .onSuccess(ready -> access.timer = vertx.setPeriodic(LOOK_MILLIS, tick -> access.look()));
+                .onSuccess(ready -> access.timer = vertx.setPeriodic(RELOAD_INTERVAL_MILLIS, tick -> access.reloadIfChanged()));
     }
 
     private List<Path> files() {
@@ -62,17 +62,17 @@ public final class Access {
         return files;
     }
 
-    private List<FileTime> times() throws IOException {
-        List<FileTime> times = new ArrayList<>();
+    private List<FileTime> modificationTimes() throws IOException {
+        List<FileTime> modificationTimes = new ArrayList<>();
         for (Path file : files()) {
-            times.add(Files.getLastModifiedTime(file));
+            modificationTimes.add(Files.getLastModifiedTime(file));
             if (Files.isDirectory(file)) {
                 for (Path inside : AccessPasswords.files(file)) {
-                    times.add(Files.getLastModifiedTime(inside));
+                    modificationTimes.add(Files.getLastModifiedTime(inside));
                 }
             }
         }
-        return times;
+        return modificationTimes;
     }
 
     /** Loads the tokens first, so that a revoked token does not stay valid because the certificate is broken. */
@@ -89,35 +89,35 @@ public final class Access {
             if (identity.isPresent()) {
                 identity.get().replace(keys);
             } else {
-                identity = Optional.of(new ServedIdentity(keys));
+                identity = Optional.of(new ReloadableKeyManager(keys));
             }
         }
     }
 
-    private void look() {
+    private void reloadIfChanged() {
         vertx.executeBlocking(() -> {
-                    List<FileTime> now = times();
-                    if (!now.equals(changed)) {
+                    List<FileTime> now = modificationTimes();
+                    if (!now.equals(loadedTimes)) {
                         read();
-                        changed = now;
-                        problem = "";
+                        loadedTimes = now;
+                        lastProblem = "";
                         LOG.info("Reloaded {}.", files());
                     }
                     return null;
                 })
-                .onFailure(this::keep);
+                .onFailure(this::logReloadFailure);
     }
 
     /** Logs a failed reload once. The next check tries again. */
-    private void keep(Throwable failure) {
-        if (!failure.toString().equals(problem)) {
-            problem = failure.toString();
-            LOG.warn("Cannot reload the API tokens, passwords or certificate; the previous ones stay in effect: {}", problem);
+    private void logReloadFailure(Throwable failure) {
+        if (!failure.toString().equals(lastProblem)) {
+            lastProblem = failure.toString();
+            LOG.warn("Cannot reload the API tokens, passwords or certificate; the previous ones stay in effect: {}", lastProblem);
         }
     }
 
     /** Returns whether a token file is configured. */
-    public boolean isGuarded() {
+    public boolean hasTokens() {
         return options.tokens().isPresent();
     }
 
@@ -127,33 +127,33 @@ public final class Access {
     }
 
     /** Checks whether an {@code Authorization} header grants the required role. */
-    public Verdict check(Optional<String> authorization, Role needed) {
+    public Verdict check(Optional<String> authorization, Role required) {
         if (tokens.isEmpty()) {
             return Verdict.ALLOWED;
         }
         Optional<Role> role = authorization.flatMap(Access::bearer).flatMap(tokens.get()::roleOf);
-        if (needed == Role.READ && tokens.get().mayAnybodyRead()) {
+        if (required == Role.READ && tokens.get().allowsAnonymousRead()) {
             return Verdict.ALLOWED;
         }
         if (role.isEmpty()) {
-            return Verdict.UNKNOWN;
+            return Verdict.UNAUTHENTICATED;
         }
-        return role.get().includes(needed) ? Verdict.ALLOWED : Verdict.NOT_ENOUGH;
+        return role.get().includes(required) ? Verdict.ALLOWED : Verdict.FORBIDDEN;
     }
 
     /** Returns whether clients that use the Redis protocol must authenticate. */
-    public boolean asksForPassword() {
+    public boolean requiresPassword() {
         return passwords.isPresent()
-                || tokens.filter(known -> !known.mayAnybodyRead()).isPresent();
+                || tokens.filter(known -> !known.allowsAnonymousRead()).isPresent();
     }
 
     /**
      * Returns whether a Redis protocol client may read. The client must send one of the passwords or, if none are
      * configured, a token.
      */
-    public boolean admits(String password) {
+    public boolean acceptsPassword(String password) {
         return passwords
-                .map(known -> known.contain(password))
+                .map(known -> known.contains(password))
                 .orElseGet(
                         () -> tokens.isEmpty() || tokens.get().roleOf(password).isPresent());
     }
@@ -169,9 +169,9 @@ public final class Access {
     public enum Verdict {
         ALLOWED,
         /** The request has no token, or an unknown one. */
-        UNKNOWN,
+        UNAUTHENTICATED,
         /** The token is valid but lacks the required role. */
-        NOT_ENOUGH
+        FORBIDDEN
     }
 
     /** Enables TLS in the options of a server if a certificate is configured. */

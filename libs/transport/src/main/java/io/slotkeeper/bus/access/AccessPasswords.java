@@ -71,7 +71,7 @@ public final class AccessPasswords {
         return new String(password.getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1);
     }
 
-    boolean contain(String password) {
+    boolean contains(String password) {
         return digests.contains(AccessTokens.digest(password));
     }
 }

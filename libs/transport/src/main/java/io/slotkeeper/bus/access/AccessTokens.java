@@ -25,19 +25,19 @@ public final class AccessTokens {
     /** The token syntax of RFC 6750, with a minimum length that prevents guessing. */
     private static final Pattern TOKEN = Pattern.compile("[A-Za-z0-9._~+/-]{16,512}=*");
 
-    private static final List<String> ANYBODY = List.of("read", "*");
+    private static final List<String> ANONYMOUS_READ = List.of("read", "*");
 
     private final Map<String, Role> roles;
-    private final boolean open;
+    private final boolean anonymousRead;
 
-    private AccessTokens(Map<String, Role> roles, boolean open) {
+    private AccessTokens(Map<String, Role> roles, boolean anonymousRead) {
         this.roles = Map.copyOf(roles);
-        this.open = open;
+        this.anonymousRead = anonymousRead;
     }
 
     /** Returns whether reads are allowed without a token. */
-    boolean mayAnybodyRead() {
-        return open;
+    boolean allowsAnonymousRead() {
+        return anonymousRead;
     }
 
     /**
@@ -49,7 +49,7 @@ public final class AccessTokens {
      */
     public static AccessTokens read(Path file) throws IOException {
         Map<String, Role> roles = new HashMap<>();
-        boolean open = false;
+        boolean anonymousRead = false;
         List<String> lines = text(Files.readAllBytes(file)).lines().toList();
         for (int i = 0; i < lines.size(); i++) {
             String line = lines.get(i).strip();
@@ -57,18 +57,18 @@ public final class AccessTokens {
                 continue;
             }
             String[] words = line.split("\\s+", -1);
-            if (List.of(words).equals(ANYBODY)) {
-                open = true;
+            if (List.of(words).equals(ANONYMOUS_READ)) {
+                anonymousRead = true;
                 continue;
             }
             if (words.length != 2 || !TOKEN.matcher(words[1]).matches()) {
-                throw wrong(
+                throw invalidLine(
                         file,
                         i,
                         "must be `admin TOKEN` or `read TOKEN`, with a token of 16 to 512 letters, digits and ._~+/-");
             }
             if (roles.put(digest(words[1]), role(words[0], file, i)) != null) {
-                throw wrong(file, i, "repeats the token of another line; each token may appear only once");
+                throw invalidLine(file, i, "repeats the token of another line; each token may appear only once");
             }
         }
         if (roles.isEmpty()) {
@@ -77,7 +77,7 @@ public final class AccessTokens {
                             + " contains no token; add a line `admin TOKEN`, for"
                                     + " example with a token from `openssl rand -hex 32`");
         }
-        return new AccessTokens(roles, open);
+        return new AccessTokens(roles, anonymousRead);
     }
 
     /** Decodes the file leniently: comments may be in any encoding, and tokens are ASCII. */
@@ -93,11 +93,11 @@ public final class AccessTokens {
         return switch (word) {
             case "admin" -> Role.ADMIN;
             case "read" -> Role.READ;
-            default -> throw wrong(file, line, "must begin with `admin` or `read`");
+            default -> throw invalidLine(file, line, "must begin with `admin` or `read`");
         };
     }
 
-    private static IllegalArgumentException wrong(Path file, int line, String rule) {
+    private static IllegalArgumentException invalidLine(Path file, int line, String rule) {
         return new IllegalArgumentException("line " + (line + 1) + " of " + file + " " + rule);
     }
 

@@ -38,32 +38,32 @@ import org.slf4j.LoggerFactory;
  */
 public final class ClusterIdentity implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ClusterIdentity.class);
-    private static final long LOOK_NANOS = TimeUnit.SECONDS.toNanos(2);
+    private static final long RELOAD_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(2);
     /** The {@code authType} that the JDK passes to trust managers for TLS 1.3. */
-    private static final String ANY_KEY = "UNKNOWN";
+    private static final String TLS13_AUTH_TYPE = "UNKNOWN";
 
     private static final String ALERT = "Received fatal alert: ";
 
-    private static final Duration SOON = Duration.ofDays(14);
+    private static final Duration EXPIRY_WARNING = Duration.ofDays(14);
 
     private final ClusterFiles files;
     private final ClusterRole role;
-    private final Refusals refusals = new Refusals();
-    private final ServedIdentity own;
-    private volatile X509TrustManager authority;
-    private volatile Instant end;
-    private volatile boolean over;
+    private final RejectionLog rejections = new RejectionLog();
+    private final ReloadableKeyManager own;
+    private volatile X509TrustManager caTrust;
+    private volatile Instant expiresAt;
+    private volatile boolean closed;
     /** The modification times of the files at the last load. Only one thread accesses this field at a time. */
-    private List<FileTime> changed;
+    private List<FileTime> loadedTimes;
 
-    private String problem = "";
+    private String lastProblem = "";
 
     private ClusterIdentity(ClusterFiles files, ClusterRole role) throws IOException, GeneralSecurityException {
         this.files = files;
         this.role = role;
-        this.changed = times();
+        this.loadedTimes = modificationTimes();
         PemPair pair = read();
-        this.own = new ServedIdentity(pair.keys());
+        this.own = new ReloadableKeyManager(pair.keys());
     }
 
     /**
@@ -83,12 +83,12 @@ public final class ClusterIdentity implements AutoCloseable {
         }
     }
 
-    private List<FileTime> times() throws IOException {
-        List<FileTime> times = new ArrayList<>();
+    private List<FileTime> modificationTimes() throws IOException {
+        List<FileTime> modificationTimes = new ArrayList<>();
         for (Path file : files.all()) {
-            times.add(Files.getLastModifiedTime(file));
+            modificationTimes.add(Files.getLastModifiedTime(file));
         }
-        return times;
+        return modificationTimes;
     }
 
     /**
@@ -97,20 +97,20 @@ public final class ClusterIdentity implements AutoCloseable {
      */
     private PemPair read() throws IOException, GeneralSecurityException {
         PemPair pair = PemPair.read(files.certificate(), files.key());
-        X509TrustManager trusted = PemPair.authority(files.authority());
+        X509TrustManager trusted = PemPair.readTrustManager(files.ca());
         X509Certificate[] chain = pair.chain().toArray(X509Certificate[]::new);
         ClusterTrust others = new ClusterTrust(() -> trusted, role, reason -> {});
         try {
-            others.checkClientTrusted(chain, ANY_KEY);
-            others.checkServerTrusted(chain, ANY_KEY);
+            others.checkClientTrusted(chain, TLS13_AUTH_TYPE);
+            others.checkServerTrusted(chain, TLS13_AUTH_TYPE);
         } catch (CertificateException e) {
             throw new CertificateException(
-                    files.certificate() + " cannot be used with " + files.authority() + " for " + role.text() + ": "
+                    files.certificate() + " cannot be used with " + files.ca() + " for " + role.text() + ": "
                             + e.getMessage(),
                     e);
         }
-        authority = trusted;
-        end = chain[0].getNotAfter().toInstant();
+        caTrust = trusted;
+        expiresAt = chain[0].getNotAfter().toInstant();
         return pair;
     }
 
@@ -118,11 +118,11 @@ public final class ClusterIdentity implements AutoCloseable {
     public void watch() {
         Thread thread = new Thread(
                 () -> {
-                    while (!over) {
-                        look();
+                    while (!closed) {
+                        reloadIfChanged();
                         // Poll, because mounted Secrets change through symbolic links, which not every platform's file
                         // watcher reports.
-                        LockSupport.parkNanos(LOOK_NANOS);
+                        LockSupport.parkNanos(RELOAD_INTERVAL_NANOS);
                     }
                 },
                 "certificates");
@@ -130,39 +130,39 @@ public final class ClusterIdentity implements AutoCloseable {
         thread.start();
     }
 
-    private void look() {
+    private void reloadIfChanged() {
         try {
-            List<FileTime> now = times();
-            if (!now.equals(changed)) {
+            List<FileTime> now = modificationTimes();
+            if (!now.equals(loadedTimes)) {
                 own.replace(read().keys());
-                changed = now;
-                problem = "";
-                LOG.info("Reloaded {} and {}.", files.certificate(), files.authority());
+                loadedTimes = now;
+                lastProblem = "";
+                LOG.info("Reloaded {} and {}.", files.certificate(), files.ca());
             }
-            if (Instant.now().plus(SOON).isAfter(end)) {
-                tell(files.certificate() + " expires at " + end + "; replace it");
+            if (Instant.now().plus(EXPIRY_WARNING).isAfter(expiresAt)) {
+                warnOnce(files.certificate() + " expires at " + expiresAt + "; replace it");
             }
         } catch (IOException | GeneralSecurityException e) {
-            tell("the files cannot be reloaded, so the previous certificates stay in effect: " + e);
+            warnOnce("the files cannot be reloaded, so the previous certificates stay in effect: " + e);
         }
     }
 
     /** Logs a warning unless it repeats the previous one. */
-    private void tell(String text) {
-        if (!text.equals(problem)) {
-            problem = text;
+    private void warnOnce(String text) {
+        if (!text.equals(lastProblem)) {
+            lastProblem = text;
             LOG.warn("Certificates between agents and coordinators: {}.", text);
         }
     }
 
     /** Returns the expiry time of this process's certificate. */
-    public Instant end() {
-        return end;
+    public Instant expiresAt() {
+        return expiresAt;
     }
 
     /** Registers a gauge for the remaining validity of this process's certificate. */
-    public void measure(MeterRegistry registry) {
-        Gauge.builder("slotkeeper.certificate.left.seconds", () -> Duration.between(Instant.now(), end)
+    public void registerMetrics(MeterRegistry registry) {
+        Gauge.builder("slotkeeper.certificate.left.seconds", () -> Duration.between(Instant.now(), expiresAt)
                         .toSeconds())
                 .description("Seconds until the certificate for connections between agents and coordinators expires")
                 .register(registry);
@@ -170,27 +170,27 @@ public final class ClusterIdentity implements AutoCloseable {
 
     @Override
     public void close() {
-        over = true;
+        closed = true;
     }
 
     // --- connections ---------------------------------------------------------------------------------------------
 
     /** Configures a server to accept only clients whose certificate grants the role. */
-    public NetServerOptions secure(NetServerOptions server, ClusterRole needed) {
+    public NetServerOptions secure(NetServerOptions server, ClusterRole required) {
         return server.setSsl(true)
                 .setSslEngineOptions(new TlsEngine())
                 .setClientAuth(ClientAuth.REQUIRED)
                 .setKeyCertOptions(KeyCertOptions.wrap(own))
-                .setTrustOptions(TrustOptions.wrap(trust(needed)));
+                .setTrustOptions(TrustOptions.wrap(trust(required)));
     }
 
     /** Configures a client to accept only servers whose certificate grants the role. */
-    public NetClientOptions secure(NetClientOptions client, ClusterRole needed) {
+    public NetClientOptions secure(NetClientOptions client, ClusterRole required) {
         return client.setSsl(true)
                 .setSslEngineOptions(new TlsEngine())
                 .setHostnameVerificationAlgorithm("")
                 .setKeyCertOptions(KeyCertOptions.wrap(own))
-                .setTrustOptions(TrustOptions.wrap(trust(needed)));
+                .setTrustOptions(TrustOptions.wrap(trust(required)));
     }
 
     /** Returns the key manager with this process's certificate. */
@@ -199,8 +199,8 @@ public final class ClusterIdentity implements AutoCloseable {
     }
 
     /** Returns a trust manager that accepts the certificates that grant the role. */
-    public X509ExtendedTrustManager trust(ClusterRole needed) {
-        return new ClusterTrust(() -> authority, needed, refusals::tell);
+    public X509ExtendedTrustManager trust(ClusterRole required) {
+        return new ClusterTrust(() -> caTrust, required, rejections::log);
     }
 
     /**
@@ -212,7 +212,7 @@ public final class ClusterIdentity implements AutoCloseable {
     public ClusterRole roleOf(NetSocket client) throws SSLException {
         try {
             X509Certificate[] chain = client.peerCertificates().toArray(X509Certificate[]::new);
-            trust(ClusterRole.AGENT).checkClientTrusted(chain, ANY_KEY);
+            trust(ClusterRole.AGENT).checkClientTrusted(chain, TLS13_AUTH_TYPE);
             return ClusterRole.of(chain[0]).orElseThrow();
         } catch (CertificateException e) {
             throw new SSLException(e);
@@ -223,17 +223,17 @@ public final class ClusterIdentity implements AutoCloseable {
      * Logs a failed handshake. Ignores plain port probes, and rejected certificates, which the trust manager has
      * already logged.
      */
-    public void refused(Throwable failure) {
+    public void onHandshakeFailure(Throwable failure) {
         Throwable cause = failure;
         while (cause.getCause() != null) {
             cause = cause.getCause();
         }
         if (cause instanceof NotSslRecordException) {
             // Do not log the exception's message, because it contains the received bytes.
-            refusals.tell("the remote process does not use TLS, so it presents no certificate");
+            rejections.log("the remote process does not use TLS, so it presents no certificate");
         } else if (cause instanceof SSLException) {
             String text = String.valueOf(cause.getMessage());
-            refusals.tell(
+            rejections.log(
                     text.startsWith(ALERT)
                             ? "the remote process does not accept the certificate of this process ("
                                     + text.substring(ALERT.length()) + ")"

@@ -42,8 +42,8 @@ public enum ClusterRole {
     }
 
     /** Returns whether this role includes the required one. */
-    public boolean includes(ClusterRole needed) {
-        return compareTo(needed) >= 0;
+    public boolean includes(ClusterRole required) {
+        return compareTo(required) >= 0;
     }
 
     /**

@@ -14,24 +14,24 @@ import javax.net.ssl.X509TrustManager;
  * members connect to IP addresses, which change, and the role alone determines the permissions.
  */
 final class ClusterTrust extends X509ExtendedTrustManager {
-    private final Supplier<X509TrustManager> authority;
-    private final ClusterRole needed;
-    private final Consumer<String> refusals;
+    private final Supplier<X509TrustManager> caTrust;
+    private final ClusterRole required;
+    private final Consumer<String> rejections;
 
-    ClusterTrust(Supplier<X509TrustManager> authority, ClusterRole needed, Consumer<String> refusals) {
-        this.authority = authority;
-        this.needed = needed;
-        this.refusals = refusals;
+    ClusterTrust(Supplier<X509TrustManager> caTrust, ClusterRole required, Consumer<String> rejections) {
+        this.caTrust = caTrust;
+        this.required = required;
+        this.rejections = rejections;
     }
 
     @Override
     public void checkClientTrusted(X509Certificate[] chain, String authType) throws CertificateException {
-        check(chain, () -> authority.get().checkClientTrusted(chain, authType));
+        check(chain, () -> caTrust.get().checkClientTrusted(chain, authType));
     }
 
     @Override
     public void checkServerTrusted(X509Certificate[] chain, String authType) throws CertificateException {
-        check(chain, () -> authority.get().checkServerTrusted(chain, authType));
+        check(chain, () -> caTrust.get().checkServerTrusted(chain, authType));
     }
 
     @Override
@@ -60,7 +60,7 @@ final class ClusterTrust extends X509ExtendedTrustManager {
 
     @Override
     public X509Certificate[] getAcceptedIssuers() {
-        return authority.get().getAcceptedIssuers();
+        return caTrust.get().getAcceptedIssuers();
     }
 
     @FunctionalInterface
@@ -72,12 +72,12 @@ final class ClusterTrust extends X509ExtendedTrustManager {
         try {
             signature.run();
             ClusterRole role = ClusterRole.of(chain[0])
-                    .orElseThrow(() -> new CertificateException("its subject names no role, such as OU=" + needed.unit()));
-            if (!role.includes(needed)) {
-                throw new CertificateException("its subject has OU=" + role.unit() + ", but OU=" + needed.unit() + " is required");
+                    .orElseThrow(() -> new CertificateException("its subject names no role, such as OU=" + required.unit()));
+            if (!role.includes(required)) {
+                throw new CertificateException("its subject has OU=" + role.unit() + ", but OU=" + required.unit() + " is required");
             }
         } catch (CertificateException e) {
-            refusals.accept(
+            rejections.accept(
                     "the certificate of " + chain[0].getSubjectX500Principal() + " is not accepted: " + e.getMessage());
             throw e;
         }

@@ -45,7 +45,7 @@ record PemPair(X509ExtendedKeyManager keys, List<X509Certificate> chain) {
         X509ExtendedKeyManager keys = keys(key, certificateText, keyText);
         String algorithm = chain.get(0).getPublicKey().getAlgorithm();
         String[] aliases = keys.getServerAliases(algorithm, null);
-        if (aliases == null || !belong(keys.getPrivateKey(aliases[0]), chain.get(0))) {
+        if (aliases == null || !matches(keys.getPrivateKey(aliases[0]), chain.get(0))) {
             throw new GeneralSecurityException(key + " is not the key of the certificate in " + certificate);
         }
         return new PemPair(keys, chain);
@@ -80,7 +80,7 @@ record PemPair(X509ExtendedKeyManager keys, List<X509Certificate> chain) {
      * Returns whether the certificate verifies a signature that the key has made. Keys of other algorithms than EC, RSA
      * and EdDSA are assumed to match.
      */
-    private static boolean belong(PrivateKey key, X509Certificate certificate) throws GeneralSecurityException {
+    private static boolean matches(PrivateKey key, X509Certificate certificate) throws GeneralSecurityException {
         String signing = SIGNATURES.get(key.getAlgorithm());
         if (signing == null) {
             return true;
@@ -96,7 +96,7 @@ record PemPair(X509ExtendedKeyManager keys, List<X509Certificate> chain) {
     }
 
     /** Returns a trust manager for the CA certificates in a file. Blocks. */
-    static X509TrustManager authority(Path file) throws IOException, GeneralSecurityException {
+    static X509TrustManager readTrustManager(Path file) throws IOException, GeneralSecurityException {
         KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
         store.load(null, null);
         int number = 0;

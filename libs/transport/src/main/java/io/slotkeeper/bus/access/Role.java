@@ -8,7 +8,7 @@ public enum Role {
     ADMIN;
 
     /** Returns whether this role includes the required one. */
-    public boolean includes(Role needed) {
-        return compareTo(needed) >= 0;
+    public boolean includes(Role required) {
+        return compareTo(required) >= 0;
     }
 }

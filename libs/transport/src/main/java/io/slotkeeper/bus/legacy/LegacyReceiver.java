@@ -1,15 +1,15 @@
 package io.slotkeeper.bus.legacy;
 
-import io.slotkeeper.bus.line.Lines;
+import io.slotkeeper.bus.line.MessageTransport;
 import io.slotkeeper.core.protocol.AddressNames;
-import io.slotkeeper.core.protocol.AgentNote;
+import io.slotkeeper.core.protocol.AgentLeaseStatus;
 import io.slotkeeper.core.protocol.AgentReport;
 import io.slotkeeper.core.protocol.DataReport;
 import io.slotkeeper.core.protocol.FeatureLevel;
 import io.slotkeeper.core.protocol.Heartbeat;
 import io.slotkeeper.core.protocol.NodeCondition;
 import io.slotkeeper.core.protocol.NodeLoad;
-import io.slotkeeper.core.protocol.OutsideReport;
+import io.slotkeeper.core.protocol.ExternalAddressReport;
 import io.slotkeeper.core.protocol.ReportReader;
 import java.util.HashMap;
 import java.util.Map;
@@ -24,10 +24,10 @@ import java.util.function.UnaryOperator;
  */
 public final class LegacyReceiver {
     private final Map<String, String> instances = new HashMap<>();
-    private final Map<String, AgentNote> notes = new HashMap<>();
+    private final Map<String, AgentLeaseStatus> notes = new HashMap<>();
     private final Map<String, DataReport> data = new HashMap<>();
     private final Map<String, NodeCondition> conditions = new HashMap<>();
-    private final Map<String, OutsideReport> outside = new HashMap<>();
+    private final Map<String, ExternalAddressReport> outside = new HashMap<>();
     private final Map<String, NodeLoad> loads = new HashMap<>();
 
     private LegacyReceiver() {}
@@ -37,23 +37,23 @@ public final class LegacyReceiver {
      *
      * @param lenient wraps a listener so that it survives malformed messages
      */
-    public static void listen(Lines lines, Consumer<Heartbeat> listener, UnaryOperator<Consumer<byte[]>> lenient) {
+    public static void listen(MessageTransport transport, Consumer<Heartbeat> listener, UnaryOperator<Consumer<byte[]>> lenient) {
         LegacyReceiver receiver = new LegacyReceiver();
-        lines.hear(AddressNames.NOTES, lenient.apply(store(receiver.notes, AgentNote::decode, AgentNote::agent)));
-        lines.hear(AddressNames.DATA, lenient.apply(store(receiver.data, DataReport::decode, DataReport::agent)));
-        lines.hear(
+        transport.subscribe(AddressNames.NOTES, lenient.apply(store(receiver.notes, AgentLeaseStatus::decode, AgentLeaseStatus::agent)));
+        transport.subscribe(AddressNames.DATA, lenient.apply(store(receiver.data, DataReport::decode, DataReport::agent)));
+        transport.subscribe(
                 AddressNames.CONDITIONS,
                 lenient.apply(store(receiver.conditions, NodeCondition::decode, NodeCondition::agent)));
-        lines.hear(
+        transport.subscribe(
                 AddressNames.OUTSIDE,
-                lenient.apply(store(receiver.outside, OutsideReport::decode, OutsideReport::agent)));
-        lines.hear(AddressNames.LOADS, lenient.apply(store(receiver.loads, NodeLoad::decode, NodeLoad::agent)));
-        lines.hearSeries(AddressNames.REPORTS, () -> {
+                lenient.apply(store(receiver.outside, ExternalAddressReport::decode, ExternalAddressReport::agent)));
+        transport.subscribe(AddressNames.LOADS, lenient.apply(store(receiver.loads, NodeLoad::decode, NodeLoad::agent)));
+        transport.subscribeSeries(AddressNames.REPORTS, () -> {
             ReportReader reader = new ReportReader();
             return lenient.apply(message -> listener.accept(receiver.assemble(reader.read(message))));
         });
         // Agents of 0.2.0 send every report as part of a series. Only older agents send single messages.
-        lines.hear(
+        transport.subscribe(
                 AddressNames.REPORTS,
                 lenient.apply(
                         message -> listener.accept(Heartbeat.of(FeatureLevel.V0_1, AgentReport.decode(message)))));

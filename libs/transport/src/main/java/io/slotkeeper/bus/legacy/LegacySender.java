@@ -1,16 +1,16 @@
 package io.slotkeeper.bus.legacy;
 
-import io.slotkeeper.bus.line.Lines;
+import io.slotkeeper.bus.line.MessageTransport;
 import io.slotkeeper.bus.line.Series;
 import io.slotkeeper.core.protocol.AddressNames;
-import io.slotkeeper.core.protocol.AgentNote;
+import io.slotkeeper.core.protocol.AgentLeaseStatus;
 import io.slotkeeper.core.protocol.AgentReport;
 import io.slotkeeper.core.protocol.BriefReport;
 import io.slotkeeper.core.protocol.DataReport;
 import io.slotkeeper.core.protocol.Heartbeat;
 import io.slotkeeper.core.protocol.NodeCondition;
 import io.slotkeeper.core.protocol.NodeLoad;
-import io.slotkeeper.core.protocol.OutsideReport;
+import io.slotkeeper.core.protocol.ExternalAddressReport;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -21,7 +21,7 @@ import java.util.function.Function;
  */
 public final class LegacySender {
     /**
-     * The interval at which unchanged sections are repeated. A 0.2.0 leader lets the {@code AgentNote} section expire,
+     * The interval at which unchanged sections are repeated. A 0.2.0 leader lets the {@code AgentLeaseStatus} section expire,
      * and proposes an outside address only when it receives one.
      */
     private static final long REPEAT_NANOS = 900_000_000L;
@@ -29,24 +29,24 @@ public final class LegacySender {
     /** The node condition is repeated less often, because it can be large. */
     private static final long REPEAT_CONDITION_NANOS = 5_000_000_000L;
 
-    private final Lines lines;
+    private final MessageTransport transport;
     private final Series reports;
     private final List<Section<?>> sections;
 
-    public LegacySender(Lines lines) {
-        this.lines = lines;
+    public LegacySender(MessageTransport transport) {
+        this.transport = transport;
         this.reports = series(AddressNames.REPORTS);
         this.sections = List.of(
-                new Section<>(AddressNames.NOTES, Heartbeat::note, AgentNote::encode, REPEAT_NANOS),
+                new Section<>(AddressNames.NOTES, Heartbeat::leaseStatus, AgentLeaseStatus::encode, REPEAT_NANOS),
                 new Section<>(AddressNames.DATA, Heartbeat::data, DataReport::encode, Long.MAX_VALUE),
                 new Section<>(
                         AddressNames.CONDITIONS, Heartbeat::condition, NodeCondition::encode, REPEAT_CONDITION_NANOS),
-                new Section<>(AddressNames.OUTSIDE, Heartbeat::outside, OutsideReport::encode, REPEAT_NANOS),
+                new Section<>(AddressNames.OUTSIDE, Heartbeat::externalAddress, ExternalAddressReport::encode, REPEAT_NANOS),
                 new Section<>(AddressNames.LOADS, Heartbeat::load, NodeLoad::encode, 0));
     }
 
     private Series series(String address) {
-        return lines.series(address).unlessServed(AddressNames.HEARTBEATS);
+        return transport.series(address).unlessServed(AddressNames.HEARTBEATS);
     }
 
     /**
@@ -58,7 +58,7 @@ public final class LegacySender {
         AgentReport report = heartbeat.report();
         previous.flatMap(before -> BriefReport.of(report, before.report()))
                 .ifPresentOrElse(
-                        brief -> reports.repeat(brief.encode(), report::encode), () -> reports.send(report.encode()));
+                        brief -> reports.sendDelta(brief.encode(), report::encode), () -> reports.send(report.encode()));
     }
 
     private final class Section<T> {
@@ -75,7 +75,7 @@ public final class LegacySender {
             this.encoder = encoder;
             this.repeatNanos = repeatNanos;
             // A coordinator that has just connected needs the section with the next report.
-            lines.watch(address, () -> sent = Optional.empty());
+            transport.onReachable(address, () -> sent = Optional.empty());
         }
 
         void send(Heartbeat heartbeat) {

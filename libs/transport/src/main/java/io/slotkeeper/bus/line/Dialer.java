@@ -18,7 +18,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Keeps one control connection open to each known coordinator. A coordinator may have several addresses, and an address
- * may belong to this process. Runs on the context of the {@link Switchboard}.
+ * may belong to this process. Runs on the context of the {@link MessageRouter}.
  */
 final class Dialer {
     private static final Logger LOG = LoggerFactory.getLogger(Dialer.class);
@@ -28,95 +28,95 @@ final class Dialer {
      * The idle timeout of an outgoing connection, a little more than a second. It can be short because this side can
      * reconnect.
      */
-    private static final int PATIENCE_TICKS = 4;
+    private static final int IDLE_TIMEOUT_TICKS = 4;
     /**
      * The idle timeout for a coordinator that accepts connections but sends nothing. That coordinator is starved of
      * CPU, and frequent reconnects would only add to its load.
      */
-    private static final int PATIENCE_WITH_THE_SLOW_TICKS = 10;
+    private static final int SLOW_IDLE_TIMEOUT_TICKS = 10;
     /**
      * The backoff after a connection closed without a greeting. Another program may be listening there, or the
      * coordinator is not reading.
      */
-    private static final int REST_TICKS = 10;
+    private static final int BACKOFF_TICKS = 10;
     /**
      * The number of connections without a greeting after which a warning is logged. One or two are normal while a
      * coordinator shuts down.
      */
-    private static final int REBUFFS = 3;
+    private static final int FAILED_GREETINGS_BEFORE_WARNING = 3;
 
     private final Optional<ClusterIdentity> identity;
     private final Vertx vertx;
-    private final Switchboard switchboard;
+    private final MessageRouter router;
     private final Supplier<Set<SocketAddress>> coordinators;
     private final NetClient client;
     private final Map<SocketAddress, Attempt> attempts = new HashMap<>();
     /** The IDs of the processes that need no further connection. */
-    private final Set<String> reached = new HashSet<>();
+    private final Set<String> connectedProcesses = new HashSet<>();
 
-    private boolean complete;
-    private boolean ended;
+    private boolean allConnected;
+    private boolean stopped;
 
     /** The connection state of one address. */
     private static final class Attempt {
         private boolean open;
-        private int restTicks;
+        private int backoffTicks;
         /** Whether the last connection was lost and no connection attempt has failed since. */
         private boolean silent;
 
-        private String process = "";
-        private int rebuffs;
+        private String processId = "";
+        private int failedGreetings;
     }
 
     /**
      * Creates a dialer. It connects only when {@link #tick} is called.
      *
      * @param identity the certificates for mutual TLS
-     * @param process the ID of this process
+     * @param processId the ID of this process
      * @param coordinators supplies the currently known addresses of the coordinators
      */
     Dialer(
             Vertx vertx,
             Optional<ClusterIdentity> identity,
-            Switchboard switchboard,
-            String process,
+            MessageRouter router,
+            String processId,
             Supplier<Set<SocketAddress>> coordinators) {
         this.identity = identity;
         this.vertx = vertx;
-        this.switchboard = switchboard;
+        this.router = router;
         this.coordinators = coordinators;
         NetClientOptions plain =
                 new NetClientOptions().setConnectTimeout(CONNECT_TIMEOUT_MILLIS).setTcpNoDelay(true);
         this.client = vertx.createNetClient(
                 identity.map(own -> own.secure(plain, ClusterRole.COORDINATOR)).orElse(plain));
-        reached.add(process);
+        connectedProcesses.add(processId);
     }
 
     /** Stops opening connections. */
-    void end() {
-        ended = true;
+    void stop() {
+        stopped = true;
     }
 
     /** Returns whether every address that was known at the last tick is connected. */
-    boolean isComplete() {
-        return complete;
+    boolean isFullyConnected() {
+        return allConnected;
     }
 
     /** Connects to every coordinator that has no connection. Must be called periodically. */
     void tick() {
-        if (ended) {
+        if (stopped) {
             return;
         }
-        complete = true;
+        allConnected = true;
         for (SocketAddress address : coordinators.get()) {
             Attempt attempt = attempts.computeIfAbsent(address, a -> new Attempt());
-            if (attempt.open || reached.contains(attempt.process)) {
-                complete = complete && !attempt.process.isEmpty();
+            if (attempt.open || connectedProcesses.contains(attempt.processId)) {
+                allConnected = allConnected && !attempt.processId.isEmpty();
                 continue;
             }
-            complete = false;
-            if (attempt.restTicks > 0) {
-                attempt.restTicks--;
+            allConnected = false;
+            if (attempt.backoffTicks > 0) {
+                attempt.backoffTicks--;
             } else {
                 dial(address, attempt);
             }
@@ -125,49 +125,49 @@ final class Dialer {
 
     private void dial(SocketAddress address, Attempt attempt) {
         attempt.open = true;
-        attempt.process = "";
-        int patience = attempt.silent ? PATIENCE_WITH_THE_SLOW_TICKS : PATIENCE_TICKS;
+        attempt.processId = "";
+        int idleTimeoutTicks = attempt.silent ? SLOW_IDLE_TIMEOUT_TICKS : IDLE_TIMEOUT_TICKS;
         client.connect(address)
                 .onSuccess(socket -> {
                     Optional<SSLSession> session = Optional.ofNullable(socket.sslSession());
-                    switchboard.connected(
-                            socket, Rights.ALL, patience, process -> introduced(address, attempt, process), () -> {
+                    router.addConnection(
+                            socket, RemotePermissions.ALL, idleTimeoutTicks, processId -> onGreeting(address, attempt, processId), () -> {
                                 // A resumed session would present the old certificate, which may no longer be valid.
                                 session.ifPresent(SSLSession::invalidate);
-                                closed(address, attempt);
+                                onClosed(address, attempt);
                             });
                 })
                 .onFailure(e -> {
                     LOG.trace("No coordinator at {}: {}", address, e.getMessage());
-                    identity.ifPresent(own -> own.refused(e));
+                    identity.ifPresent(own -> own.onHandshakeFailure(e));
                     attempt.open = false;
                     attempt.silent = false;
                 });
     }
 
-    private boolean introduced(SocketAddress address, Attempt attempt, String process) {
-        boolean wanted = reached.add(process);
-        if (wanted) {
+    private boolean onGreeting(SocketAddress address, Attempt attempt, String processId) {
+        boolean isNew = connectedProcesses.add(processId);
+        if (isNew) {
             LOG.debug("Connected to the coordinator at {}", address);
         } else {
             // The existing connection to that process covers this address too.
             attempt.open = false;
         }
-        attempt.process = process;
-        attempt.rebuffs = 0;
-        return wanted;
+        attempt.processId = processId;
+        attempt.failedGreetings = 0;
+        return isNew;
     }
 
-    private void closed(SocketAddress address, Attempt attempt) {
+    private void onClosed(SocketAddress address, Attempt attempt) {
         if (!attempt.open) {
             return;
         }
         attempt.open = false;
         attempt.silent = !attempt.silent;
-        if (attempt.process.isEmpty()) {
-            attempt.restTicks = REST_TICKS;
-            attempt.rebuffs++;
-            if (attempt.rebuffs == REBUFFS && identity.isEmpty()) {
+        if (attempt.processId.isEmpty()) {
+            attempt.backoffTicks = BACKOFF_TICKS;
+            attempt.failedGreetings++;
+            if (attempt.failedGreetings == FAILED_GREETINGS_BEFORE_WARNING && identity.isEmpty()) {
                 LOG.warn(
                         "{} accepts connections but does not respond as a coordinator. Either"
                                 + " another program listens there, or the coordinator requires a certificate"
@@ -176,8 +176,8 @@ final class Dialer {
             }
         } else {
             LOG.debug("Lost the connection to the coordinator at {}", address);
-            reached.remove(attempt.process);
-            attempt.process = "";
+            connectedProcesses.remove(attempt.processId);
+            attempt.processId = "";
             // Reconnect after a delay, because the coordinator may be closing every connection that it accepts.
             vertx.setTimer(REDIAL_MILLIS, timer -> tick());
         }

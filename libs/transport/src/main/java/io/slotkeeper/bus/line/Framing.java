@@ -8,7 +8,7 @@ import java.util.List;
 
 /** Splits a TCP stream into messages. Each message has a four-byte big-endian length prefix. */
 public final class Framing {
-    private static final int HEADER = 4;
+    private static final int HEADER_BYTES = 4;
 
     private Framing() {}
 
@@ -16,13 +16,13 @@ public final class Framing {
      * Delivers every message to the handler on the socket's context. Closes the connection if a length is not positive
      * or exceeds the maximum, or if the handler throws.
      */
-    public static void read(NetSocket socket, int longest, Handler<byte[]> messages) {
-        socket.handler(new Reader(socket, longest, messages));
+    public static void read(NetSocket socket, int maxLength, Handler<byte[]> messages) {
+        socket.handler(new Reader(socket, maxLength, messages));
     }
 
     /** Sends one message. Messages arrive in the order in which they are written. */
     public static void write(NetSocket socket, byte[] message) {
-        socket.write(append(Buffer.buffer(HEADER + message.length), message));
+        socket.write(append(Buffer.buffer(HEADER_BYTES + message.length), message));
     }
 
     /** Appends one message to a buffer of messages that are sent together. */
@@ -33,48 +33,48 @@ public final class Framing {
     /** Copies each byte only once. A {@code RecordParser} would first create two buffers for every message. */
     private static final class Reader implements Handler<Buffer> {
         private final NetSocket socket;
-        private final int longest;
+        private final int maxLength;
         private final Handler<byte[]> messages;
         /** The received part of an incomplete message. */
-        private Buffer begun = Buffer.buffer();
+        private Buffer partial = Buffer.buffer();
 
-        private boolean refused;
+        private boolean failed;
 
-        Reader(NetSocket socket, int longest, Handler<byte[]> messages) {
+        Reader(NetSocket socket, int maxLength, Handler<byte[]> messages) {
             this.socket = socket;
-            this.longest = longest;
+            this.maxLength = maxLength;
             this.messages = messages;
         }
 
         @Override
         public void handle(Buffer arrived) {
-            if (refused) {
+            if (failed) {
                 return;
             }
-            Buffer all = begun.length() == 0 ? arrived : begun.appendBuffer(arrived);
-            List<byte[]> whole = new ArrayList<>();
-            int at = 0;
-            while (all.length() - at >= HEADER) {
-                int length = all.getInt(at);
-                refused = length <= 0 || length > longest;
-                if (refused || length > all.length() - at - HEADER) {
+            Buffer all = partial.length() == 0 ? arrived : partial.appendBuffer(arrived);
+            List<byte[]> complete = new ArrayList<>();
+            int offset = 0;
+            while (all.length() - offset >= HEADER_BYTES) {
+                int length = all.getInt(offset);
+                failed = length <= 0 || length > maxLength;
+                if (failed || length > all.length() - offset - HEADER_BYTES) {
                     break;
                 }
-                whole.add(all.getBytes(at + HEADER, at + HEADER + length));
-                at += HEADER + length;
+                complete.add(all.getBytes(offset + HEADER_BYTES, offset + HEADER_BYTES + length));
+                offset += HEADER_BYTES + length;
             }
-            if (at > 0 || begun.length() == 0) {
-                begun = all.getBuffer(at, all.length());
+            if (offset > 0 || partial.length() == 0) {
+                partial = all.getBuffer(offset, all.length());
             }
             try {
-                whole.forEach(messages::handle);
+                complete.forEach(messages::handle);
             } catch (RuntimeException e) {
                 // Close the connection: the remaining messages are lost, and the sender relies on delivery without
                 // gaps.
-                refused = true;
+                failed = true;
                 throw e;
             } finally {
-                if (refused) {
+                if (failed) {
                     socket.close();
                 }
             }

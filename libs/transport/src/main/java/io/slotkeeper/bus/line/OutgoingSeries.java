@@ -1,6 +1,6 @@
 package io.slotkeeper.bus.line;
 
-import io.slotkeeper.bus.line.LineFrame.Kind;
+import io.slotkeeper.bus.line.ControlFrame.Kind;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -9,18 +9,18 @@ import java.util.function.Supplier;
 
 /**
  * Chooses for each connection whether a {@link Series} sends the delta or the full message. Runs on the context of the
- * {@link Switchboard}.
+ * {@link MessageRouter}.
  *
  * <p>A connection preserves order and does not lose a frame that it has accepted. So once a full message is written,
  * the receiver is certain to read it before any later delta.
  */
 final class OutgoingSeries {
     private final String address;
-    private final String sign;
+    private final String deltaMarker;
     private final long number;
     private final Optional<String> successor;
     /** The connections that accepted the previous message and whose remote process can read deltas. */
-    private List<Line> informed = List.of();
+    private List<ControlConnection> upToDate = List.of();
 
     /**
      * Creates the sending side of a series.
@@ -29,32 +29,32 @@ final class OutgoingSeries {
      */
     OutgoingSeries(String address, long number, Optional<String> successor) {
         this.address = address;
-        this.sign = IncomingSeries.sign(address);
+        this.deltaMarker = IncomingSeries.deltaMarker(address);
         this.number = number;
         this.successor = successor;
     }
 
-    void write(Collection<Line> lines, Optional<byte[]> brief, Supplier<byte[]> whole) {
-        List<Line> known = new ArrayList<>();
-        List<Line> others = new ArrayList<>();
-        for (Line line : lines) {
-            if (successor.filter(line.served()::contains).isEmpty()) {
-                (brief.isPresent() && informed.contains(line) ? known : others).add(line);
+    void write(Collection<ControlConnection> connections, Optional<byte[]> delta, Supplier<byte[]> full) {
+        List<ControlConnection> deltaReceivers = new ArrayList<>();
+        List<ControlConnection> fullReceivers = new ArrayList<>();
+        for (ControlConnection connection : connections) {
+            if (successor.filter(connection.servedAddresses()::contains).isEmpty()) {
+                (delta.isPresent() && upToDate.contains(connection) ? deltaReceivers : fullReceivers).add(connection);
             }
         }
-        informed = new ArrayList<>();
-        write(known, brief::orElseThrow);
-        write(others, whole);
+        upToDate = new ArrayList<>();
+        write(deltaReceivers, delta::orElseThrow);
+        write(fullReceivers, full);
     }
 
-    private void write(List<Line> lines, Supplier<byte[]> body) {
-        if (lines.isEmpty()) {
+    private void write(List<ControlConnection> connections, Supplier<byte[]> body) {
+        if (connections.isEmpty()) {
             return;
         }
-        byte[] frame = new LineFrame(Kind.MESSAGE, number, address, body.get()).encode();
-        for (Line line : lines) {
-            if (line.writeOrDrop(frame) && line.served().contains(sign)) {
-                informed.add(line);
+        byte[] frame = new ControlFrame(Kind.MESSAGE, number, address, body.get()).encode();
+        for (ControlConnection connection : connections) {
+            if (connection.writeOrDrop(frame) && connection.servedAddresses().contains(deltaMarker)) {
+                upToDate.add(connection);
             }
         }
     }

@@ -8,15 +8,15 @@ import java.util.function.Supplier;
  */
 public interface Series {
     /** Sends a full, self-contained message. */
-    void send(byte[] whole);
+    void send(byte[] full);
 
     /**
      * Sends a message as a delta where possible. Only a receiver of the previous message can decode the delta.
      *
-     * @param brief the delta, for receivers that use {@link Lines#hearSeries} and were sent the previous message
-     * @param whole supplies the full message for all other receivers; may be called on another thread
+     * @param delta the delta, for receivers that use {@link Lines#subscribeSeries} and were sent the previous message
+     * @param full supplies the full message for all other receivers; may be called on another thread
      */
-    void repeat(byte[] brief, Supplier<byte[]> whole);
+    void sendDelta(byte[] delta, Supplier<byte[]> full);
 
     /** Returns a new series to the same address that skips every process that serves the {@code successor} address. */
     Series unlessServed(String successor);

@@ -38,7 +38,7 @@ class ClusterIdentityTest {
 
     @Test
     void aCoordinatorMayDoWhatAnAgentMayAndNotTheOtherWayRound() {
-        assertThat(ClusterIdentity.read(files(agent), ClusterRole.AGENT).end()).isAfter(Instant.now());
+        assertThat(ClusterIdentity.read(files(agent), ClusterRole.AGENT).expiresAt()).isAfter(Instant.now());
         ClusterIdentity.read(files(coordinator), ClusterRole.AGENT);
         ClusterIdentity.read(files(coordinator), ClusterRole.COORDINATOR);
         assertRefused(files(agent), ClusterRole.COORDINATOR, "needs OU=slotkeeper-coordinator");
@@ -78,7 +78,7 @@ class ClusterIdentityTest {
                 asOnWindows(agent.authority(), windows),
                 asOnWindows(agent.certificate(), windows),
                 asOnWindows(agent.key(), windows));
-        assertThat(ClusterIdentity.read(saved, ClusterRole.AGENT).end()).isAfter(Instant.now());
+        assertThat(ClusterIdentity.read(saved, ClusterRole.AGENT).expiresAt()).isAfter(Instant.now());
     }
 
     private static Path asOnWindows(Path file, Path into) throws IOException {

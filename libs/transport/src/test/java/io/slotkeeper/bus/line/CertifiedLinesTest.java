@@ -70,47 +70,47 @@ class CertifiedLinesTest {
         running.clear();
     }
 
-    private LineStation station(Optional<ClusterIdentity> identity) {
+    private ConnectionManager station(Optional<ClusterIdentity> identity) {
         Vertx vertx = Vertx.vertx();
         running.add(vertx);
-        return new LineStation(vertx, identity);
+        return new ConnectionManager(vertx, identity);
     }
 
-    private SocketAddress listen(LineStation station) {
+    private SocketAddress listen(ConnectionManager station) {
         return SocketAddress.inetSocketAddress(station.listen("127.0.0.1", 0).await(), "127.0.0.1");
     }
 
-    private Lines dialling(Optional<ClusterIdentity> identity, SocketAddress address) {
-        LineStation station = station(identity);
+    private MessageTransport dialling(Optional<ClusterIdentity> identity, SocketAddress address) {
+        ConnectionManager station = station(identity);
         station.dial(() -> Set.of(address));
-        return station.lines();
+        return station.transport();
     }
 
-    private static boolean answers(Lines lines, String address) {
-        return lines.ask(address, WORD, 500)
+    private static boolean answers(MessageTransport lines, String address) {
+        return lines.request(address, WORD, 500)
                 .transform(result -> Future.succeededFuture(result.succeeded()))
                 .await();
     }
 
     @Test
     void anAgentReportsAndObeysAndGivesNoOrders() {
-        LineStation c1 = station(coordinator);
+        ConnectionManager c1 = station(coordinator);
         List<String> heard = new CopyOnWriteArrayList<>();
         for (String address : List.of(AddressNames.REPORTS, AddressNames.HTTP)) {
-            c1.lines().hear(address, message -> heard.add(address));
+            c1.transport().subscribe(address, message -> heard.add(address));
         }
-        c1.lines().answer(REQUESTS, Future::succeededFuture);
+        c1.transport().handleRequests(REQUESTS, Future::succeededFuture);
         SocketAddress address = listen(c1);
-        Lines a1 = dialling(agent, address);
-        a1.answer(ORDERS, Future::succeededFuture);
-        a1.answer(AddressNames.term("c2"), Future::succeededFuture);
-        Lines c2 = dialling(coordinator, address);
+        MessageTransport a1 = dialling(agent, address);
+        a1.handleRequests(ORDERS, Future::succeededFuture);
+        a1.handleRequests(AddressNames.term("c2"), Future::succeededFuture);
+        MessageTransport c2 = dialling(coordinator, address);
 
-        Awaitility.await().until(() -> answers(c1.lines(), ORDERS));
-        assertThatThrownBy(() -> a1.ask(REQUESTS, WORD, 1000).await())
+        Awaitility.await().until(() -> answers(c1.transport(), ORDERS));
+        assertThatThrownBy(() -> a1.request(REQUESTS, WORD, 1000).await())
                 .satisfies(refused ->
-                        assertThat(LineException.isUndelivered(refused)).isTrue());
-        assertThat(answers(c1.lines(), AddressNames.term("c2"))).isFalse();
+                        assertThat(RequestFailedException.isUndelivered(refused)).isTrue());
+        assertThat(answers(c1.transport(), AddressNames.term("c2"))).isFalse();
         Awaitility.await().until(() -> answers(c2, REQUESTS));
         a1.send(AddressNames.HTTP, WORD);
         a1.send(AddressNames.REPORTS, WORD);
@@ -120,13 +120,13 @@ class CertifiedLinesTest {
 
     @Test
     void whoeverHasNoCertificateOrAForeignOneIsNotTalkedTo() {
-        LineStation c1 = station(coordinator);
-        c1.lines().answer(REQUESTS, Future::succeededFuture);
+        ConnectionManager c1 = station(coordinator);
+        c1.transport().handleRequests(REQUESTS, Future::succeededFuture);
         SocketAddress address = listen(c1);
-        Lines stranger = dialling(Optional.empty(), address);
-        Lines other = dialling(foreign, address);
+        MessageTransport stranger = dialling(Optional.empty(), address);
+        MessageTransport other = dialling(foreign, address);
         Awaitility.await().during(LONG_ENOUGH).until(() -> !answers(stranger, REQUESTS) && !answers(other, REQUESTS));
-        Lines c2 = dialling(coordinator, address);
+        MessageTransport c2 = dialling(coordinator, address);
         Awaitility.await().until(() -> answers(c2, REQUESTS));
     }
 
@@ -137,10 +137,10 @@ class CertifiedLinesTest {
         try (ClusterIdentity ofC1 =
                         identity(place, "c1", ClusterRole.COORDINATOR).orElseThrow();
                 ClusterIdentity ofA1 = identity(place, "a1", ClusterRole.AGENT).orElseThrow()) {
-            LineStation c1 = station(Optional.of(ofC1));
+            ConnectionManager c1 = station(Optional.of(ofC1));
             List<NetSocket> relayed = new CopyOnWriteArrayList<>();
-            dialling(Optional.of(ofA1), relay(listen(c1), relayed)).answer(ORDERS, Future::succeededFuture);
-            Awaitility.await().until(() -> answers(c1.lines(), ORDERS));
+            dialling(Optional.of(ofA1), relay(listen(c1), relayed)).handleRequests(ORDERS, Future::succeededFuture);
+            Awaitility.await().until(() -> answers(c1.transport(), ORDERS));
             List<X509Certificate> before = List.of(shown(ofC1), shown(ofA1));
 
             Certificates.in(place);
@@ -151,7 +151,7 @@ class CertifiedLinesTest {
             Awaitility.await().until(() -> !before.contains(shown(ofC1)) && !before.contains(shown(ofA1)));
             List.copyOf(relayed).forEach(socket -> socket.close().await());
 
-            Awaitility.await().until(() -> answers(c1.lines(), ORDERS));
+            Awaitility.await().until(() -> answers(c1.transport(), ORDERS));
         }
     }
 
@@ -178,9 +178,9 @@ class CertifiedLinesTest {
     @Test
     void anAgentObeysNobodyButCoordinators() {
         for (Optional<ClusterIdentity> pretender : List.of(agent, foreign, Optional.<ClusterIdentity>empty())) {
-            LineStation pretending = station(pretender);
-            dialling(agent, listen(pretending)).answer(ORDERS, Future::succeededFuture);
-            Awaitility.await().during(LONG_ENOUGH).until(() -> !answers(pretending.lines(), ORDERS));
+            ConnectionManager pretending = station(pretender);
+            dialling(agent, listen(pretending)).handleRequests(ORDERS, Future::succeededFuture);
+            Awaitility.await().during(LONG_ENOUGH).until(() -> !answers(pretending.transport(), ORDERS));
         }
     }
 }

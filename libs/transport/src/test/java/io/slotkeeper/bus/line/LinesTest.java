@@ -35,13 +35,13 @@ class LinesTest {
 
     @Test
     void anAgentReportsToEveryCoordinatorAndTakesOrdersFromEach() {
-        Lines c1 = coordinator();
-        Lines c2 = coordinator();
+        MessageTransport c1 = coordinator();
+        MessageTransport c2 = coordinator();
         BlockingQueue<String> heard = new LinkedBlockingQueue<>();
-        c1.hear("reports", message -> heard.add("c1 " + text(message)));
-        c2.hear("reports", message -> heard.add("c2 " + text(message)));
-        Lines agent = agent();
-        agent.answer("a1", question -> Future.succeededFuture(bytes(text(question) + " done")));
+        c1.subscribe("reports", message -> heard.add("c1 " + text(message)));
+        c2.subscribe("reports", message -> heard.add("c2 " + text(message)));
+        MessageTransport agent = agent();
+        agent.handleRequests("a1", question -> Future.succeededFuture(bytes(text(question) + " done")));
 
         Awaitility.await().until(() -> {
             agent.send("reports", bytes("up"));
@@ -53,10 +53,10 @@ class LinesTest {
 
     @Test
     void coordinatorsReachEachOtherOnceThoughBothDial() {
-        Lines c1 = coordinator();
-        Lines c2 = coordinator();
+        MessageTransport c1 = coordinator();
+        MessageTransport c2 = coordinator();
         List<String> heard = new CopyOnWriteArrayList<>();
-        c1.hear("c1", message -> heard.add(text(message)));
+        c1.subscribe("c1", message -> heard.add(text(message)));
         Awaitility.await().until(() -> {
             c2.send("c1", bytes("hello"));
             return !heard.isEmpty();
@@ -73,84 +73,84 @@ class LinesTest {
 
     @Test
     void whatIsServedInTheSameProcessNeedsNoLine() {
-        Lines alone = new LineStation(vertx()).lines();
-        alone.answer("here", question -> Future.succeededFuture(bytes("yes")));
+        MessageTransport alone = new ConnectionManager(vertx()).transport();
+        alone.handleRequests("here", question -> Future.succeededFuture(bytes("yes")));
         assertThat(asked(alone, "here", "?")).isEqualTo("yes");
     }
 
     @Test
     void aQuestionThatReachesNobodySaysSo() {
-        Lines c1 = coordinator();
-        Lines agent = agent();
-        Lines.Registration served = agent.answer("a1", question -> Future.succeededFuture(question));
+        MessageTransport c1 = coordinator();
+        MessageTransport agent = agent();
+        MessageTransport.Registration served = agent.handleRequests("a1", question -> Future.succeededFuture(question));
         Awaitility.await().ignoreExceptions().until(() -> asked(c1, "a1", "x").equals("x"));
-        served.end();
+        served.cancel();
         Awaitility.await().untilAsserted(() -> assertThatThrownBy(() -> asked(c1, "a1", "x"))
                 .satisfies(failure ->
-                        assertThat(LineException.isUndelivered(failure)).isTrue()));
+                        assertThat(RequestFailedException.isUndelivered(failure)).isTrue()));
     }
 
     @Test
     void aFailureOfTheOtherEndComesBackAsOne() {
-        Lines c1 = coordinator();
-        Lines agent = agent();
-        agent.answer("fails", question -> Future.failedFuture("no such node"));
-        agent.answer("throws", question -> {
+        MessageTransport c1 = coordinator();
+        MessageTransport agent = agent();
+        agent.handleRequests("fails", question -> Future.failedFuture("no such node"));
+        agent.handleRequests("throws", question -> {
             throw new IllegalStateException("broken");
         });
         Awaitility.await().untilAsserted(() -> assertFails(c1, "fails", "no such node"));
         assertFails(c1, "throws", "broken");
     }
 
-    private static void assertFails(Lines lines, String address, String message) {
+    private static void assertFails(MessageTransport lines, String address, String message) {
         assertThatThrownBy(() -> asked(lines, address, "x"))
-                .isInstanceOf(LineException.class)
+                .isInstanceOf(RequestFailedException.class)
                 .hasMessage(message)
                 .satisfies(failure ->
-                        assertThat(LineException.isUndelivered(failure)).isFalse());
+                        assertThat(RequestFailedException.isUndelivered(failure)).isFalse());
     }
 
     @Test
     void aQuestionWithoutAnAnswerEndsInTimeAndWithTheLine() {
-        Lines c1 = coordinator();
+        MessageTransport c1 = coordinator();
         Vertx dying = vertx();
-        Lines agent = agent(dying);
-        agent.answer("silent", question -> Promise.<byte[]>promise().future());
+        MessageTransport agent = agent(dying);
+        agent.handleRequests("silent", question -> Promise.<byte[]>promise().future());
         Awaitility.await().untilAsserted(() -> assertThatThrownBy(() -> ask(c1, "silent", "x", 50))
                 .hasMessage("no answer within 50 ms"));
-        Future<byte[]> last = c1.ask("silent", bytes("x"), 60_000);
+        Future<byte[]> last = c1.request("silent", bytes("x"), 60_000);
         dying.close().await();
         assertThatThrownBy(() -> last.await(5, TimeUnit.SECONDS))
                 .hasMessage("the connection broke before there was an answer")
                 .satisfies(failure ->
-                        assertThat(LineException.isUndelivered(failure)).isFalse());
+                        assertThat(RequestFailedException.isUndelivered(failure)).isFalse());
     }
 
     @Test
     void aCoordinatorThatComesBackIsFoundAgain() {
         Vertx first = vertx();
-        int port = listen(new LineStation(first), 0);
-        Lines agent = agent();
-        agent.answer("a1", question -> Future.succeededFuture(bytes("here")));
+        int port = listen(new ConnectionManager(first), 0);
+        MessageTransport agent = agent();
+        agent.handleRequests("a1", question -> Future.succeededFuture(bytes("here")));
         first.close().await();
 
-        LineStation again = new LineStation(vertx());
+        ConnectionManager again = new ConnectionManager(vertx());
         assertThat(listen(again, port)).isEqualTo(port);
-        Awaitility.await().atMost(Duration.ofSeconds(5)).ignoreExceptions().until(() -> asked(again.lines(), "a1", "?")
+        Awaitility.await().atMost(Duration.ofSeconds(5)).ignoreExceptions().until(() -> asked(again.transport(), "a1", "?")
                 .equals("here"));
     }
 
     @Test
     void whoComesBackIsAnnouncedOnceEachTime() {
-        Lines watching = coordinator();
+        MessageTransport watching = coordinator();
         List<String> arrived = new CopyOnWriteArrayList<>();
-        watching.watch("c2", () -> arrived.add("c2"));
+        watching.onReachable("c2", () -> arrived.add("c2"));
         for (int life = 1; life <= 2; life++) {
             Vertx vertx = vertx();
-            LineStation c2 = new LineStation(vertx);
+            ConnectionManager c2 = new ConnectionManager(vertx);
             listen(c2, 0);
             c2.dial(() -> coordinators);
-            c2.lines().answer("c2", Future::succeededFuture);
+            c2.transport().handleRequests("c2", Future::succeededFuture);
             int lives = life;
             Awaitility.await().until(() -> arrived.size() == lives);
             Awaitility.await().ignoreExceptions().until(() -> asked(watching, "c2", "x")
@@ -180,8 +180,8 @@ class LinesTest {
                 .listen(0, "127.0.0.1")
                 .await();
         coordinators.add(SocketAddress.inetSocketAddress(other.actualPort(), "127.0.0.1"));
-        Lines c1 = coordinator();
-        agent().answer("a1", question -> Future.succeededFuture(question));
+        MessageTransport c1 = coordinator();
+        agent().handleRequests("a1", question -> Future.succeededFuture(question));
         Awaitility.await().ignoreExceptions().until(() -> asked(c1, "a1", "x").equals("x"));
     }
 
@@ -191,35 +191,35 @@ class LinesTest {
         return vertx;
     }
 
-    private Lines coordinator() {
-        LineStation station = new LineStation(vertx());
+    private MessageTransport coordinator() {
+        ConnectionManager station = new ConnectionManager(vertx());
         listen(station, 0);
         station.dial(() -> coordinators);
-        return station.lines();
+        return station.transport();
     }
 
-    private int listen(LineStation station, int wish) {
+    private int listen(ConnectionManager station, int wish) {
         int port = station.listen("127.0.0.1", wish).await();
         coordinators.add(SocketAddress.inetSocketAddress(port, "127.0.0.1"));
         return port;
     }
 
-    private Lines agent() {
+    private MessageTransport agent() {
         return agent(vertx());
     }
 
-    private Lines agent(Vertx vertx) {
-        LineStation station = new LineStation(vertx);
+    private MessageTransport agent(Vertx vertx) {
+        ConnectionManager station = new ConnectionManager(vertx);
         station.dial(() -> coordinators);
-        return station.lines();
+        return station.transport();
     }
 
-    private static String asked(Lines lines, String address, String question) {
+    private static String asked(MessageTransport lines, String address, String question) {
         return ask(lines, address, question, 1_000);
     }
 
-    private static String ask(Lines lines, String address, String question, long timeoutMillis) {
-        return text(lines.ask(address, bytes(question), timeoutMillis).await());
+    private static String ask(MessageTransport lines, String address, String question, long timeoutMillis) {
+        return text(lines.request(address, bytes(question), timeoutMillis).await());
     }
 
     private static byte[] bytes(String text) {

@@ -26,7 +26,7 @@ class RhythmTest {
         CountDownLatch counted = new CountDownLatch(1);
         AtomicInteger atOnce = new AtomicInteger();
         context.runOnContext(v -> {
-            Rhythm.start(vertx, 50, beats::incrementAndGet);
+            PeriodicTimer.start(vertx, 50, beats::incrementAndGet);
             long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(1);
             while (System.nanoTime() < end) {
                 Thread.onSpinWait();
@@ -45,7 +45,7 @@ class RhythmTest {
     @Test
     void aBeatThatFailsIsNotTheLast() throws InterruptedException {
         CountDownLatch beats = new CountDownLatch(3);
-        context.runOnContext(v -> Rhythm.start(vertx, 10, () -> {
+        context.runOnContext(v -> PeriodicTimer.start(vertx, 10, () -> {
             beats.countDown();
             throw new IllegalStateException("on purpose");
         }));
@@ -58,7 +58,7 @@ class RhythmTest {
         AtomicInteger beats = new AtomicInteger();
         CountDownLatch later = new CountDownLatch(1);
         context.runOnContext(v -> {
-            Rhythm rhythm = Rhythm.start(vertx, 10, beats::incrementAndGet);
+            PeriodicTimer rhythm = PeriodicTimer.start(vertx, 10, beats::incrementAndGet);
             rhythm.stop();
             vertx.setTimer(100, fired -> later.countDown());
         });

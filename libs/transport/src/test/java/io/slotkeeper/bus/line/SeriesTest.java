@@ -50,8 +50,8 @@ class SeriesTest {
 
     @Test
     void twoOnOneLineHaveAListenerEach() {
-        coordinator(0).lines().hearSeries(ADDRESS, this::listener);
-        Lines agent = agent();
+        coordinator(0).transport().subscribeSeries(ADDRESS, this::listener);
+        MessageTransport agent = agent();
         Map<String, Series> both = Map.of("one", agent.series(ADDRESS), "other", agent.series(ADDRESS));
 
         both.forEach((word, series) -> repeatUntilHeardBriefly(series, word));
@@ -67,8 +67,8 @@ class SeriesTest {
     @Test
     void whoHearsSingleMessagesGetsAllOfThemWhole() {
         List<String> single = new CopyOnWriteArrayList<>();
-        coordinator(0).lines().hear(ADDRESS, message -> single.add(new String(message, UTF_8)));
-        coordinator(0).lines().hearSeries(ADDRESS, this::listener);
+        coordinator(0).transport().subscribe(ADDRESS, message -> single.add(new String(message, UTF_8)));
+        coordinator(0).transport().subscribeSeries(ADDRESS, this::listener);
 
         repeatUntil(agent().series(ADDRESS), "up", () -> single.size() > 3 && isHeard(brief("up")));
 
@@ -77,8 +77,8 @@ class SeriesTest {
 
     @Test
     void singleMessagesAreHeardToo() {
-        coordinator(0).lines().hearSeries(ADDRESS, this::listener);
-        Lines agent = agent();
+        coordinator(0).transport().subscribeSeries(ADDRESS, this::listener);
+        MessageTransport agent = agent();
 
         Awaitility.await().untilAsserted(() -> {
             agent.send(ADDRESS, bytes("up"));
@@ -88,40 +88,40 @@ class SeriesTest {
 
     @Test
     void aNewConnectionBeginsWithAWholeMessage() {
-        LineStation first = coordinator(0);
-        first.lines().hearSeries(ADDRESS, this::listener);
+        ConnectionManager first = coordinator(0);
+        first.transport().subscribeSeries(ADDRESS, this::listener);
         Series series = agent().series(ADDRESS);
         repeatUntilHeardBriefly(series, "up");
 
         first.vertx().close().await();
         listeners.clear();
-        coordinator(coordinators.iterator().next().port()).lines().hearSeries(ADDRESS, this::listener);
+        coordinator(coordinators.iterator().next().port()).transport().subscribeSeries(ADDRESS, this::listener);
 
         repeatUntilHeardBriefly(series, "up");
     }
 
     @Test
     void aWholeMessageThatWasDroppedIsSentAgain() {
-        LineStation slow = coordinator(0);
-        slow.lines().hearSeries(ADDRESS, this::listener);
-        Lines agent = agent();
+        ConnectionManager slow = coordinator(0);
+        slow.transport().subscribeSeries(ADDRESS, this::listener);
+        MessageTransport agent = agent();
         Series series = agent.series(ADDRESS);
         repeatUntilHeardBriefly(series, "up");
 
         CompletableFuture<Void> reading = new CompletableFuture<>();
-        slow.lines().hear("ballast", message -> reading.join());
-        agent.answer("turn", Future::succeededFuture);
+        slow.transport().subscribe("ballast", message -> reading.join());
+        agent.handleRequests("turn", Future::succeededFuture);
         AtomicBoolean served = new AtomicBoolean();
-        agent.watch("ballast", () -> served.set(true));
+        agent.onReachable("ballast", () -> served.set(true));
         Awaitility.await().untilTrue(served);
         try {
             // More than the buffers of both ends take.
             for (int i = 0; i < 64; i++) {
                 agent.send("ballast", new byte[1 << 20]);
-                agent.ask("turn", new byte[0], 10_000).await();
+                agent.request("turn", new byte[0], 10_000).await();
             }
             series.send(bytes("down"));
-            agent.ask("turn", new byte[0], 10_000).await();
+            agent.request("turn", new byte[0], 10_000).await();
         } finally {
             reading.complete(null);
         }
@@ -144,7 +144,7 @@ class SeriesTest {
     }
 
     private static void repeat(Series series, String word) {
-        series.repeat(bytes(brief(word)), () -> bytes(word));
+        series.sendDelta(bytes(brief(word)), () -> bytes(word));
     }
 
     private boolean isHeard(String message) {
@@ -157,23 +157,23 @@ class SeriesTest {
         return message -> heard.add(new String(message, UTF_8));
     }
 
-    private LineStation coordinator(int wish) {
-        LineStation station = station();
+    private ConnectionManager coordinator(int wish) {
+        ConnectionManager station = station();
         int port = station.listen("127.0.0.1", wish).await();
         coordinators.add(SocketAddress.inetSocketAddress(port, "127.0.0.1"));
         return station;
     }
 
-    private Lines agent() {
-        LineStation station = station();
+    private MessageTransport agent() {
+        ConnectionManager station = station();
         station.dial(() -> coordinators);
-        return station.lines();
+        return station.transport();
     }
 
-    private LineStation station() {
+    private ConnectionManager station() {
         Vertx vertx = Vertx.vertx();
         running.add(vertx);
-        return new LineStation(vertx);
+        return new ConnectionManager(vertx);
     }
 
     private static String brief(String word) {

@@ -34,7 +34,7 @@ interface Application extends AutoCloseable {
     void reset();
 
     /** Adds the gaps and errors since the last reset to the stats. */
-    void report(ClientFigures figures);
+    void report(ClientStats stats);
 
     /** Returns a few of the errors since the last reset. */
     List<String> errors();
@@ -43,7 +43,7 @@ interface Application extends AutoCloseable {
      * Returns a description of what is still awaited; empty once every thread has received an answer after this
      * {@link System#nanoTime()}.
      */
-    Optional<String> missingSince(long nanoTime);
+    Optional<String> pendingSince(long nanoTime);
 
     @Override
     void close();

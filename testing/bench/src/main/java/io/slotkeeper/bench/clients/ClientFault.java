@@ -13,7 +13,7 @@ public enum ClientFault {
     HANG,
     /** A slot migration to another shard. */
     REBALANCE,
-    /** SIGKILL to the primary, which stays down for {@link ClientsBench#AWAY}. */
+    /** SIGKILL to the primary, which stays down for {@link ClientsBench#LOSS_DOWNTIME}. */
     LOSS;
 
     /** Returns the name shown in the table. */

@@ -35,7 +35,7 @@ public enum ClientLibrary implements MeasuredClient {
         }
 
         @Override
-        Connected following(SlotMapSubscription slots, List<HostAndPort> nodes) {
+        Connected withAdapter(SlotMapSubscription slots, List<HostAndPort> nodes) {
             return connected(JedisAdapter.following(slots, Set.copyOf(nodes))
                     .withPolicy(POLICY)
                     .builder()
@@ -54,7 +54,7 @@ public enum ClientLibrary implements MeasuredClient {
         }
 
         @Override
-        Connected following(SlotMapSubscription slots, List<HostAndPort> nodes) {
+        Connected withAdapter(SlotMapSubscription slots, List<HostAndPort> nodes) {
             return connected(FollowingClusterClient.create(slots, List.of(address(nodes)), POLICY));
         }
 
@@ -77,7 +77,7 @@ public enum ClientLibrary implements MeasuredClient {
         }
 
         @Override
-        Connected following(SlotMapSubscription slots, List<HostAndPort> nodes) {
+        Connected withAdapter(SlotMapSubscription slots, List<HostAndPort> nodes) {
             Vertx vertx = Vertx.vertx();
             return connected(vertx, FollowingRedis.create(vertx, slots, options(nodes), POLICY));
         }
@@ -131,11 +131,11 @@ public enum ClientLibrary implements MeasuredClient {
     }
 
     @Override
-    public void start(Surroundings surroundings, boolean plain, Consumer<Application> started) {
+    public void start(ApplicationContext context, boolean plain, Consumer<Application> started) {
         started.accept(new ThreadsApplication(
-                label + ClientsReport.ADAPTER, following(surroundings.slots(), surroundings.nodes())));
+                label + ClientsReport.ADAPTER, withAdapter(context.slots(), context.nodes())));
         if (plain) {
-            started.accept(new ThreadsApplication(label, plain(surroundings.nodes())));
+            started.accept(new ThreadsApplication(label, plain(context.nodes())));
         }
     }
 
@@ -143,5 +143,5 @@ public enum ClientLibrary implements MeasuredClient {
     abstract Connected plain(List<HostAndPort> nodes);
 
     /** Connects a client that uses the adapter. */
-    abstract Connected following(SlotMapSubscription slots, List<HostAndPort> nodes);
+    abstract Connected withAdapter(SlotMapSubscription slots, List<HostAndPort> nodes);
 }

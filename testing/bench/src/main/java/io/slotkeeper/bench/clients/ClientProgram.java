@@ -41,19 +41,19 @@ public enum ClientProgram implements MeasuredClient {
     }
 
     /** Returns whether that option was given. */
-    public boolean isNamed(ProgramLibraries libraries) {
-        return runtime.isNamed(libraries);
+    public boolean isSupplied(ProgramLibraries libraries) {
+        return runtime.isSupplied(libraries);
     }
 
     /** Returns the problem with the supplied library, and how to fix it; empty if there is none. */
-    public Optional<String> complaint(ProgramLibraries libraries) {
-        return runtime.complaint(libraries, module);
+    public Optional<String> findProblem(ProgramLibraries libraries) {
+        return runtime.findProblem(libraries, module);
     }
 
     @Override
-    public void start(Surroundings surroundings, boolean plain, Consumer<Application> started) {
+    public void start(ApplicationContext context, boolean plain, Consumer<Application> started) {
         if (plain) {
-            started.accept(run(surroundings.topologyPort(), surroundings.libraries()));
+            started.accept(run(context.topologyPort(), context.libraries()));
         }
     }
 

@@ -21,12 +21,12 @@ import java.util.function.Consumer;
 public record ClientsBench(
         BenchSetup layout, int rounds, int ballastMebibytes, ProgramLibraries libraries, Consumer<String> progress) {
     /** How long a lost node stays down. */
-    public static final Duration AWAY = Duration.ofSeconds(15);
+    public static final Duration LOSS_DOWNTIME = Duration.ofSeconds(15);
 
-    private static final Duration BACK = Duration.ofSeconds(2);
-    private static final Duration SETTLED = Duration.ofMinutes(2);
-    private static final int WARM = 3000;
-    private static final int BETWEEN = 100;
+    private static final Duration CRASH_DOWNTIME = Duration.ofSeconds(2);
+    private static final Duration ANSWER_TIMEOUT = Duration.ofMinutes(2);
+    private static final int WARM_UP_ANSWERS = 3000;
+    private static final int ANSWERS_BEFORE = 100;
     private static final int ANSWERS_AFTER = 4;
 
     /** Measures all clients under all faults. */
@@ -41,7 +41,7 @@ public record ClientsBench(
                     .filter(fault -> (fault == ClientFault.LOSS) == lost)
                     .toList();
             if (!now.isEmpty()) {
-                session.with(() -> QuickstartContender.start(layout, lost ? AWAY : BACK), cluster -> {
+                session.with(() -> QuickstartContender.start(layout, lost ? LOSS_DOWNTIME : CRASH_DOWNTIME), cluster -> {
                     measure(cluster, clients, plain, now, report);
                     return report;
                 });
@@ -59,14 +59,14 @@ public record ClientsBench(
         List<Application> applications = new ArrayList<>();
         try (SlotMapSubscription slots =
                         SlotMapSubscription.to(Coordinators.at(cluster.client().coordinators()));
-                ShardFaults shard = new ShardFaults(cluster, slots, layout.shards())) {
-            Surroundings surroundings = new Surroundings(slots, cluster.addresses(), cluster.topologyPort(), libraries);
-            clients.forEach(client -> client.start(surroundings, plain, applications::add));
-            awaitAnswers(applications, WARM);
+                ShardFaults shardFaults = new ShardFaults(cluster, slots, layout.shards())) {
+            ApplicationContext context = new ApplicationContext(slots, cluster.addresses(), cluster.topologyPort(), libraries);
+            clients.forEach(client -> client.start(context, plain, applications::add));
+            awaitAnswers(applications, WARM_UP_ANSWERS);
             for (ClientFault fault : faults) {
                 for (int round = 1; round <= rounds; round++) {
                     cluster.awaitHealthy();
-                    strike(shard, fault, applications, report);
+                    injectFault(shardFaults, fault, applications, report);
                     report(applications, fault, round, report);
                 }
             }
@@ -75,33 +75,33 @@ public record ClientsBench(
         }
     }
 
-    private void strike(ShardFaults shard, ClientFault fault, List<Application> applications, ClientsReport report) {
+    private void injectFault(ShardFaults shard, ClientFault fault, List<Application> applications, ClientsReport report) {
         Ballast ballast = Ballast.on(shard.primary(), ballastMebibytes);
         try (ballast) {
-            awaitAnswers(applications, BETWEEN);
+            awaitAnswers(applications, ANSWERS_BEFORE);
             applications.forEach(Application::reset);
-            report.change(fault, shard.strike(fault));
+            report.addFailover(fault, shard.inject(fault));
             applications.forEach(ClientsBench::awaitAnswer);
         }
     }
 
     private void report(List<Application> applications, ClientFault fault, int round, ClientsReport report) {
-        List<String> said = new ArrayList<>();
+        List<String> errorLines = new ArrayList<>();
         for (Application application : applications) {
-            application.report(report.figures(application.name(), fault));
-            said.addAll(application.errors().stream()
+            application.report(report.stats(application.name(), fault));
+            errorLines.addAll(application.errors().stream()
                     .map(error -> application.name() + ": " + error)
                     .toList());
         }
-        progress.accept(fault.label() + " " + round + " of " + rounds + ": " + report.last(fault));
-        said.forEach(progress);
+        progress.accept(fault.label() + " " + round + " of " + rounds + ": " + report.lastRound(fault));
+        errorLines.forEach(progress);
     }
 
     /** Waits for several answers in a row, because the first answer after a fault may come from another shard. */
     private static void awaitAnswer(Application application) {
         for (int i = 0; i < ANSWERS_AFTER; i++) {
             long now = System.nanoTime();
-            Polls.until(() -> application.missingSince(now), application.name(), SETTLED);
+            Polls.until(() -> application.pendingSince(now), application.name(), ANSWER_TIMEOUT);
         }
     }
 
@@ -113,7 +113,7 @@ public record ClientsBench(
                             ? Optional.of("waiting for answers")
                             : Optional.empty(),
                     application.name(),
-                    SETTLED);
+                    ANSWER_TIMEOUT);
         }
     }
 }

@@ -19,27 +19,27 @@ import java.util.stream.Collectors;
 public final class ClientsReport implements Report {
     static final String ADAPTER = " + adapter";
 
-    private final Map<String, Map<ClientFault, ClientFigures>> clients = new LinkedHashMap<>();
+    private final Map<String, Map<ClientFault, ClientStats>> clients = new LinkedHashMap<>();
     private final Map<ClientFault, List<Long>> failovers = new EnumMap<>(ClientFault.class);
 
-    ClientFigures figures(String client, ClientFault fault) {
+    ClientStats stats(String client, ClientFault fault) {
         return clients.computeIfAbsent(client, name -> new EnumMap<>(ClientFault.class))
-                .computeIfAbsent(fault, kind -> new ClientFigures());
+                .computeIfAbsent(fault, kind -> new ClientStats());
     }
 
-    void change(ClientFault fault, Optional<Long> nanos) {
+    void addFailover(ClientFault fault, Optional<Long> nanos) {
         List<Long> all = failovers.computeIfAbsent(fault, kind -> new ArrayList<>());
         nanos.ifPresent(all::add);
     }
 
     /** Returns the results of the last round, as a progress message. */
-    String last(ClientFault fault) {
+    String lastRound(ClientFault fault) {
         return clients.entrySet().stream()
                 .map(client -> {
-                    ClientFigures figures = client.getValue().get(fault);
+                    ClientStats stats = client.getValue().get(fault);
                     return client.getKey() + " "
-                            + millis(figures.writeGaps().get(figures.writeGaps().size() - 1)) + "/"
-                            + millis(figures.readGaps().get(figures.readGaps().size() - 1));
+                            + millis(stats.writeGaps().get(stats.writeGaps().size() - 1)) + "/"
+                            + millis(stats.readGaps().get(stats.readGaps().size() - 1));
                 })
                 .collect(Collectors.joining(", "));
     }
@@ -54,7 +54,7 @@ public final class ClientsReport implements Report {
         return clients.entrySet().stream()
                 .filter(client -> client.getKey().endsWith(ADAPTER))
                 .flatMap(client -> client.getValue().values().stream())
-                .allMatch(figures -> figures.errors() == 0);
+                .allMatch(stats -> stats.errors() == 0);
     }
 
     /** Prints the results as tables. */
@@ -62,18 +62,18 @@ public final class ClientsReport implements Report {
     public void print(Terminal terminal) {
         terminal.line(
                 "Longest time without an answer to a thread, in milliseconds: p50 and maximum of the rounds; errors.");
-        table(terminal, "WRITES", ClientFigures::writeGaps);
-        table(terminal, "READS", ClientFigures::readGaps);
+        table(terminal, "WRITES", ClientStats::writeGaps);
+        table(terminal, "READS", ClientStats::readGaps);
     }
 
-    private void table(Terminal terminal, String title, Function<ClientFigures, List<Long>> gaps) {
+    private void table(Terminal terminal, String title, Function<ClientStats, List<Long>> gaps) {
         List<String> head = new ArrayList<>(List.of(title));
         failovers.keySet().forEach(fault -> head.add(fault.name() + ">"));
         Table table = new Table(head.toArray(String[]::new));
-        clients.forEach((name, figures) -> {
+        clients.forEach((name, stats) -> {
             List<Cell> row = new ArrayList<>(List.of(Cell.of(name)));
             failovers.keySet().forEach(fault -> {
-                ClientFigures each = figures.get(fault);
+                ClientStats each = stats.get(fault);
                 row.add(Cell.of(
                         text(gaps.apply(each)) + (each.errors() == 0 ? "" : " (" + each.errors() + " errors)")));
             });
@@ -94,13 +94,13 @@ public final class ClientsReport implements Report {
     @Override
     public String json() {
         List<Map<String, Object>> variants = new ArrayList<>();
-        clients.forEach((name, faults) -> faults.forEach((fault, figures) -> {
+        clients.forEach((name, faults) -> faults.forEach((fault, stats) -> {
             Map<String, Object> json = new LinkedHashMap<>();
             json.put("name", name);
             json.put("fault", fault.label());
-            json.put("writes", Distribution.ofNanos(figures.writeGaps()).json());
-            json.put("reads", Distribution.ofNanos(figures.readGaps()).json());
-            json.put("errors", figures.errors());
+            json.put("writes", Distribution.ofNanos(stats.writeGaps()).json());
+            json.put("reads", Distribution.ofNanos(stats.readGaps()).json());
+            json.put("errors", stats.errors());
             variants.add(json);
         }));
         Map<String, Object> itself = new LinkedHashMap<>();

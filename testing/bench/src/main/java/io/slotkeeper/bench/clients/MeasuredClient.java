@@ -14,5 +14,5 @@ public sealed interface MeasuredClient permits ClientLibrary, ClientProgram {
      * @param started receives each application at once, so that the caller can close it even if the next one fails to
      *     start
      */
-    void start(Surroundings surroundings, boolean plain, Consumer<Application> started);
+    void start(ApplicationContext context, boolean plain, Consumer<Application> started);
 }

@@ -16,11 +16,11 @@ import java.util.regex.Pattern;
  */
 final class OperationReports {
     private static final Pattern REPORT = Pattern.compile("(\\d{1,3}) (-?\\d{1,18}) (.+)");
-    private static final int ERRORS = 3;
-    private static final int OTHER_LINES = 40;
+    private static final int MAX_ERRORS = 3;
+    private static final int MAX_OTHER_LINES = 40;
 
     private final int writers;
-    private final long begun;
+    private final long startedAt;
     private final long[] answeredAt;
     private final long[] longest;
     private final Set<String> errors = new LinkedHashSet<>();
@@ -32,7 +32,7 @@ final class OperationReports {
     /** Creates the state in which no thread has received an answer yet. */
     OperationReports(int writers, int readers, long nanoTime) {
         this.writers = writers;
-        this.begun = nanoTime;
+        this.startedAt = nanoTime;
         this.resetAt = nanoTime;
         this.answeredAt = new long[writers + readers];
         this.longest = new long[writers + readers];
@@ -40,35 +40,35 @@ final class OperationReports {
     }
 
     /**
-     * Processes the next line. Lines that are not reports are kept for {@link #said()}.
+     * Processes the next line. Lines that are not reports are kept for {@link #otherOutput()}.
      *
      * @param nanoTime the current time
      * @throws IllegalArgumentException if the other process uses a different clock
      */
-    synchronized void hear(String line, long nanoTime) {
+    synchronized void onLine(String line, long nanoTime) {
         Matcher report = REPORT.matcher(line);
         if (!report.matches() || Integer.parseInt(report.group(1)) >= answeredAt.length) {
             others.add(line);
-            if (others.size() > OTHER_LINES) {
+            if (others.size() > MAX_OTHER_LINES) {
                 others.remove();
             }
             return;
         }
         long time = Long.parseLong(report.group(2));
-        if (time - begun < 0 || nanoTime - time < 0) {
+        if (time - startedAt < 0 || nanoTime - time < 0) {
             throw new IllegalArgumentException("its clock differs from this JVM's clock");
         }
         if (report.group(3).equals("ok")) {
-            answered(Integer.parseInt(report.group(1)), time);
+            onAnswer(Integer.parseInt(report.group(1)), time);
         } else if (time - resetAt >= 0) {
             failed++;
-            if (errors.size() < ERRORS) {
+            if (errors.size() < MAX_ERRORS) {
                 errors.add(report.group(3));
             }
         }
     }
 
-    private void answered(int thread, long time) {
+    private void onAnswer(int thread, long time) {
         // A line that was in flight during the reset belongs to the previous period.
         if (time - resetAt >= 0) {
             longest[thread] = Math.max(longest[thread], time - answeredAt[thread]);
@@ -86,8 +86,8 @@ final class OperationReports {
     }
 
     /** Adds the errors and the longest gaps between two answers to a thread since the reset. */
-    synchronized void report(ClientFigures figures, long nanoTime) {
-        figures.add(longest(0, writers, nanoTime), longest(writers, longest.length, nanoTime), failed);
+    synchronized void report(ClientStats stats, long nanoTime) {
+        stats.add(longest(0, writers, nanoTime), longest(writers, longest.length, nanoTime), failed);
     }
 
     private long longest(int from, int to, long nanoTime) {
@@ -112,7 +112,7 @@ final class OperationReports {
     }
 
     /** Returns the last lines that were not reports, for example the reason why the program exited. */
-    synchronized String said() {
+    synchronized String otherOutput() {
         return String.join("\n", others);
     }
 }

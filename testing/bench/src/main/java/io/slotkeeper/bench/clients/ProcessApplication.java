@@ -26,7 +26,7 @@ final class ProcessApplication implements Application {
     private final Process process;
     private final Writer keys;
     private final OperationReports reports = new OperationReports(WRITERS, READERS, System.nanoTime());
-    private volatile Optional<String> broken = Optional.empty();
+    private volatile Optional<String> failure = Optional.empty();
 
     private ProcessApplication(String name, BenchDirectory directory, Process process) {
         this.name = name;
@@ -62,18 +62,18 @@ final class ProcessApplication implements Application {
             keys.flush();
         } catch (IOException e) {
             // The process has already exited. The next caller that waits for answers gets the reason.
-            broken = Optional.of(e.getMessage());
+            failure = Optional.of(e.getMessage());
         }
     }
 
     private void listen() {
         try (BufferedReader lines = process.inputReader(StandardCharsets.UTF_8)) {
             for (String line = lines.readLine(); line != null; line = lines.readLine()) {
-                reports.hear(line, System.nanoTime());
+                reports.onLine(line, System.nanoTime());
             }
-            broken = Optional.of("the process has exited");
+            failure = Optional.of("the process has exited");
         } catch (IOException | UncheckedIOException | IllegalArgumentException e) {
-            broken = Optional.of(e.getMessage());
+            failure = Optional.of(e.getMessage());
         }
     }
 
@@ -84,7 +84,7 @@ final class ProcessApplication implements Application {
 
     @Override
     public long answers() {
-        requireWhole();
+        requireRunning();
         return reports.answers();
     }
 
@@ -94,8 +94,8 @@ final class ProcessApplication implements Application {
     }
 
     @Override
-    public void report(ClientFigures figures) {
-        reports.report(figures, System.nanoTime());
+    public void report(ClientStats stats) {
+        reports.report(stats, System.nanoTime());
     }
 
     @Override
@@ -104,14 +104,14 @@ final class ProcessApplication implements Application {
     }
 
     @Override
-    public Optional<String> missingSince(long nanoTime) {
-        requireWhole();
+    public Optional<String> pendingSince(long nanoTime) {
+        requireRunning();
         return reports.haveAllAnswersSince(nanoTime) ? Optional.empty() : Optional.of(name + " has no answer");
     }
 
-    private void requireWhole() {
-        broken.ifPresent(reason -> {
-            throw new BenchFailure(name + " has stopped: " + reason + ". Its output was:\n" + reports.said());
+    private void requireRunning() {
+        failure.ifPresent(reason -> {
+            throw new BenchFailure(name + " has stopped: " + reason + ". Its output was:\n" + reports.otherOutput());
         });
     }
 

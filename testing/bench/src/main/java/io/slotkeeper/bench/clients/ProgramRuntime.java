@@ -11,12 +11,12 @@ import java.util.stream.Stream;
 enum ProgramRuntime {
     JAVA("--redisson CLASSPATH", "RedissonApplication.java") {
         @Override
-        boolean isNamed(ProgramLibraries libraries) {
+        boolean isSupplied(ProgramLibraries libraries) {
             return libraries.redisson().isPresent();
         }
 
         @Override
-        Optional<String> complaint(ProgramLibraries libraries, String module) {
+        Optional<String> findProblem(ProgramLibraries libraries, String module) {
             return Arrays.stream(libraries.redisson().orElseThrow().split(File.pathSeparator))
                     .filter(part ->
                             !Files.exists(Path.of(part.endsWith("*") ? part.substring(0, part.length() - 1) : part)))
@@ -35,12 +35,12 @@ enum ProgramRuntime {
 
     NODE("--node-modules DIR", "node-application.js") {
         @Override
-        boolean isNamed(ProgramLibraries libraries) {
+        boolean isSupplied(ProgramLibraries libraries) {
             return libraries.nodeModules().isPresent();
         }
 
         @Override
-        Optional<String> complaint(ProgramLibraries libraries, String module) {
+        Optional<String> findProblem(ProgramLibraries libraries, String module) {
             Path named = libraries.nodeModules().orElseThrow();
             return directory(named, module).isPresent()
                     ? Optional.empty()
@@ -85,10 +85,10 @@ enum ProgramRuntime {
     }
 
     /** Returns whether that option was given. */
-    abstract boolean isNamed(ProgramLibraries libraries);
+    abstract boolean isSupplied(ProgramLibraries libraries);
 
     /** Returns the problem with the option's value for this module, and how to fix it; empty if there is none. */
-    abstract Optional<String> complaint(ProgramLibraries libraries, String module);
+    abstract Optional<String> findProblem(ProgramLibraries libraries, String module);
 
     /** Returns the start of the command line, to which the caller adds the program and its arguments. */
     abstract ProcessBuilder launcher(ProgramLibraries libraries, String module);

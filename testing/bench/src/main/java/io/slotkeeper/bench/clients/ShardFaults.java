@@ -22,8 +22,8 @@ final class ShardFaults implements AutoCloseable {
     static final int SLOTS = 200;
 
     private static final Duration PAUSE = Duration.ofMillis(1);
-    private static final Duration LIMIT = Duration.ofMinutes(1);
-    private static final Duration QUIET = Duration.ofSeconds(2);
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
+    private static final Duration NO_FAULT_DURATION = Duration.ofSeconds(2);
 
     private final QuickstartContender cluster;
     private final SlotMapSubscription slots;
@@ -50,13 +50,13 @@ final class ShardFaults implements AutoCloseable {
      * Injects a fault, and returns the nanoseconds until another node accepted a write; empty if the fault causes no
      * failover. The cluster may still be recovering afterwards.
      */
-    Optional<Long> strike(ClientFault fault) {
+    Optional<Long> inject(ClientFault fault) {
         Shard shard = shard();
         HostAndPort address = primary();
         long begun = System.nanoTime();
         switch (fault) {
             // Only waiting can show the machine's own noise.
-            case NONE -> Polls.pause(QUIET);
+            case NONE -> Polls.pause(NO_FAULT_DURATION);
             case SWITCHOVER -> cluster.switchOver(0);
             case CRASH, LOSS -> begun = cluster.kill(address);
             case HANG -> cluster.freeze(address);
@@ -74,7 +74,7 @@ final class ShardFaults implements AutoCloseable {
             return Optional.empty();
         }
         return Optional.of(reference
-                        .awaitAckOfAnother(address, begun, shard.slots()::contains, LIMIT)
+                        .awaitAckFromOtherNode(address, begun, shard.slots()::contains, TIMEOUT)
                         .times()
                         .acked()
                 - begun);
@@ -85,7 +85,7 @@ final class ShardFaults implements AutoCloseable {
                 .post(
                         "/v1/operations",
                         "{\"kind\":\"move\",\"slots\":\"0-" + (SLOTS - 1) + "\",\"shard\":\"" + shard + "\"}",
-                        LIMIT);
+                        TIMEOUT);
         String operation = "/v1/operations/" + Json.parse(begun).path("id").asLong();
         Polls.until(
                 () -> {
@@ -94,7 +94,7 @@ final class ShardFaults implements AutoCloseable {
                     return state.equals("done") ? Optional.empty() : Optional.of("the move of slots is " + state);
                 },
                 cluster.name(),
-                LIMIT);
+                TIMEOUT);
     }
 
     @Override

@@ -1,7 +1,7 @@
 package io.slotkeeper.bench.clients;
 
 import io.slotkeeper.bench.clients.ClientLibrary.Connected;
-import io.slotkeeper.testkit.Gaps;
+import io.slotkeeper.testkit.OutageMeter;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -10,17 +10,17 @@ import java.util.stream.Stream;
 final class ThreadsApplication implements Application {
     private final String name;
     private final Connected client;
-    private final Gaps writes;
-    private final Gaps reads;
+    private final OutageMeter writes;
+    private final OutageMeter reads;
 
     /** Starts the threads at once. */
     ThreadsApplication(String name, Connected client) {
         this.name = name;
         this.client = client;
-        this.writes = Gaps.start(
+        this.writes = OutageMeter.start(
                 WRITERS, PAUSE, (thread, number) -> client.write().set(Application.key(number), name + number));
         this.reads =
-                Gaps.start(READERS, PAUSE, (thread, number) -> client.read().get(Application.key(number)));
+                OutageMeter.start(READERS, PAUSE, (thread, number) -> client.read().get(Application.key(number)));
     }
 
     @Override
@@ -40,8 +40,8 @@ final class ThreadsApplication implements Application {
     }
 
     @Override
-    public void report(ClientFigures figures) {
-        figures.add(
+    public void report(ClientStats stats) {
+        stats.add(
                 writes.longest().toNanos(),
                 reads.longest().toNanos(),
                 writes.errors().size() + reads.errors().size());
@@ -58,7 +58,7 @@ final class ThreadsApplication implements Application {
     }
 
     @Override
-    public Optional<String> missingSince(long nanoTime) {
+    public Optional<String> pendingSince(long nanoTime) {
         return writes.haveAllAnswersSince(nanoTime) && reads.haveAllAnswersSince(nanoTime)
                 ? Optional.empty()
                 : Optional.of(name + " has no answer");

@@ -10,23 +10,23 @@ import java.util.List;
  * @param binary the redis-server binary
  * @param shards 1 or more
  * @param replicas per shard, 1 or more
- * @param precedence whether coordinators and agents run with a raised priority; false when Slotkeeper is compared with
+ * @param highPriority whether coordinators and agents run with a raised priority; false when Slotkeeper is compared with
  *     other systems
  */
-public record BenchSetup(RedisBinary binary, int shards, int replicas, boolean precedence) {
+public record BenchSetup(RedisBinary binary, int shards, int replicas, boolean highPriority) {
     /** Creates a setup with normal priority, which the other systems have too. */
     public BenchSetup(RedisBinary binary, int shards, int replicas) {
         this(binary, shards, replicas, false);
     }
 
     /** Returns a copy in which coordinators and agents run with a raised priority, as the launcher starts them. */
-    public BenchSetup withPrecedence() {
+    public BenchSetup withHighPriority() {
         return new BenchSetup(binary, shards, replicas, true);
     }
 
     /** Returns the prefix for the command line of a coordinator or an agent. */
-    List<String> enter() {
-        return precedence ? LauncherOptions.PRECEDENCE : List.of();
+    List<String> commandPrefix() {
+        return highPriority ? LauncherOptions.HIGH_PRIORITY : List.of();
     }
 
     /** Enables the {@code DEBUG} command, which is needed to compare a node's values. */

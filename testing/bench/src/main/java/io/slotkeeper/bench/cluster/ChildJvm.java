@@ -39,8 +39,8 @@ record ChildJvm(String name, Process process, Path output, Path errors) implemen
     }
 
     /** Starts {@code slotkeeper args…} with a command prefix that decides where it runs. */
-    static ChildJvm start(List<String> enter, String name, Path directory, List<String> options, List<String> args) {
-        List<String> command = new ArrayList<>(enter);
+    static ChildJvm start(List<String> commandPrefix, String name, Path directory, List<String> options, List<String> args) {
+        List<String> command = new ArrayList<>(commandPrefix);
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.addAll(LauncherOptions.arguments(options));
         command.addAll(JavaCommand.withoutWarnings());
@@ -51,7 +51,7 @@ record ChildJvm(String name, Process process, Path output, Path errors) implemen
                 .findFirst();
 
         command.addAll(
-                List.of("-cp", server.map(own -> own.of(CLASS_PATH)).orElse(CLASS_PATH), "io.slotkeeper.cli.Main"));
+                List.of("-cp", server.map(own -> own.resolve(CLASS_PATH)).orElse(CLASS_PATH), "io.slotkeeper.cli.Main"));
         command.addAll(args);
         Path output = directory.resolve(name + ".out");
         Path errors = directory.resolve(name + ".err");
@@ -91,15 +91,15 @@ record ChildJvm(String name, Process process, Path output, Path errors) implemen
      * @throws BenchFailure if the process exits first or the timeout expires; the message contains the end of its
      *     output
      */
-    void awaitLine(String beginning, Duration timeout) {
+    void awaitLine(String prefix, Duration timeout) {
         long deadline = System.nanoTime() + timeout.toNanos();
-        while (lines(output).stream().noneMatch(line -> line.startsWith(beginning))) {
+        while (lines(output).stream().noneMatch(line -> line.startsWith(prefix))) {
             if (!process.isAlive()) {
-                throw new BenchFailure(name + " exited with code " + process.exitValue() + ". " + said());
+                throw new BenchFailure(name + " exited with code " + process.exitValue() + ". " + outputTail());
             }
             if (System.nanoTime() - deadline > 0) {
                 throw new BenchFailure(
-                        name + " did not print " + beginning + " within " + timeout.toSeconds() + " s. " + said());
+                        name + " did not print " + prefix + " within " + timeout.toSeconds() + " s. " + outputTail());
             }
             pause();
         }
@@ -112,12 +112,12 @@ record ChildJvm(String name, Process process, Path output, Path errors) implemen
     /** Throws a failure with the end of the output if the process has exited. */
     void requireAlive() {
         if (!process.isAlive()) {
-            throw new BenchFailure(name + " has exited with code " + process.exitValue() + ". " + said());
+            throw new BenchFailure(name + " has exited with code " + process.exitValue() + ". " + outputTail());
         }
     }
 
     /** Returns the end of the standard output and error, for an error message. */
-    String said() {
+    String outputTail() {
         List<String> all = new ArrayList<>(lines(output));
         all.addAll(lines(errors));
         return "Its output was:\n" + String.join("\n", all.subList(Math.max(0, all.size() - LOG_LINES), all.size()));
@@ -143,7 +143,7 @@ record ChildJvm(String name, Process process, Path output, Path errors) implemen
     }
 
     /** Sends SIGTERM without waiting, so that several processes can exit in parallel. */
-    void askToEnd() {
+    void requestStop() {
         process.destroy();
     }
 

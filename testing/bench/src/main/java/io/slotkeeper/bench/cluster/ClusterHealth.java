@@ -16,20 +16,20 @@ import redis.clients.jedis.exceptions.JedisException;
  */
 record ClusterHealth(List<HostAndPort> nodes, int shards) {
     /** Returns the first problem found; empty if the cluster is healthy. */
-    Optional<String> missing() {
-        return nodes.stream().flatMap(node -> missingAt(node).stream()).findFirst();
+    Optional<String> findProblem() {
+        return nodes.stream().flatMap(node -> findProblemAt(node).stream()).findFirst();
     }
 
-    private Optional<String> missingAt(HostAndPort node) {
+    private Optional<String> findProblemAt(HostAndPort node) {
         try (RedisProbe probe = new RedisProbe(node)) {
-            return complaint(probe).map(text -> node + " " + text);
+            return describeProblem(probe).map(text -> node + " " + text);
         } catch (JedisException e) {
             // The node is starting, loading or exiting. The caller enforces the deadline.
             return Optional.of(node + " does not answer (" + e.getMessage() + ")");
         }
     }
 
-    private Optional<String> complaint(RedisProbe probe) {
+    private Optional<String> describeProblem(RedisProbe probe) {
         List<ListedNode> view = probe.clusterNodes();
         if (!probe.clusterInfo("cluster_state").equals("ok")) {
             return Optional.of("sees cluster_state fail");

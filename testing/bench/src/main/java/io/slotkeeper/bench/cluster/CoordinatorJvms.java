@@ -1,6 +1,6 @@
 package io.slotkeeper.bench.cluster;
 
-import io.slotkeeper.bus.line.LineStation;
+import io.slotkeeper.bus.line.ConnectionManager;
 import io.slotkeeper.local.FreePorts;
 import io.vertx.core.net.SocketAddress;
 import java.net.URI;
@@ -18,12 +18,12 @@ public final class CoordinatorJvms implements Disposable {
 
     private final Site site;
     private final List<String> flags;
-    private final List<Watcher> watchers;
+    private final List<Endpoint> endpoints;
     private final BenchDirectory directory = BenchDirectory.create();
     private final Map<String, ChildJvm> running = new TreeMap<>();
 
     /** The host and ports of one coordinator. */
-    private record Watcher(int number, String host, int http, int cluster, int raft) {
+    private record Endpoint(int number, String host, int http, int cluster, int raft) {
         String id() {
             return "c" + number;
         }
@@ -37,63 +37,63 @@ public final class CoordinatorJvms implements Disposable {
     public CoordinatorJvms(Site site, List<String> flags) {
         this.site = site;
         this.flags = List.copyOf(flags);
-        this.watchers = IntStream.rangeClosed(1, Site.WATCHERS)
+        this.endpoints = IntStream.rangeClosed(1, Site.CONTROL_HOSTS)
                 .mapToObj(i ->
-                        new Watcher(i, site.watcher(i), FreePorts.reserve(), FreePorts.reserve(), FreePorts.reserve()))
+                        new Endpoint(i, site.controlHost(i), FreePorts.reserve(), FreePorts.reserve(), FreePorts.reserve()))
                 .toList();
     }
 
     /** Starts every coordinator that is not running. */
     public synchronized void start() {
-        for (Watcher watcher : watchers) {
-            if (!running.containsKey(watcher.id()) || !running.get(watcher.id()).isAlive()) {
+        for (Endpoint endpoint : endpoints) {
+            if (!running.containsKey(endpoint.id()) || !running.get(endpoint.id()).isAlive()) {
                 running.put(
-                        watcher.id(),
+                        endpoint.id(),
                         ChildJvm.start(
-                                site.enterWatcher(watcher.number()),
-                                watcher.id(),
+                                site.enterControlHost(endpoint.number()),
+                                endpoint.id(),
                                 directory.path(),
                                 LauncherOptions.unlimited(LauncherOptions.COORDINATOR),
-                                words(watcher)));
+                                arguments(endpoint)));
             }
         }
     }
 
-    private List<String> words(Watcher watcher) {
-        List<String> words = new ArrayList<>(List.of(
+    private List<String> arguments(Endpoint endpoint) {
+        List<String> arguments = new ArrayList<>(List.of(
                 "coordinator",
-                "--id=" + watcher.id(),
-                "--host=" + watcher.host(),
-                "--http-port=" + watcher.http(),
-                "--cluster-port=" + watcher.cluster(),
-                "--raft-port=" + watcher.raft(),
+                "--id=" + endpoint.id(),
+                "--host=" + endpoint.host(),
+                "--http-port=" + endpoint.http(),
+                "--cluster-port=" + endpoint.cluster(),
+                "--raft-port=" + endpoint.raft(),
                 "--topology-port=0",
                 "--seeds=" + seeds(),
                 "--peers="
-                        + watchers.stream()
+                        + endpoints.stream()
                                 .map(each -> each.id() + "=" + each.host() + ":" + each.raft())
                                 .collect(Collectors.joining(",")),
-                "--data-dir=" + directory.path().resolve(watcher.id())));
-        words.addAll(flags);
-        return words;
+                "--data-dir=" + directory.path().resolve(endpoint.id())));
+        arguments.addAll(flags);
+        return arguments;
     }
 
     /** Returns the value of {@code --seeds}. */
     String seeds() {
-        return watchers.stream().map(each -> each.host() + ":" + each.cluster()).collect(Collectors.joining(","));
+        return endpoints.stream().map(each -> each.host() + ":" + each.cluster()).collect(Collectors.joining(","));
     }
 
     /** Returns the addresses for REST and the slot stream. */
     public List<URI> addresses() {
-        return watchers.stream()
+        return endpoints.stream()
                 .map(each -> URI.create("http://" + each.host() + ":" + each.http()))
                 .toList();
     }
 
     /** Returns the addresses at which the coordinators accept agent connections. */
-    public Set<SocketAddress> lines() {
-        return watchers.stream()
-                .map(each -> SocketAddress.inetSocketAddress(LineStation.portFor(each.cluster()), each.host()))
+    public Set<SocketAddress> agentAddresses() {
+        return endpoints.stream()
+                .map(each -> SocketAddress.inetSocketAddress(ConnectionManager.controlPortFor(each.cluster()), each.host()))
                 .collect(Collectors.toSet());
     }
 
@@ -112,15 +112,15 @@ public final class CoordinatorJvms implements Disposable {
     }
 
     /** Returns the end of each coordinator's output. */
-    public synchronized String said() {
+    public synchronized String outputTail() {
         return running.values().stream()
-                .map(jvm -> jvm.name() + (jvm.isAlive() ? " is running. " : " has exited. ") + jvm.said())
+                .map(jvm -> jvm.name() + (jvm.isAlive() ? " is running. " : " has exited. ") + jvm.outputTail())
                 .collect(Collectors.joining("\n"));
     }
 
     @Override
     public synchronized void close() {
-        running.values().forEach(ChildJvm::askToEnd);
+        running.values().forEach(ChildJvm::requestStop);
         running.values().forEach(ChildJvm::close);
         directory.close();
     }

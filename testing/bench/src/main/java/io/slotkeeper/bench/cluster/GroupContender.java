@@ -96,7 +96,7 @@ public final class GroupContender extends SlotkeeperContender implements OwnServ
     }
 
     /** Starts every coordinator that is not running. */
-    public void reviveCoordinators() {
+    public void restartCoordinators() {
         coordinators.start();
     }
 
@@ -106,14 +106,14 @@ public final class GroupContender extends SlotkeeperContender implements OwnServ
     }
 
     @Override
-    public synchronized String said() {
-        return coordinators.said();
+    public synchronized String outputTail() {
+        return coordinators.outputTail();
     }
 
     /** Stops the agents, then the coordinators, then the nodes, so that a stopping node is not mistaken for a crash. */
     @Override
     public synchronized void close() {
-        agents.forEach(ChildJvm::askToEnd);
+        agents.forEach(ChildJvm::requestStop);
         agents.forEach(ChildJvm::close);
         coordinators.close();
         servers.forEach(RedisServer::close);

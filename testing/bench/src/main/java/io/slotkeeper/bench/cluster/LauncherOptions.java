@@ -25,7 +25,7 @@ final class LauncherOptions {
      * Each program runs in its own session here. Without the required permission, the program runs with normal
      * priority.
      */
-    static final List<String> PRECEDENCE = List.of(
+    static final List<String> HIGH_PRIORITY = List.of(
             "sh",
             "-c",
             "nice=${SLOTKEEPER_NICE:--10}; { echo \"$nice\" >/proc/$$/autogroup; } 2>/dev/null;"

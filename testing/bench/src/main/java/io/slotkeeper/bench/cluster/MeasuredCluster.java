@@ -42,7 +42,7 @@ public interface MeasuredCluster extends Disposable {
     void awaitHealthy();
 
     /** Returns the end of the output of the cluster's processes, for a failure message; may be empty. */
-    default String said() {
+    default String outputTail() {
         return "";
     }
 

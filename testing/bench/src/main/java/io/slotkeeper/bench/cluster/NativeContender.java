@@ -96,7 +96,7 @@ public class NativeContender implements OwnServers {
 
     @Override
     public void awaitHealthy() {
-        Polls.until(health::missing, name, HEAL_TIMEOUT);
+        Polls.until(health::findProblem, name, HEAL_TIMEOUT);
     }
 
     @Override

@@ -15,24 +15,24 @@ public final class Polls {
     /**
      * Blocks until the supplier reports no problem.
      *
-     * @param missing returns a clause that describes the remaining problem, or empty if there is none. It is called
+     * @param problem returns a clause that describes the remaining problem, or empty if there is none. It is called
      *     only about every 50 ms, because it may open connections, whose ports stay in use for a minute
-     * @param what the subject of the failure message, for example {@code native 1000 ms}
+     * @param subject the subject of the failure message, for example {@code native 1000 ms}
      * @throws BenchFailure with the last problem, on timeout or if the thread is interrupted
      */
-    public static void until(Supplier<Optional<String>> missing, String what, Duration timeout) {
-        until(missing, what, timeout, POLL);
+    public static void until(Supplier<Optional<String>> problem, String subject, Duration timeout) {
+        until(problem, subject, timeout, POLL);
     }
 
     /** Blocks until the supplier reports no problem, with a custom poll interval. */
-    public static void until(Supplier<Optional<String>> missing, String what, Duration timeout, Duration poll) {
+    public static void until(Supplier<Optional<String>> problem, String subject, Duration timeout, Duration poll) {
         long deadline = System.nanoTime() + timeout.toNanos();
-        for (Optional<String> now = missing.get(); now.isPresent(); now = missing.get()) {
+        for (Optional<String> now = problem.get(); now.isPresent(); now = problem.get()) {
             if (System.nanoTime() - deadline > 0) {
-                throw new BenchFailure(what + ": timed out after " + timeout.toSeconds() + " s: " + now.get() + ".");
+                throw new BenchFailure(subject + ": timed out after " + timeout.toSeconds() + " s: " + now.get() + ".");
             }
             if (Thread.currentThread().isInterrupted()) {
-                throw new BenchFailure(what + ": interrupted while waiting: " + now.get() + ".");
+                throw new BenchFailure(subject + ": interrupted while waiting: " + now.get() + ".");
             }
             LockSupport.parkNanos(poll.toNanos());
         }

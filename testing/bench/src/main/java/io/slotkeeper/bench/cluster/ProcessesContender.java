@@ -21,12 +21,12 @@ public final class ProcessesContender extends SlotkeeperContender implements Own
     private final List<ChildJvm> jvms = new ArrayList<>();
 
     private final int nodes;
-    private final List<String> enter;
+    private final List<String> commandPrefix;
 
     private ProcessesContender(BenchPorts ports, BenchSetup layout) {
         super(ports, layout);
         this.nodes = layout.nodes();
-        this.enter = layout.enter();
+        this.commandPrefix = layout.commandPrefix();
     }
 
     /** Starts the cluster and waits until it is healthy. */
@@ -95,7 +95,7 @@ public final class ProcessesContender extends SlotkeeperContender implements Own
     /** Stops the agents and the coordinator before the nodes, so that a stopping node is not mistaken for a crash. */
     @Override
     public synchronized void close() {
-        jvms.forEach(ChildJvm::askToEnd);
+        jvms.forEach(ChildJvm::requestStop);
         jvms.forEach(ChildJvm::close);
         servers.forEach(RedisServer::close);
         directory.close();
@@ -116,14 +116,14 @@ public final class ProcessesContender extends SlotkeeperContender implements Own
     private synchronized void startControlPlane(BenchPorts ports, BenchSetup layout, boolean limited) {
         List<String> options =
                 limited ? LauncherOptions.COORDINATOR : LauncherOptions.unlimited(LauncherOptions.COORDINATOR);
-        jvms.add(ChildJvm.start(enter, "coordinator", directory.path(), options, coordinator(ports, layout)));
+        jvms.add(ChildJvm.start(commandPrefix, "coordinator", directory.path(), options, coordinator(ports, layout)));
         startAgents(ports, 0, layout.nodes());
     }
 
     private synchronized void startAgents(BenchPorts ports, int from, int to) {
         for (int i = from; i < to; i++) {
             jvms.add(ChildJvm.start(
-                    enter, "agent-a" + (i + 1), directory.path(), LauncherOptions.AGENT, agent(ports, i)));
+                    commandPrefix, "agent-a" + (i + 1), directory.path(), LauncherOptions.AGENT, agent(ports, i)));
         }
     }
 
@@ -152,11 +152,11 @@ public final class ProcessesContender extends SlotkeeperContender implements Own
     }
 
     @Override
-    public String said() {
+    public String outputTail() {
         return jvms.stream()
                 .filter(jvm -> !jvm.isAlive())
                 .findFirst()
                 .orElse(jvms.get(0))
-                .said();
+                .outputTail();
     }
 }

@@ -35,7 +35,7 @@ public final class QuickstartContender extends SlotkeeperContender {
         BenchPorts ports = BenchPorts.find(layout.nodes());
         BenchDirectory directory = BenchDirectory.create();
         ChildJvm process = ChildJvm.start(
-                layout.enter(),
+                layout.commandPrefix(),
                 "quickstart",
                 directory.path(),
                 LauncherOptions.unlimited(LauncherOptions.QUICKSTART),
@@ -83,8 +83,8 @@ public final class QuickstartContender extends SlotkeeperContender {
     }
 
     @Override
-    public String said() {
-        return process.said();
+    public String outputTail() {
+        return process.outputTail();
     }
 
     /** Returns the process behind a port, according to its {@code INFO}. */

@@ -42,7 +42,7 @@ public final class SentinelGroup implements AutoCloseable {
 
         Sentinel(int number, Duration downAfter) throws IOException {
             this.number = number;
-            this.address = new HostAndPort(site.watcher(number), FreePorts.reserve());
+            this.address = new HostAndPort(site.controlHost(number), FreePorts.reserve());
             Path own = Files.createDirectories(directory.path().resolve("sentinel-" + number));
             this.configuration = own.resolve("sentinel.conf");
             List<String> lines = new ArrayList<>(List.of(
@@ -61,7 +61,7 @@ public final class SentinelGroup implements AutoCloseable {
         }
 
         void start() {
-            List<String> command = new ArrayList<>(site.enterWatcher(number));
+            List<String> command = new ArrayList<>(site.enterControlHost(number));
             command.addAll(List.of(layout.binary().path().toString(), configuration.toString(), "--sentinel"));
             try {
                 process = ProcessReaper.start(new ProcessBuilder(command)
@@ -72,7 +72,7 @@ public final class SentinelGroup implements AutoCloseable {
             }
         }
 
-        Optional<String> missing(int shard) {
+        Optional<String> findProblem(int shard) {
             try (RedisProbe probe = new RedisProbe(address)) {
                 List<?> fields = (List<?>) probe.command("SENTINEL", "MASTER", "s" + shard);
                 HostAndPort named = new HostAndPort(field(fields, "ip"), Integer.parseInt(field(fields, "port")));
@@ -82,7 +82,7 @@ public final class SentinelGroup implements AutoCloseable {
                 if (!field(fields, "flags").equals("master")) {
                     return Optional.of(address + " sees shard " + shard + " as " + field(fields, "flags"));
                 }
-                if (Integer.parseInt(field(fields, "num-other-sentinels")) != Site.WATCHERS - 1) {
+                if (Integer.parseInt(field(fields, "num-other-sentinels")) != Site.CONTROL_HOSTS - 1) {
                     return Optional.of(address + " does not know all Sentinels of shard " + shard);
                 }
                 boolean replicas = ((List<?>) probe.command("SENTINEL", "REPLICAS", "s" + shard))
@@ -115,7 +115,7 @@ public final class SentinelGroup implements AutoCloseable {
         SentinelGroup group = new SentinelGroup(layout, site);
         try {
             group.startNodes();
-            for (int i = 1; i <= Site.WATCHERS; i++) {
+            for (int i = 1; i <= Site.CONTROL_HOSTS; i++) {
                 group.sentinels.add(group.new Sentinel(i, downAfter));
             }
             group.sentinels.forEach(Sentinel::start);
@@ -188,16 +188,16 @@ public final class SentinelGroup implements AutoCloseable {
 
     /** Waits until every Sentinel sees every shard as healthy, and every replica is in sync. */
     public void awaitHealthy() {
-        Polls.until(this::missing, "Sentinel", HEAL_TIMEOUT);
+        Polls.until(this::findProblem, "Sentinel", HEAL_TIMEOUT);
     }
 
-    private Optional<String> missing() {
+    private Optional<String> findProblem() {
         for (int shard = 0; shard < layout.shards(); shard++) {
             if (primaryOf(shard).isEmpty()) {
                 return Optional.of("shard " + shard + " has no primary with all its replicas");
             }
             for (Sentinel sentinel : sentinels) {
-                Optional<String> problem = sentinel.missing(shard);
+                Optional<String> problem = sentinel.findProblem(shard);
                 if (problem.isPresent()) {
                     return problem;
                 }

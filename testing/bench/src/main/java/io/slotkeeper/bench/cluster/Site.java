@@ -19,7 +19,7 @@ import java.util.stream.IntStream;
  */
 public final class Site implements Disposable {
     /** The number of hosts for coordinators or Sentinels. */
-    public static final int WATCHERS = 3;
+    public static final int CONTROL_HOSTS = 3;
 
     private static final String LOOPBACK = "127.0.0.1";
 
@@ -53,7 +53,7 @@ public final class Site implements Disposable {
         }
         List<String> names = new ArrayList<>();
         IntStream.range(0, layout.nodes()).forEach(i -> names.add("n" + i));
-        IntStream.rangeClosed(1, WATCHERS).forEach(i -> names.add("w" + i));
+        IntStream.rangeClosed(1, CONTROL_HOSTS).forEach(i -> names.add("w" + i));
         return new Site(Optional.of(TestNetwork.create(names)), layout.shards(), layout.nodes());
     }
 
@@ -73,7 +73,7 @@ public final class Site implements Disposable {
     }
 
     /** Returns the address of a coordinator or Sentinel, counted from 1. */
-    public String watcher(int number) {
+    public String controlHost(int number) {
         return address("w" + number);
     }
 
@@ -87,7 +87,7 @@ public final class Site implements Disposable {
     }
 
     /** Returns the command prefix that runs a process on the host of a coordinator or Sentinel. */
-    public List<String> enterWatcher(int number) {
+    public List<String> enterControlHost(int number) {
         return enter("w" + number);
     }
 
@@ -126,7 +126,7 @@ public final class Site implements Disposable {
     }
 
     /** Removes all cuts. */
-    public void mend() {
+    public void heal() {
         network.ifPresent(TestNetwork::heal);
     }
 

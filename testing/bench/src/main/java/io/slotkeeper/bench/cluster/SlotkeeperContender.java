@@ -20,7 +20,7 @@ public abstract class SlotkeeperContender implements MeasuredCluster {
     private static final Duration SWITCH_TIMEOUT = Duration.ofSeconds(20);
 
     private final CoordinatorClient client;
-    private final List<CoordinatorClient> each;
+    private final List<CoordinatorClient> perCoordinator;
     private final ClusterHealth health;
 
     SlotkeeperContender(BenchPorts ports, BenchSetup layout) {
@@ -34,7 +34,7 @@ public abstract class SlotkeeperContender implements MeasuredCluster {
 
     SlotkeeperContender(List<URI> coordinators, List<HostAndPort> nodes, int shards) {
         this.client = new CoordinatorClient(coordinators);
-        this.each = client.each();
+        this.perCoordinator = client.perCoordinator();
         this.health = new ClusterHealth(nodes, shards);
     }
 
@@ -73,20 +73,20 @@ public abstract class SlotkeeperContender implements MeasuredCluster {
         awaitHealthy(HEAL_TIMEOUT);
     }
 
-    final void awaitHealthy(Duration patience) {
-        Polls.until(() -> health.missing().or(this::missingAtCoordinators), name(), patience);
+    final void awaitHealthy(Duration timeout) {
+        Polls.until(() -> health.findProblem().or(this::findCoordinatorProblem), name(), timeout);
     }
 
-    private Optional<String> missingAtCoordinators() {
-        return each.stream()
-                .map(SlotkeeperContender::missingAt)
+    private Optional<String> findCoordinatorProblem() {
+        return perCoordinator.stream()
+                .map(SlotkeeperContender::findProblemAt)
                 .flatMap(Optional::stream)
                 .findFirst();
     }
 
-    private static Optional<String> missingAt(CoordinatorClient coordinator) {
+    private static Optional<String> findProblemAt(CoordinatorClient coordinator) {
         try {
-            return Health.complaint(Json.parse(coordinator.get("/v1/status")))
+            return Health.firstProblem(Json.parse(coordinator.get("/v1/status")))
                     .map(text -> "a coordinator reports: " + text);
         } catch (CommandFailure e) {
             return Optional.of("a coordinator does not answer: " + e.getMessage());

@@ -46,7 +46,7 @@ final class Pipelines {
                 int[] keys = IntStream.range(0, data.keys())
                         .filter(key -> primary.equals(owners[data.slot(key)]))
                         .toArray();
-                ends.add(threads.submit(() -> atOne(primary, keys, chunk, work)));
+                ends.add(threads.submit(() -> runOnPrimary(primary, keys, chunk, work)));
             }
             for (Future<?> end : ends) {
                 end.get();
@@ -78,7 +78,7 @@ final class Pipelines {
         return owners;
     }
 
-    private static void atOne(HostAndPort primary, int[] keys, int chunk, Work work) {
+    private static void runOnPrimary(HostAndPort primary, int[] keys, int chunk, Work work) {
         try (Connection connection = new Connection(
                 primary,
                 DefaultJedisClientConfig.builder()

@@ -19,9 +19,9 @@ import java.util.function.Supplier;
 /**
  * Measures the failovers of Slotkeeper, the floor and native clusters under the same load, one cluster at a time.
  *
- * @param rest the idle time before Slotkeeper's first kill; the other systems have no JVM that could go cold
+ * @param idleTime the idle time before Slotkeeper's first kill; the other systems have no JVM that could go cold
  */
-public record FailoverBench(BenchSetup layout, LoadShape load, Kills kills, Duration rest, Consumer<String> progress) {
+public record FailoverBench(BenchSetup layout, LoadShape load, Kills kills, Duration idleTime, Consumer<String> progress) {
     /** A Redis Cluster election needs a majority of votes among at least three primaries. */
     private static final int NATIVE_NEEDS_SHARDS = 3;
 
@@ -45,12 +45,12 @@ public record FailoverBench(BenchSetup layout, LoadShape load, Kills kills, Dura
          * Returns the kill counts. A native cluster with a long node timeout gets few kills, because each one takes at
          * least that timeout.
          *
-         * @param natively the kills for each native cluster; 0 means 10 for a timeout below 5 s, and 3 otherwise
+         * @param nativeKills the kills for each native cluster; 0 means 10 for a timeout below 5 s, and 3 otherwise
          */
-        public static Kills of(int ours, List<Integer> nodeTimeouts, int natively) {
+        public static Kills of(int ours, List<Integer> nodeTimeouts, int nativeKills) {
             Map<Integer, Integer> natives = new LinkedHashMap<>();
             for (int timeout : nodeTimeouts) {
-                natives.put(timeout, natively > 0 ? natively : timeout < SLOW_FROM_MILLIS ? FAST : SLOW);
+                natives.put(timeout, nativeKills > 0 ? nativeKills : timeout < SLOW_FROM_MILLIS ? FAST : SLOW);
             }
             return new Kills(ours, natives);
         }
@@ -59,7 +59,7 @@ public record FailoverBench(BenchSetup layout, LoadShape load, Kills kills, Dura
     /** Measures all systems. A system that fails is reported in the result. */
     public Report run(BenchSession session, Supplier<SlotkeeperContender> slotkeeper) {
         List<String> notes = new ArrayList<>();
-        FailoverOutcome ours = measure(session, "slotkeeper", slotkeeper, kills.ours(), rest);
+        FailoverOutcome ours = measure(session, "slotkeeper", slotkeeper, kills.ours(), idleTime);
         FailoverOutcome floor =
                 measure(session, "floor", () -> FloorContender.start(layout), kills.ours(), Duration.ZERO);
         Map<Integer, FailoverOutcome> natives = new LinkedHashMap<>();

@@ -78,7 +78,7 @@ record FailoverReport(
         for (FailoverOutcome outcome : all()) {
             List<Cell> cells = new ArrayList<>(List.of(
                     Cell.of(outcome.name()), Cell.of(outcome.recoveryNanos().size() + "/" + outcome.kills())));
-            cells.addAll(figures(outcome.recoveryNanos()));
+            cells.addAll(statCells(outcome.recoveryNanos()));
             cells.add(Cell.of(
                     outcome.writes().map(w -> Long.toString(w.acknowledged())).orElse("-")));
             cells.add(Cell.of(
@@ -109,11 +109,11 @@ record FailoverReport(
 
     private static void row(Table table, String phase, List<Long> nanos) {
         List<Cell> cells = new ArrayList<>(List.of(Cell.of(phase), Cell.of(nanos.size())));
-        cells.addAll(figures(nanos));
+        cells.addAll(statCells(nanos));
         table.row(cells.toArray(Cell[]::new));
     }
 
-    private static List<Cell> figures(List<Long> nanos) {
+    private static List<Cell> statCells(List<Long> nanos) {
         if (nanos.isEmpty()) {
             return List.of(Cell.of("-"), Cell.of("-"), Cell.of("-"), Cell.of("-"));
         }

@@ -37,8 +37,8 @@ import redis.clients.jedis.exceptions.JedisException;
  * <p>At the end, every acknowledged write is read back. Not thread-safe.
  */
 final class FailoverRounds {
-    private static final Duration RECOVERY_LIMIT = Duration.ofSeconds(45);
-    private static final Duration WRITES_LIMIT = Duration.ofSeconds(30);
+    private static final Duration RECOVERY_TIMEOUT = Duration.ofSeconds(45);
+    private static final Duration WRITES_TIMEOUT = Duration.ofSeconds(30);
     private static final int WRITES_BETWEEN = 200;
     /**
      * After this many writes, the writers' JVM has finished its JIT warm-up, which must not count against the system
@@ -52,7 +52,7 @@ final class FailoverRounds {
      * How long to wait before polling for the result. The writers record the time themselves, and polling takes CPU
      * time from the failover: 9 ms at the first kill of the first system.
      */
-    private static final long UNWATCHED_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
+    private static final long POLL_DELAY_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
 
     private final MeasuredCluster cluster;
     private final LoadShape shape;
@@ -71,29 +71,29 @@ final class FailoverRounds {
      * Leaves the healthy cluster idle for the given time, and then runs all kills. A cluster that does not recover
      * yields a failed outcome, not an exception.
      */
-    FailoverOutcome run(Duration rest) {
+    FailoverOutcome run(Duration idleTime) {
         try {
             cluster.awaitHealthy();
-            leaveAlone(rest);
+            stayIdle(idleTime);
             return measure();
         } catch (BenchFailure | RedisProcessException | CommandFailure | JedisException e) {
             return new FailoverOutcome(
                     cluster.name(),
                     kills,
                     recoveries,
-                    Optional.of(e.getMessage() + " " + cluster.said()),
+                    Optional.of(e.getMessage() + " " + cluster.outputTail()),
                     Optional.empty(),
                     Optional.empty());
         }
     }
 
-    private void leaveAlone(Duration rest) {
-        if (rest.isZero()) {
+    private void stayIdle(Duration idleTime) {
+        if (idleTime.isZero()) {
             return;
         }
-        progress.accept(cluster.name() + ": idle for " + rest.toSeconds() + " s");
+        progress.accept(cluster.name() + ": idle for " + idleTime.toSeconds() + " s");
         try {
-            Thread.sleep(rest.toMillis());
+            Thread.sleep(idleTime.toMillis());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new BenchFailure("Interrupted.", e);
@@ -102,41 +102,41 @@ final class FailoverRounds {
 
     private FailoverOutcome measure() {
         RetryWarmUp.run(cluster.addresses());
-        try (KillWitness witness = witness();
+        try (FailoverObserver observer = observer();
                 WriteLoad load = shape.start(cluster.addresses())) {
-            load.awaitMore(WRITES_BEFORE, WRITES_LIMIT);
+            load.awaitMore(WRITES_BEFORE, WRITES_TIMEOUT);
             for (int kill = 0; kill < kills; kill++) {
-                killOnce(kill, load, witness);
+                killOnce(kill, load, observer);
             }
             HistoryChecker.Report report = new HistoryChecker(cluster.addresses()).check(load.stop());
             Optional<SlotkeeperEvidence> evidence =
-                    witness instanceof SlotkeeperWitness seen ? Optional.of(seen.evidence()) : Optional.empty();
+                    observer instanceof SlotkeeperObserver seen ? Optional.of(seen.evidence()) : Optional.empty();
             return new FailoverOutcome(
                     cluster.name(), kills, recoveries, Optional.empty(), Optional.of(report), evidence);
         }
     }
 
-    private KillWitness witness() {
-        return cluster instanceof SlotkeeperContender ours ? new SlotkeeperWitness(ours.client()) : KillWitness.NONE;
+    private FailoverObserver observer() {
+        return cluster instanceof SlotkeeperContender ours ? new SlotkeeperObserver(ours.client()) : FailoverObserver.NONE;
     }
 
-    private void killOnce(int kill, WriteLoad load, KillWitness witness) {
-        load.awaitMore(WRITES_BETWEEN, WRITES_LIMIT);
+    private void killOnce(int kill, WriteLoad load, FailoverObserver observer) {
+        load.awaitMore(WRITES_BETWEEN, WRITES_TIMEOUT);
         // Kill at a random point between two heartbeats.
         LockSupport.parkNanos(ThreadLocalRandom.current().nextLong(MAX_OFFSET_NANOS));
         SlotOwner target =
                 SlotOwner.of(SlotOwner.slotOfShard(kill % shape.shards(), shape.shards()), cluster.addresses());
         long killedAt = cluster.kill(target.primary());
-        LockSupport.parkNanos(UNWATCHED_NANOS);
+        LockSupport.parkNanos(POLL_DELAY_NANOS);
         long recovery = firstAck(load, killedAt, target).times().acked() - killedAt;
         recoveries.add(recovery);
         progress.accept(cluster.name() + ": kill " + (kill + 1) + " of " + kills + ", "
                 + Distribution.text(recovery / 1e6) + " ms");
-        witness.afterRecovery(killedAt, target.primary());
+        observer.afterRecovery(killedAt, target.primary());
         cluster.revive(target.primary());
         cluster.awaitHealthy();
         requireReplica(target);
-        witness.afterHealing();
+        observer.afterHealing();
     }
 
     private void requireReplica(SlotOwner target) {
@@ -150,13 +150,13 @@ final class FailoverRounds {
 
     private Ack firstAck(WriteLoad load, long killedAt, SlotOwner target) {
         try {
-            return load.awaitAckOfAnother(target.primary(), killedAt, target.slots()::get, RECOVERY_LIMIT);
+            return load.awaitAckFromOtherNode(target.primary(), killedAt, target.slots()::get, RECOVERY_TIMEOUT);
         } catch (AssertionError e) {
             throw new BenchFailure(
                     Thread.currentThread().isInterrupted()
                             ? "Interrupted."
                             : cluster.name() + ": no write to the shard of " + target.primary()
-                                    + " was accepted within " + RECOVERY_LIMIT.toSeconds()
+                                    + " was accepted within " + RECOVERY_TIMEOUT.toSeconds()
                                     + " s of its kill; failed attempts: "
                                     + load.history().errors() + ".",
                     e);

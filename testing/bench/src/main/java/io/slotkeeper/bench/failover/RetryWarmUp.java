@@ -35,14 +35,14 @@ final class RetryWarmUp {
             closed.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
             Stream<HostAndPort> other =
                     nodes.stream().filter(node -> !node.equals(owner)).limit(1);
-            HostAndPort nobody = new HostAndPort(closed.getLocalAddress().getHostAddress(), closed.getLocalPort());
-            beRefused(Stream.concat(other, Stream.of(nobody)).toList());
+            HostAndPort closedPort = new HostAndPort(closed.getLocalAddress().getHostAddress(), closed.getLocalPort());
+            runRefusedWrites(Stream.concat(other, Stream.of(closedPort)).toList());
         } catch (IOException e) {
             throw new BenchFailure("No port of the loopback address is free: " + e.getMessage(), e);
         }
     }
 
-    private static void beRefused(List<HostAndPort> seeds) {
+    private static void runRefusedWrites(List<HostAndPort> seeds) {
         try (WriteLoad load = WriteLoad.start(
                 WriteLoadOptions.to(seeds).withWriters(WRITERS).withSlot(0).withoutRedirection())) {
             Polls.until(

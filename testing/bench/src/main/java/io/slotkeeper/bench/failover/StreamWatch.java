@@ -2,7 +2,7 @@ package io.slotkeeper.bench.failover;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.slotkeeper.admin.CoordinatorClient;
-import io.slotkeeper.admin.FollowedSlots;
+import io.slotkeeper.admin.SlotMapFollower;
 import io.slotkeeper.admin.Json;
 import io.slotkeeper.bench.cluster.Polls;
 import java.time.Duration;
@@ -18,11 +18,11 @@ import redis.clients.jedis.HostAndPort;
  */
 public final class StreamWatch implements AutoCloseable {
     /** The timeout is long because a coordinator limited to a twentieth of a core may still be warming up. */
-    private static final Duration FIRST_FRAME = Duration.ofMinutes(1);
+    private static final Duration FIRST_FRAME_TIMEOUT = Duration.ofMinutes(1);
 
     private static final long END_SECONDS = 5;
 
-    private final FollowedSlots stream;
+    private final SlotMapFollower stream;
     private final Thread thread;
     private final List<Frame> frames = new ArrayList<>();
     private final List<String> faults = new ArrayList<>();
@@ -41,7 +41,7 @@ public final class StreamWatch implements AutoCloseable {
     }
 
     private StreamWatch(CoordinatorClient client) {
-        stream = new FollowedSlots(client, -1, this::fault);
+        stream = new SlotMapFollower(client, -1, this::addFault);
         thread = new Thread(this::follow, "bench-stream");
         thread.setDaemon(true);
     }
@@ -53,7 +53,7 @@ public final class StreamWatch implements AutoCloseable {
         Polls.until(
                 () -> watch.count() > 0 ? Optional.empty() : Optional.of("waiting for the first frame"),
                 "slot stream",
-                FIRST_FRAME);
+                FIRST_FRAME_TIMEOUT);
         return watch;
     }
 
@@ -97,13 +97,13 @@ public final class StreamWatch implements AutoCloseable {
 
     private void follow() {
         try {
-            stream.follow((json, text) -> take(new Frame(System.nanoTime(), json)), () -> stopped);
+            stream.follow((json, text) -> onFrame(new Frame(System.nanoTime(), json)), () -> stopped);
         } catch (RuntimeException e) {
-            fault("the stream ended: " + e.getMessage());
+            addFault("the stream ended: " + e.getMessage());
         }
     }
 
-    private synchronized void take(Frame frame) {
+    private synchronized void onFrame(Frame frame) {
         if (!frames.isEmpty()) {
             check(version(), frame);
         }
@@ -113,9 +113,9 @@ public final class StreamWatch implements AutoCloseable {
     private void check(long before, Frame frame) {
         String type = Json.text(frame.json().path("type"));
         if (!type.equals("change")) {
-            fault("a " + type + " of version " + versionOf(frame) + " came after version " + before);
+            addFault("a " + type + " of version " + versionOf(frame) + " came after version " + before);
         } else if (versionOf(frame) != before + 1) {
-            fault("version " + versionOf(frame) + " came after version " + before);
+            addFault("version " + versionOf(frame) + " came after version " + before);
         }
     }
 
@@ -123,7 +123,7 @@ public final class StreamWatch implements AutoCloseable {
         return frame.json().path("version").asLong(-1);
     }
 
-    private synchronized void fault(String text) {
+    private synchronized void addFault(String text) {
         if (!stopped) {
             faults.add(text);
         }

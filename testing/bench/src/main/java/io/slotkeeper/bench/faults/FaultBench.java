@@ -61,38 +61,38 @@ public final class FaultBench {
 
     /** Measures the given systems. Failures are part of the report. */
     public FaultReport run(BenchSession session, List<Contender> contenders) {
-        Map<String, Map<BenchFault, FaultFigures>> figures = new LinkedHashMap<>();
+        Map<String, Map<BenchFault, FaultResult>> results = new LinkedHashMap<>();
         for (Contender contender : contenders) {
-            figures.put(contender.label(), measure(session, contender));
+            results.put(contender.label(), measure(session, contender));
         }
-        return new FaultReport(kinds, figures);
+        return new FaultReport(kinds, results);
     }
 
-    private Map<BenchFault, FaultFigures> measure(BenchSession session, Contender contender) {
+    private Map<BenchFault, FaultResult> measure(BenchSession session, Contender contender) {
         progress.accept(contender.label() + ": starting " + layout.shards() + " shards with " + layout.replicas()
                 + " replica(s) each");
         try {
             return session.with(
                     () -> Site.ofHosts(layout),
-                    site -> session.with(() -> start(contender, site), victims -> measure(contender, victims, site)));
+                    site -> session.with(() -> start(contender, site), target -> measure(contender, target, site)));
         } catch (BenchFailure e) {
-            Map<BenchFault, FaultFigures> failed = new EnumMap<>(BenchFault.class);
-            kinds.forEach(kind -> failed.put(kind, FaultFigures.failed(e.getMessage())));
+            Map<BenchFault, FaultResult> failed = new EnumMap<>(BenchFault.class);
+            kinds.forEach(kind -> failed.put(kind, FaultResult.failed(e.getMessage())));
             return failed;
         }
     }
 
-    private Map<BenchFault, FaultFigures> measure(Contender contender, Victims victims, Site site) {
-        Map<BenchFault, FaultFigures> figures = new EnumMap<>(BenchFault.class);
-        FaultRun run = new FaultRun(victims, site, layout.shards(), progress);
+    private Map<BenchFault, FaultResult> measure(Contender contender, FaultTarget target, Site site) {
+        Map<BenchFault, FaultResult> results = new EnumMap<>(BenchFault.class);
+        FaultRun run = new FaultRun(target, site, layout.shards(), progress);
         for (BenchFault kind : kinds) {
-            figures.put(
+            results.put(
                     kind,
                     notMeasured(contender, kind)
-                            .map(FaultFigures::notMeasured)
+                            .map(FaultResult::notMeasured)
                             .orElseGet(() -> run.run(kind, roundsOf(contender))));
         }
-        return figures;
+        return results;
     }
 
     private static Optional<String> notMeasured(Contender contender, BenchFault kind) {
@@ -111,11 +111,11 @@ public final class FaultBench {
         };
     }
 
-    private Victims start(Contender contender, Site site) {
+    private FaultTarget start(Contender contender, Site site) {
         return switch (contender) {
             case SLOTKEEPER -> {
                 GroupContender group = GroupContender.start(layout, site);
-                yield new ClusterVictims(group, group.servers(), layout.shards());
+                yield new ClusterFaultTarget(group, group.servers(), layout.shards());
             }
             case NATIVE_FAST -> nativeCluster(site, Duration.ofSeconds(1));
             case NATIVE -> nativeCluster(site, Duration.ofSeconds(15));
@@ -124,12 +124,12 @@ public final class FaultBench {
         };
     }
 
-    private Victims nativeCluster(Site site, Duration nodeTimeout) {
+    private FaultTarget nativeCluster(Site site, Duration nodeTimeout) {
         NativeContender cluster = NativeContender.start(layout, site, nodeTimeout);
-        return new ClusterVictims(cluster, cluster.servers(), layout.shards());
+        return new ClusterFaultTarget(cluster, cluster.servers(), layout.shards());
     }
 
-    private Victims sentinels(Contender contender, Site site, Duration downAfter) {
-        return new SentinelVictims(SentinelGroup.start(layout, site, downAfter), contender.label(), layout.shards());
+    private FaultTarget sentinels(Contender contender, Site site, Duration downAfter) {
+        return new SentinelFaultTarget(SentinelGroup.start(layout, site, downAfter), contender.label(), layout.shards());
     }
 }

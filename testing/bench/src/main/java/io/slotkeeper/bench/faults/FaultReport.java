@@ -20,9 +20,9 @@ import java.util.OptionalDouble;
  * The results of one run of the fault benchmark.
  *
  * @param kinds the faults, in column order
- * @param figures the results by system, in row order
+ * @param results the results by system, in row order
  */
-public record FaultReport(List<BenchFault> kinds, Map<String, Map<BenchFault, FaultFigures>> figures)
+public record FaultReport(List<BenchFault> kinds, Map<String, Map<BenchFault, FaultResult>> results)
         implements Report {
     private static final String OURS = "slotkeeper";
 
@@ -34,7 +34,7 @@ public record FaultReport(List<BenchFault> kinds, Map<String, Map<BenchFault, Fa
     /** Returns whether Slotkeeper recovered from every measured fault. */
     @Override
     public boolean clean() {
-        return figures.getOrDefault(OURS, Map.of()).values().stream().allMatch(FaultFigures::clean);
+        return results.getOrDefault(OURS, Map.of()).values().stream().allMatch(FaultResult::clean);
     }
 
     /**
@@ -44,7 +44,7 @@ public record FaultReport(List<BenchFault> kinds, Map<String, Map<BenchFault, Fa
      */
     OptionalDouble ratio(BenchFault kind) {
         OptionalDouble ours = p50(OURS, kind);
-        OptionalDouble best = figures.keySet().stream()
+        OptionalDouble best = results.keySet().stream()
                 .filter(name -> !name.equals(OURS))
                 .map(name -> p50(name, kind))
                 .filter(OptionalDouble::isPresent)
@@ -70,7 +70,7 @@ public record FaultReport(List<BenchFault> kinds, Map<String, Map<BenchFault, Fa
     }
 
     private OptionalDouble p50(String name, BenchFault kind) {
-        FaultFigures each = figures.getOrDefault(name, Map.of()).get(kind);
+        FaultResult each = results.getOrDefault(name, Map.of()).get(kind);
         return each == null || each.recoveryNanos().isEmpty()
                 ? OptionalDouble.empty()
                 : OptionalDouble.of(Distribution.ofNanos(each.recoveryNanos()).p50());
@@ -83,26 +83,26 @@ public record FaultReport(List<BenchFault> kinds, Map<String, Map<BenchFault, Fa
         List<String> headings = new ArrayList<>(List.of("VARIANT"));
         kinds.forEach(kind -> headings.add(kind.label().toUpperCase(Locale.ROOT) + ">"));
         Table table = new Table(headings.toArray(String[]::new));
-        figures.forEach((name, byKind) -> {
+        results.forEach((name, byKind) -> {
             List<Cell> cells = new ArrayList<>(List.of(Cell.of(name)));
             kinds.forEach(kind -> cells.add(cell(byKind.get(kind))));
             table.row(cells.toArray(Cell[]::new));
         });
         terminal.block(table.render(terminal.ansi()));
-        figures.forEach((name, byKind) -> kinds.forEach(kind -> {
-            FaultFigures each = byKind.get(kind);
-            each.impossible()
-                    .ifPresent(why -> terminal.line(name + ", " + kind.label() + ": not measured here: " + why));
+        results.forEach((name, byKind) -> kinds.forEach(kind -> {
+            FaultResult each = byKind.get(kind);
+            each.skipReason()
+                    .ifPresent(reason -> terminal.line(name + ", " + kind.label() + ": not measured here: " + reason));
             each.failure()
-                    .ifPresent(why ->
-                            terminal.line(terminal.paint(Style.BAD, name + ", " + kind.label() + " FAILED: " + why)));
+                    .ifPresent(reason ->
+                            terminal.line(terminal.paint(Style.BAD, name + ", " + kind.label() + " FAILED: " + reason)));
         }));
         kinds.forEach(kind ->
                 ratio(kind).ifPresent(value -> terminal.line("ratio for " + kind.label() + ": " + Ratio.text(value))));
         ratio().ifPresent(value -> terminal.line("ratio " + Ratio.text(value)));
     }
 
-    private static Cell cell(FaultFigures each) {
+    private static Cell cell(FaultResult each) {
         if (each.recoveryNanos().isEmpty()) {
             return each.unrecovered() > 0 ? Cell.of("never", Style.BAD) : Cell.of("-");
         }
@@ -116,7 +116,7 @@ public record FaultReport(List<BenchFault> kinds, Map<String, Map<BenchFault, Fa
     @Override
     public String json() {
         Map<String, Object> variants = new LinkedHashMap<>();
-        figures.forEach((name, byKind) -> {
+        results.forEach((name, byKind) -> {
             Map<String, Object> faults = new LinkedHashMap<>();
             kinds.forEach(kind -> faults.put(kind.label(), json(byKind.get(kind))));
             variants.put(name, faults);
@@ -131,14 +131,14 @@ public record FaultReport(List<BenchFault> kinds, Map<String, Map<BenchFault, Fa
         return Json.write(json);
     }
 
-    private static Map<String, Object> json(FaultFigures each) {
+    private static Map<String, Object> json(FaultResult each) {
         Map<String, Object> json = new LinkedHashMap<>();
         if (!each.recoveryNanos().isEmpty()) {
             json.put("recovery", Distribution.ofNanos(each.recoveryNanos()).json());
         }
         json.put("unrecovered", each.unrecovered());
-        each.impossible().ifPresent(why -> json.put("notMeasured", why));
-        each.failure().ifPresent(why -> json.put("failure", why));
+        each.skipReason().ifPresent(reason -> json.put("notMeasured", reason));
+        each.failure().ifPresent(reason -> json.put("failure", reason));
         return json;
     }
 }

@@ -35,10 +35,10 @@ import redis.clients.jedis.exceptions.JedisException;
  *
  * <p>Not thread-safe.
  */
-record FaultRun(Victims victims, Site site, int shards, Consumer<String> progress) {
-    private static final Duration LIMIT = Duration.ofSeconds(60);
-    private static final Duration ATTEMPT = Duration.ofMillis(100);
-    private static final Duration WRITES_LIMIT = Duration.ofSeconds(30);
+record FaultRun(FaultTarget target, Site site, int shards, Consumer<String> progress) {
+    private static final Duration RECOVERY_TIMEOUT = Duration.ofSeconds(60);
+    private static final Duration ATTEMPT_TIMEOUT = Duration.ofMillis(100);
+    private static final Duration WRITES_TIMEOUT = Duration.ofSeconds(30);
     private static final int WARM_WRITES = 500;
     private static final int WRITERS = 2;
     private static final int SLOTS_PER_SHARD = 4;
@@ -46,42 +46,42 @@ record FaultRun(Victims victims, Site site, int shards, Consumer<String> progres
     private static final long MAX_OFFSET_NANOS = TimeUnit.MILLISECONDS.toNanos(300);
 
     /** Runs all rounds. A cluster that does not recover is reported in the result, not by an exception. */
-    FaultFigures run(BenchFault kind, int rounds) {
+    FaultResult run(BenchFault kind, int rounds) {
         List<Long> recoveries = new ArrayList<>();
         int unrecovered = 0;
         try {
             for (int round = 0; round < rounds; round++) {
-                Optional<Long> recovery = once(kind, round, rounds);
+                Optional<Long> recovery = runRound(kind, round, rounds);
                 recovery.ifPresent(recoveries::add);
                 unrecovered += recovery.isPresent() ? 0 : 1;
             }
-            return new FaultFigures(recoveries, unrecovered, Optional.empty());
+            return new FaultResult(recoveries, unrecovered, Optional.empty());
         } catch (BenchFailure | RedisProcessException | CommandFailure | JedisException e) {
-            return new FaultFigures(recoveries, unrecovered, Optional.of(e.getMessage() + " " + victims.said()));
+            return new FaultResult(recoveries, unrecovered, Optional.of(e.getMessage() + " " + target.outputTail()));
         }
     }
 
-    private Optional<Long> once(BenchFault kind, int round, int rounds) {
-        victims.awaitHealthy();
+    private Optional<Long> runRound(BenchFault kind, int round, int rounds) {
+        target.awaitHealthy();
         List<HostAndPort> primaries =
-                IntStream.range(0, shards).mapToObj(victims::primaryOf).toList();
+                IntStream.range(0, shards).mapToObj(target::primaryOf).toList();
         List<WriteLoad> loads = new ArrayList<>();
         try {
             for (int shard = 0; shard < shards; shard++) {
                 loads.add(WriteLoad.start(load(shard)));
             }
-            loads.forEach(load -> load.awaitMore(WARM_WRITES, WRITES_LIMIT));
+            loads.forEach(load -> load.awaitMore(WARM_WRITES, WRITES_TIMEOUT));
             // Inject the fault at a random point between two heartbeats.
             LockSupport.parkNanos(ThreadLocalRandom.current().nextLong(MAX_OFFSET_NANOS));
-            Hit hit = make(kind, round, primaries);
+            Hit hit = inject(kind, round, primaries);
             Optional<Long> recovery = recovery(hit, primaries, loads);
-            progress.accept(victims.name() + ", " + kind.label() + " " + (round + 1) + " of " + rounds + ": "
+            progress.accept(target.name() + ", " + kind.label() + " " + (round + 1) + " of " + rounds + ": "
                     + recovery.map(nanos -> Distribution.text(nanos / 1e6) + " ms")
                             .orElseGet(() -> unrecovered(loads)));
-            mend(kind, hit, primaries);
+            undo(kind, hit, primaries);
             return recovery;
         } catch (AssertionError e) {
-            throw new BenchFailure(victims.name() + ": " + e.getMessage(), e);
+            throw new BenchFailure(target.name() + ": " + e.getMessage(), e);
         } finally {
             loads.forEach(WriteLoad::close);
         }
@@ -89,19 +89,19 @@ record FaultRun(Victims victims, Site site, int shards, Consumer<String> progres
 
     /** Describes a failed recovery. Call this before the fault is undone, while the cause is still visible. */
     private String unrecovered(List<WriteLoad> loads) {
-        return "no recovery within " + LIMIT.toSeconds() + " s; failed attempts by shard: " + loads.stream().map(load -> load.history().errors()).toList() + ". " + victims.said();
+        return "no recovery within " + RECOVERY_TIMEOUT.toSeconds() + " s; failed attempts by shard: " + loads.stream().map(load -> load.history().errors()).toList() + ". " + target.outputTail();
     }
 
     private WriteLoadOptions load(int shard) {
         List<Integer> all = SlotOwner.interleaved(shards, SLOTS_PER_SHARD);
-        return WriteLoadOptions.to(victims.nodesOf(shard))
+        return WriteLoadOptions.to(target.nodesOf(shard))
                 .withWriters(WRITERS)
                 .withSlots(IntStream.range(0, SLOTS_PER_SHARD)
                         .map(i -> all.get(i * shards + shard))
                         .boxed()
                         .toList())
                 .withPacing(PAUSE)
-                .withTimeout(ATTEMPT);
+                .withTimeout(ATTEMPT_TIMEOUT);
     }
 
     /**
@@ -112,10 +112,10 @@ record FaultRun(Victims victims, Site site, int shards, Consumer<String> progres
      */
     private record Hit(long atNanos, List<Integer> shards) {}
 
-    private Hit make(BenchFault kind, int round, List<HostAndPort> primaries) {
+    private Hit inject(BenchFault kind, int round, List<HostAndPort> primaries) {
         int shard = round % shards;
         int node = indexOf(primaries.get(shard));
-        RedisServer server = victims.servers().get(node);
+        RedisServer server = target.servers().get(node);
         return switch (kind) {
             case CRASH -> new Hit(server.kill9(), List.of(shard));
             case HANG -> {
@@ -126,7 +126,7 @@ record FaultRun(Victims victims, Site site, int shards, Consumer<String> progres
             case SILENCE -> new Hit(site.cutNode(node), List.of(shard));
             case ZONE_LOSS -> loseZone(primaries);
             case LEADER_AND_PRIMARY -> {
-                victims.killDecider();
+                target.killController();
                 yield new Hit(server.kill9(), List.of(shard));
             }
         };
@@ -148,21 +148,21 @@ record FaultRun(Victims victims, Site site, int shards, Consumer<String> progres
     }
 
     private int indexOf(HostAndPort address) {
-        for (int i = 0; i < victims.servers().size(); i++) {
-            if (victims.servers().get(i).address().equals(address)) {
+        for (int i = 0; i < target.servers().size(); i++) {
+            if (target.servers().get(i).address().equals(address)) {
                 return i;
             }
         }
-        throw new BenchFailure(victims.name() + ": " + address + " is not a node of this cluster.");
+        throw new BenchFailure(target.name() + ": " + address + " is not a node of this cluster.");
     }
 
     private static Optional<Long> recovery(Hit hit, List<HostAndPort> primaries, List<WriteLoad> loads) {
         long last = 0;
         for (int shard : hit.shards()) {
-            long left = hit.atNanos() + LIMIT.toNanos() - System.nanoTime();
+            long left = hit.atNanos() + RECOVERY_TIMEOUT.toNanos() - System.nanoTime();
             try {
                 long acked = loads.get(shard)
-                        .awaitAckOfAnother(
+                        .awaitAckFromOtherNode(
                                 primaries.get(shard), hit.atNanos(), slot -> true, Duration.ofNanos(Math.max(1, left)))
                         .times()
                         .acked();
@@ -177,20 +177,20 @@ record FaultRun(Victims victims, Site site, int shards, Consumer<String> progres
         return Optional.of(last);
     }
 
-    private void mend(BenchFault kind, Hit hit, List<HostAndPort> primaries) {
+    private void undo(BenchFault kind, Hit hit, List<HostAndPort> primaries) {
         if (kind.needsNetwork()) {
-            site.mend();
+            site.heal();
             return;
         }
         RedisServer server =
-                victims.servers().get(indexOf(primaries.get(hit.shards().get(0))));
+                target.servers().get(indexOf(primaries.get(hit.shards().get(0))));
         if (kind == BenchFault.HANG && server.isAlive()) {
             server.sigcont();
         } else {
             server.restart();
         }
         if (kind == BenchFault.LEADER_AND_PRIMARY) {
-            victims.reviveDecider();
+            target.restartController();
         }
     }
 }

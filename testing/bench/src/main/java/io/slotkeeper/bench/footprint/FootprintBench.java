@@ -20,10 +20,10 @@ import java.util.function.Consumer;
 /**
  * Measures the memory and CPU use of idle agents and an idle coordinator, each in its own process.
  *
- * @param rest the idle time before the measurement, because a new JVM is still loading and compiling classes
+ * @param idleTime the idle time before the measurement, because a new JVM is still loading and compiling classes
  * @param window the duration of the measurement
  */
-public record FootprintBench(BenchSetup layout, Duration rest, Duration window, Consumer<String> progress) {
+public record FootprintBench(BenchSetup layout, Duration idleTime, Duration window, Consumer<String> progress) {
 
     private static final double KIB_PER_MIB = 1024;
 
@@ -75,17 +75,17 @@ public record FootprintBench(BenchSetup layout, Duration rest, Duration window, 
         for (int i = 0; i < cluster.agents().size(); i++) {
             pids.put("agent a" + (i + 1), cluster.agents().get(i));
         }
-        progress.accept("idle for " + rest.toSeconds() + " s");
-        Polls.pause(rest);
-        Map<String, ProcessUse> before = new LinkedHashMap<>();
-        pids.forEach((name, pid) -> before.put(name, ProcessUse.of(pid)));
+        progress.accept("idle for " + idleTime.toSeconds() + " s");
+        Polls.pause(idleTime);
+        Map<String, ProcessUsage> before = new LinkedHashMap<>();
+        pids.forEach((name, pid) -> before.put(name, ProcessUsage.of(pid)));
         progress.accept("measuring for " + window.toSeconds() + " s");
         long from = System.nanoTime();
         Polls.pause(window);
         Duration between = Duration.ofNanos(System.nanoTime() - from);
         List<Row> rows = new ArrayList<>();
         pids.forEach((name, pid) -> {
-            ProcessUse now = ProcessUse.of(pid);
+            ProcessUsage now = ProcessUsage.of(pid);
             rows.add(new Row(
                     name,
                     now.rssKib() / KIB_PER_MIB,

@@ -54,9 +54,9 @@ public class SlotMapDeltaBenchmark {
         Shard promoted = first.withPrimary(first.replicas().get(0).id(), 2);
         promotion = new SlotMapDelta(2, "PRIMARY_CRASHED", List.of(promoted), List.of());
         SlotSet moved = SlotSet.of(SlotRange.of(first.slots().first()));
-        Shard giver = withSlots(first, first.slots().minus(moved));
-        Shard taker = withSlots(second, second.slots().union(moved));
-        move = new SlotMapDelta(2, "SLOTS_MOVED", List.of(giver, taker), List.of());
+        Shard source = withSlots(first, first.slots().minus(moved));
+        Shard target = withSlots(second, second.slots().union(moved));
+        move = new SlotMapDelta(2, "SLOTS_MOVED", List.of(source, target), List.of());
     }
 
     private Shard shard(int index) {

@@ -53,9 +53,9 @@ final class NativeGrowth implements GrowingCluster {
                 layout.binary(), layout.shards(), layout.replicas(), NODE_TIMEOUT, layout::debuggable);
         LocalRedisGroup joining = null;
         try {
-            RedisServerOptions like = cluster.servers().get(0).options();
+            RedisServerOptions template = cluster.servers().get(0).options();
             joining =
-                    LocalRedisGroup.start(layout.binary(), 1 + layout.replicas(), options -> like.extraLines().stream()
+                    LocalRedisGroup.start(layout.binary(), 1 + layout.replicas(), options -> template.extraLines().stream()
                             .reduce(options.withSyncGuard(false), RedisServerOptions::withLine, (a, b) -> b));
             return new NativeGrowth(redisCli, pipeline, cluster, joining);
         } catch (RuntimeException e) {
@@ -76,7 +76,7 @@ final class NativeGrowth implements GrowingCluster {
                                 probe.command("CLUSTER", "MEET", other.getHost(), Integer.toString(other.getPort())));
             }
         }
-        Polls.until(this::strangers, name, JOIN_TIMEOUT);
+        Polls.until(this::findUnjoinedNode, name, JOIN_TIMEOUT);
         try (RedisProbe primary = new RedisProbe(spares().get(0))) {
             String id = primary.nodeId();
             for (HostAndPort spare : spares().subList(1, spares().size())) {
@@ -91,7 +91,7 @@ final class NativeGrowth implements GrowingCluster {
         }
     }
 
-    private Optional<String> strangers() {
+    private Optional<String> findUnjoinedNode() {
         int all = addresses().size() + spares().size();
         return Stream.concat(addresses().stream(), spares().stream())
                 .filter(node -> {
@@ -137,9 +137,9 @@ final class NativeGrowth implements GrowingCluster {
                     new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(output.toFile()));
             if (!process.waitFor(REBALANCE_MINUTES, TimeUnit.MINUTES) || process.exitValue() != 0) {
                 process.destroyForcibly();
-                String said = Files.readString(output, StandardCharsets.ISO_8859_1);
+                String outputText = Files.readString(output, StandardCharsets.ISO_8859_1);
                 throw new BenchFailure(
-                        "redis-cli failed: " + said.substring(Math.max(0, said.length() - 400)));
+                        "redis-cli failed: " + outputText.substring(Math.max(0, outputText.length() - 400)));
             }
         } catch (IOException e) {
             throw new BenchFailure(redisCli + " cannot be run: " + e.getMessage(), e);

@@ -13,8 +13,8 @@ import io.slotkeeper.bench.report.Distribution;
  * @param errors the client requests that were refused or not answered, not counting redirections
  * @param wrong the replies that contradict what was written
  * @param changed the keys of the data set whose type, value or expiry differs afterwards
- * @param strays the leftover keys on primaries that do not own their slots
- * @param complaint the first problem; empty if there is none
+ * @param leftoverKeys the leftover keys on primaries that do not own their slots
+ * @param firstProblem the first problem; empty if there is none
  */
 record RebalanceOutcome(
         String name,
@@ -25,14 +25,14 @@ record RebalanceOutcome(
         long errors,
         int wrong,
         int changed,
-        long strays,
-        String complaint) {
+        long leftoverKeys,
+        String firstProblem) {
     double keysPerSecond() {
         return moved / seconds;
     }
 
     /** Returns whether all keys and replies were correct, with no errors or leftover keys. */
     boolean clean() {
-        return wrong == 0 && changed == 0 && strays == 0 && errors == 0;
+        return wrong == 0 && changed == 0 && leftoverKeys == 0 && errors == 0;
     }
 }

@@ -56,12 +56,12 @@ public final class RebalanceReport implements Report {
                     Cell.of(Distribution.text(outcome.busy().max())),
                     Cell.of(Long.toString(outcome.errors())),
                     Cell.of(outcome.wrong()),
-                    Cell.of(Long.toString(outcome.changed() + outcome.strays())));
+                    Cell.of(Long.toString(outcome.changed() + outcome.leftoverKeys())));
         }
         terminal.block(table.render(terminal.ansi()));
         for (RebalanceOutcome outcome : outcomes) {
-            if (!outcome.complaint().isEmpty()) {
-                terminal.line(terminal.paint(Style.BAD, outcome.name() + ": " + outcome.complaint()));
+            if (!outcome.firstProblem().isEmpty()) {
+                terminal.line(terminal.paint(Style.BAD, outcome.name() + ": " + outcome.firstProblem()));
             }
         }
         ratio().ifPresent(value -> terminal.line("ratio " + Ratio.text(value)));
@@ -82,8 +82,8 @@ public final class RebalanceReport implements Report {
             json.put("errors", outcome.errors());
             json.put("wrong", outcome.wrong());
             json.put("changed", outcome.changed());
-            json.put("strays", outcome.strays());
-            json.put("complaint", outcome.complaint());
+            json.put("strays", outcome.leftoverKeys());
+            json.put("complaint", outcome.firstProblem());
             variants.add(json);
         }
         Map<String, Object> json = new LinkedHashMap<>();

@@ -1,7 +1,7 @@
 package io.slotkeeper.bench.rebalance;
 
 import io.slotkeeper.bench.cluster.BenchFailure;
-import io.slotkeeper.bench.data.DataPrint;
+import io.slotkeeper.bench.data.DataFingerprint;
 import io.slotkeeper.bench.data.DataSet;
 import io.slotkeeper.bench.report.Distribution;
 import io.slotkeeper.testkit.Login;
@@ -28,15 +28,15 @@ record RebalanceRun(DataSet data, int clients, Duration pause, Consumer<String> 
         List<HostAndPort> all = Stream.concat(cluster.addresses().stream(), cluster.spares().stream())
                 .toList();
         progress.accept(cluster.name() + ": writing " + data.keys() + " keys");
-        DataPrint.write(data, cluster.addresses());
-        DataPrint before = DataPrint.of(data, cluster.addresses());
+        DataFingerprint.write(data, cluster.addresses());
+        DataFingerprint before = DataFingerprint.of(data, cluster.addresses());
         if (before.missing() > 0) {
             throw new BenchFailure(before.missing() + " keys are missing before anything moves.");
         }
         List<Integer> slots = IntStream.range(0, NativeCluster.SLOTS).boxed().toList();
         try (CheckingClient client = new CheckingClient(cluster.addresses(), Login.NONE, pause)
                 .start(clients, slots, KEYS_PER_CLIENT, data.seed())) {
-            warm(client);
+            warmUp(client);
             long idleFrom = System.nanoTime();
             // Measure the client latencies while no slots move.
             LockSupport.parkNanos(IDLE_NANOS);
@@ -51,12 +51,12 @@ record RebalanceRun(DataSet data, int clients, Duration pause, Consumer<String> 
             return new RebalanceOutcome(
                     cluster.name(),
                     (to - from) / 1e9,
-                    DataPrint.count(cluster.spares()),
+                    DataFingerprint.count(cluster.spares()),
                     distribution(client.latencies(idleFrom, idleTo)),
                     distribution(client.latencies(from, to)),
                     client.failures() + client.unexpected().size(),
                     client.wrong().size(),
-                    before.differences(DataPrint.of(data, all)),
+                    before.differences(DataFingerprint.of(data, all)),
                     StrayKeys.count(all),
                     Stream.concat(client.wrong().stream(), client.unexpected().stream())
                             .findFirst()
@@ -66,7 +66,7 @@ record RebalanceRun(DataSet data, int clients, Duration pause, Consumer<String> 
     }
 
     /** Warms up the client's JIT, so that its compilation does not count against any system. */
-    private static void warm(CheckingClient client) {
+    private static void warmUp(CheckingClient client) {
         long begin = System.nanoTime();
         while (client.answers() < WARM_ANSWERS) {
             if (System.nanoTime() - begin > WARM_LIMIT_NANOS) {

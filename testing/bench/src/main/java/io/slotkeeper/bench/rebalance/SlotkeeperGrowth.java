@@ -17,8 +17,8 @@ import redis.clients.jedis.HostAndPort;
  */
 final class SlotkeeperGrowth implements GrowingCluster {
     private static final Duration TIMEOUT = Duration.ofMinutes(30);
-    private static final Duration JOIN = Duration.ofMinutes(1);
-    private static final Duration ANSWER = Duration.ofSeconds(30);
+    private static final Duration JOIN_TIMEOUT = Duration.ofMinutes(1);
+    private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(30);
     /** The same interval as the CLI uses. Each poll takes CPU time from the measured clients. */
     private static final Duration POLL = Duration.ofMillis(200);
 
@@ -51,7 +51,7 @@ final class SlotkeeperGrowth implements GrowingCluster {
 
     @Override
     public void join() {
-        String begun = cluster.client().post("/v1/operations", "{\"kind\":\"add-shard\"}", ANSWER);
+        String begun = cluster.client().post("/v1/operations", "{\"kind\":\"add-shard\"}", REQUEST_TIMEOUT);
         operation = "/v1/operations/" + Json.parse(begun).path("id").asLong();
         String shard = "/v1/shards/" + Json.text(Json.parse(begun).path("shard"));
         Polls.until(
@@ -60,15 +60,15 @@ final class SlotkeeperGrowth implements GrowingCluster {
                         ? Optional.empty()
                         : Optional.of("the new shard is not formed"),
                 cluster.name(),
-                JOIN);
+                JOIN_TIMEOUT);
     }
 
     @Override
     public void grow() {
-        Polls.until(this::missing, cluster.name(), TIMEOUT, POLL);
+        Polls.until(this::pollOperation, cluster.name(), TIMEOUT, POLL);
     }
 
-    private Optional<String> missing() {
+    private Optional<String> pollOperation() {
         JsonNode now = Json.parse(cluster.client().get(operation));
         String state = Json.text(now.path("state"));
         if (state.equals("aborted") || state.equals("paused")) {

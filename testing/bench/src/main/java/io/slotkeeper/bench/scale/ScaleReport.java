@@ -16,14 +16,14 @@ import java.util.Map;
 record ScaleReport(List<Row> rows) implements Report {
 
     /** The CPU use, in percent of one core, and the resident memory of one process. */
-    record Use(double cpuPercent, double rssMib) {}
+    record Usage(double cpuPercent, double rssMib) {}
 
     /**
      * The measurements while nothing fails.
      *
      * @param follower the busier follower
      */
-    record Rest(long reportsPerSecond, Use leader, Use follower) {}
+    record IdleStats(long reportsPerSecond, Usage leader, Usage follower) {}
 
     /**
      * The results for one size. Times start when an agent reports the crash of its primary.
@@ -31,13 +31,13 @@ record ScaleReport(List<Row> rows) implements Report {
      * @param order the time until the replica's agent receives the promote command
      * @param frame the time until the last subscriber receives the new primary
      */
-    record Row(int nodes, int subscribers, Rest rest, Distribution order, Distribution frame, Trouble trouble) {}
+    record Row(int nodes, int subscribers, IdleStats rest, Distribution order, Distribution frame, Problems trouble) {}
 
     /**
      * Problems that do not occur on a large enough machine. Only late leases are harmless, because the agents then use
      * peer leases.
      */
-    record Trouble(long lateLeases, long falseFailovers, long streamFaults) {}
+    record Problems(long lateLeases, long falseFailovers, long streamFaults) {}
 
     @Override
     public void print(Terminal terminal) {
@@ -70,8 +70,8 @@ record ScaleReport(List<Row> rows) implements Report {
         terminal.block(failovers.render(terminal.ansi()));
     }
 
-    private static Cell cell(double figure) {
-        return Cell.of(Distribution.text(figure));
+    private static Cell cell(double value) {
+        return Cell.of(Distribution.text(value));
     }
 
     private static long faults(Row row) {

@@ -7,7 +7,7 @@ import io.slotkeeper.admin.Json;
 import io.slotkeeper.bench.cluster.BenchFailure;
 import io.slotkeeper.bench.cluster.CoordinatorJvms;
 import io.slotkeeper.bench.cluster.Polls;
-import io.slotkeeper.bench.footprint.ProcessUse;
+import io.slotkeeper.bench.footprint.ProcessUsage;
 import io.slotkeeper.bench.report.Distribution;
 import io.slotkeeper.bench.stream.Subscribers;
 import io.slotkeeper.commandline.CommandFailure;
@@ -27,20 +27,20 @@ import java.util.function.Supplier;
  */
 final class ScaleRun {
 
-    private static final Duration LIMIT = Duration.ofMinutes(2);
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
     /** The status is polled rarely, because building it for a large cluster loads the coordinator. */
-    private static final Duration LOOK_EVERY = Duration.ofMillis(500);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
 
     private static final double KIB_PER_MIB = 1024;
 
     private final CoordinatorJvms coordinators;
     private final CoordinatorClient client;
-    private final PlayedAgents agents;
+    private final SimulatedAgents agents;
     private final int shards;
     private int killed;
 
-    ScaleRun(CoordinatorJvms coordinators, PlayedAgents agents, int shards) {
+    ScaleRun(CoordinatorJvms coordinators, SimulatedAgents agents, int shards) {
         this.coordinators = coordinators;
         this.client = new CoordinatorClient(coordinators.addresses());
         this.agents = agents;
@@ -49,7 +49,7 @@ final class ScaleRun {
 
     /** Blocks until all coordinators serve requests and a leader is elected. */
     static void awaitLeader(CoordinatorJvms coordinators) {
-        for (CoordinatorClient each : new CoordinatorClient(coordinators.addresses()).each()) {
+        for (CoordinatorClient each : new CoordinatorClient(coordinators.addresses()).perCoordinator()) {
             await(coordinators, () -> status(each).hasNonNull("leader") ? Optional.empty() : Optional.of("no leader"));
         }
     }
@@ -58,93 +58,93 @@ final class ScaleRun {
     void adopt() {
         await(coordinators, () -> {
             if (Json.text(status(client).path("phase")).equals("waiting")) {
-                client.post("/v1/adopt", "{}", LIMIT);
+                client.post("/v1/adopt", "{}", TIMEOUT);
             }
-            return complaint();
+            return findProblem();
         });
     }
 
-    private Optional<String> complaint() {
+    private Optional<String> findProblem() {
         JsonNode status = status(client);
         String phase = Json.text(status.path("phase"));
-        return Health.complaint(status).or(() -> Optional.of(phase).filter(other -> !other.equals("active")));
+        return Health.firstProblem(status).or(() -> Optional.of(phase).filter(other -> !other.equals("active")));
     }
 
     private static JsonNode status(CoordinatorClient client) {
         return Json.parse(client.get("/v1/status"));
     }
 
-    private static void await(CoordinatorJvms coordinators, Supplier<Optional<String>> missing) {
+    private static void await(CoordinatorJvms coordinators, Supplier<Optional<String>> problem) {
         Polls.until(
                 () -> {
-                    Polls.pause(LOOK_EVERY);
+                    Polls.pause(POLL_INTERVAL);
                     try {
-                        return missing.get();
+                        return problem.get();
                     } catch (CommandFailure e) {
-                        return Optional.of(e.getMessage() + " " + coordinators.said());
+                        return Optional.of(e.getMessage() + " " + coordinators.outputTail());
                     }
                 },
                 "the coordinators",
-                LIMIT);
+                TIMEOUT);
     }
 
     /** Connects subscribers that already have the current map, spread evenly over the coordinators. */
     Subscribers subscribe(int count) {
-        return Subscribers.join(coordinators.addresses(), OptionalLong.of(version()), count);
+        return Subscribers.connect(coordinators.addresses(), OptionalLong.of(version()), count);
     }
 
     private long version() {
         return Json.parse(client.get("/v1/slots")).path("version").asLong();
     }
 
-    ScaleReport.Row measure(Subscribers crowd, Duration window, int kills) {
+    ScaleReport.Row measure(Subscribers subscribers, Duration window, int kills) {
         Polls.pause(window.dividedBy(2));
         long lateBefore = agents.lateLeases();
-        ScaleReport.Rest rest = rest(window);
-        List<Long> orders = new ArrayList<>();
+        ScaleReport.IdleStats rest = rest(window);
+        List<Long> commandNanos = new ArrayList<>();
         List<Long> frames = new ArrayList<>();
         for (int kill = 0; kill < kills; kill++) {
             // A failover takes two versions: one for the election, and one for the new primary.
             long activated = version() + 2;
-            Polls.pause(LOOK_EVERY);
-            PlayedAgents.Failover failover = agents.crash(killed++ % shards);
-            orders.add(failover.orderedNanos() - failover.reportedNanos());
-            frames.add(crowd.awaitLast(activated, LIMIT) - failover.reportedNanos());
+            Polls.pause(POLL_INTERVAL);
+            SimulatedAgents.Failover failover = agents.crash(killed++ % shards);
+            commandNanos.add(failover.commandNanos() - failover.reportedNanos());
+            frames.add(subscribers.awaitLast(activated, TIMEOUT) - failover.reportedNanos());
             agents.heal();
-            await(coordinators, this::complaint);
+            await(coordinators, this::findProblem);
         }
         return new ScaleReport.Row(
                 2 * shards,
-                crowd.size(),
+                subscribers.size(),
                 rest,
-                Distribution.ofNanos(orders),
+                Distribution.ofNanos(commandNanos),
                 Distribution.ofNanos(frames),
-                new ScaleReport.Trouble(agents.lateLeases() - lateBefore, agents.falseFailovers(), crowd.faultCount()));
+                new ScaleReport.Problems(agents.lateLeases() - lateBefore, agents.falseFailovers(), subscribers.faultCount()));
     }
 
-    private ScaleReport.Rest rest(Duration window) {
-        Map<String, ProcessUse> before = new HashMap<>();
-        coordinators.pids().forEach((id, pid) -> before.put(id, ProcessUse.of(pid)));
+    private ScaleReport.IdleStats rest(Duration window) {
+        Map<String, ProcessUsage> before = new HashMap<>();
+        coordinators.pids().forEach((id, pid) -> before.put(id, ProcessUsage.of(pid)));
         long reports = agents.reports();
         long from = System.nanoTime();
         Polls.pause(window);
         Duration between = Duration.ofNanos(System.nanoTime() - from);
         long perSecond = (agents.reports() - reports) * 1000 / between.toMillis();
-        Map<String, ScaleReport.Use> uses = new HashMap<>();
+        Map<String, ScaleReport.Usage> uses = new HashMap<>();
         coordinators.pids().forEach((id, pid) -> {
-            ProcessUse now = ProcessUse.of(pid);
+            ProcessUsage now = ProcessUsage.of(pid);
             uses.put(
                     id,
-                    new ScaleReport.Use(now.percentOfCoreSince(before.get(id), between), now.rssKib() / KIB_PER_MIB));
+                    new ScaleReport.Usage(now.percentOfCoreSince(before.get(id), between), now.rssKib() / KIB_PER_MIB));
         });
-        ScaleReport.Use leader = Optional.ofNullable(
+        ScaleReport.Usage leader = Optional.ofNullable(
                         uses.remove(Json.text(status(client).path("leader"))))
                 .orElseThrow(
                         () -> new BenchFailure("The coordinators have lost their leader: this machine is too small for "
                                 + 2 * shards + " nodes."));
-        return new ScaleReport.Rest(
+        return new ScaleReport.IdleStats(
                 perSecond,
                 leader,
-                Collections.max(uses.values(), Comparator.comparingDouble(ScaleReport.Use::cpuPercent)));
+                Collections.max(uses.values(), Comparator.comparingDouble(ScaleReport.Usage::cpuPercent)));
     }
 }

@@ -50,13 +50,13 @@ final class SeedWorkers {
 
     private void await(List<Thread> workers, Consumer<String> progress) throws InterruptedException {
         long start = System.nanoTime();
-        long told = start;
+        long lastReportNanos = start;
         for (Thread worker : workers) {
             while (worker.isAlive()) {
                 worker.join(JOIN_MILLIS);
                 long now = System.nanoTime();
-                if (now - told >= REPORT_NANOS) {
-                    told = now;
+                if (now - lastReportNanos >= REPORT_NANOS) {
+                    lastReportNanos = now;
                     long seeds = done.get();
                     progress.accept(seeds + " of " + (end - from) + " seeds, " + Math.round(seeds * 1e9 / (now - start))
                             + " per second");
@@ -66,11 +66,11 @@ final class SeedWorkers {
     }
 
     private void work() {
-        Totals mine = Totals.NONE;
+        Totals threadTotals = Totals.NONE;
         try {
             for (long seed = next.getAndIncrement(); seed < end; seed = next.getAndIncrement()) {
                 Simulator.Outcome outcome = simulator.run(seed);
-                mine = mine.plus(outcome);
+                threadTotals = threadTotals.plus(outcome);
                 done.incrementAndGet();
                 if (outcome.violation().isPresent()) {
                     lowestViolating.accumulateAndGet(seed, Math::min);
@@ -81,11 +81,11 @@ final class SeedWorkers {
             failure.compareAndSet(null, e);
             next.set(end);
         }
-        add(mine);
+        add(threadTotals);
     }
 
-    private synchronized void add(Totals mine) {
-        totals = totals.plus(mine);
+    private synchronized void add(Totals threadTotals) {
+        totals = totals.plus(threadTotals);
     }
 
     synchronized Totals totals() {

@@ -17,7 +17,7 @@ import java.util.List;
 public final class CpuLimits implements Disposable {
     private static final Path ROOT = Path.of("/sys/fs/cgroup");
     private static final long PERIOD_MICROS = 100_000;
-    private static final long LEAST_MICROS = 1000;
+    private static final long MIN_QUOTA_MICROS = 1000;
     private static final int ATTEMPTS = 50;
     private static final Duration RETRY = Duration.ofMillis(20);
 
@@ -27,7 +27,7 @@ public final class CpuLimits implements Disposable {
 
     /** Creates the limit without applying it to any process. */
     public CpuLimits(double share) {
-        this.quotaMicros = Math.max(LEAST_MICROS, Math.round(share * PERIOD_MICROS));
+        this.quotaMicros = Math.max(MIN_QUOTA_MICROS, Math.round(share * PERIOD_MICROS));
     }
 
     /**
@@ -35,7 +35,7 @@ public final class CpuLimits implements Disposable {
      *
      * @throws BenchFailure if this user may not create cgroups
      */
-    public void hold(long pid) {
+    public void limit(long pid) {
         try {
             enter(pid);
         } catch (IOException e) {
@@ -46,11 +46,11 @@ public final class CpuLimits implements Disposable {
     }
 
     private synchronized void enter(long pid) throws IOException {
-        boolean first = Files.isDirectory(ROOT.resolve("cpu"));
-        Path group = (first ? ROOT.resolve("cpu") : ROOT).resolve("slotkeeper-bench-" + pid);
+        boolean isV1 = Files.isDirectory(ROOT.resolve("cpu"));
+        Path group = (isV1 ? ROOT.resolve("cpu") : ROOT).resolve("slotkeeper-bench-" + pid);
         Files.createDirectory(group);
         groups.add(group);
-        if (first) {
+        if (isV1) {
             Files.writeString(group.resolve("cpu.cfs_period_us"), Long.toString(PERIOD_MICROS));
             Files.writeString(group.resolve("cpu.cfs_quota_us"), Long.toString(quotaMicros));
         } else {

@@ -26,27 +26,27 @@ import redis.clients.jedis.HostAndPort;
 
 /** Runs a cluster under load on an overloaded machine. No node fails, so any failover is a false one. */
 public final class SoakBench {
-    private static final Duration WRITES_LIMIT = Duration.ofSeconds(60);
+    private static final Duration WRITES_TIMEOUT = Duration.ofSeconds(60);
     private static final int WRITES_BEFORE = 5000;
     private static final int HISTORY_LIMIT = 1000;
-    private static final Duration TOLD_EVERY = Duration.ofMinutes(1);
+    private static final Duration PROGRESS_INTERVAL = Duration.ofMinutes(1);
 
     private final LoadShape load;
-    private final Strain strain;
+    private final CpuStress stress;
     private final Consumer<String> progress;
     private final List<String> elections = new ArrayList<>();
-    private final Map<String, Long> notes = new TreeMap<>();
+    private final Map<String, Long> diagnoses = new TreeMap<>();
     private final List<String> leases = new ArrayList<>();
     private long sequence;
 
     /**
      * Creates the benchmark without starting anything.
      *
-     * @param strain how much CPU load to apply, and for how long
+     * @param stress how much CPU load to apply, and for how long
      */
-    public SoakBench(LoadShape load, Strain strain, Consumer<String> progress) {
+    public SoakBench(LoadShape load, CpuStress stress, Consumer<String> progress) {
         this.load = load;
-        this.strain = strain;
+        this.stress = stress;
         this.progress = progress;
     }
 
@@ -58,49 +58,49 @@ public final class SoakBench {
 
     private SoakOutcome soak(SlotkeeperContender cluster) {
         cluster.awaitHealthy();
-        read(cluster.client());
+        readHistory(cluster.client());
         elections.clear();
-        notes.clear();
+        diagnoses.clear();
         leases.clear();
-        Map<HostAndPort, String> processes = processes(cluster);
+        Map<HostAndPort, String> runIds = runIds(cluster);
         try (StreamWatch stream = StreamWatch.start(cluster.client());
                 WriteLoad writers = load.start(cluster.addresses())) {
-            writers.awaitMore(WRITES_BEFORE, WRITES_LIMIT);
+            writers.awaitMore(WRITES_BEFORE, WRITES_TIMEOUT);
             long begin = System.nanoTime();
-            try (Burners busy = Burners.start(strain.burners())) {
-                stay(cluster, writers, busy, begin);
+            try (Burners busy = Burners.start(stress.burners())) {
+                keepBusy(cluster, writers, busy, begin);
             }
             long end = System.nanoTime();
             History history = writers.stop();
             cluster.awaitHealthy();
-            read(cluster.client());
+            readHistory(cluster.client());
             return new SoakOutcome(
                     TimeUnit.NANOSECONDS.toSeconds(end - begin),
-                    strain,
+                    stress,
                     elections,
-                    ended(processes, processes(cluster)),
+                    restartedNodes(runIds, runIds(cluster)),
                     leases,
-                    notes,
+                    diagnoses,
                     stream.faults(),
                     history.errors(),
                     history.blockedMillis(begin, end),
                     new HistoryChecker(cluster.addresses()).check(history));
         } catch (AssertionError e) {
-            throw new BenchFailure(e.getMessage() + " " + cluster.said(), e);
+            throw new BenchFailure(e.getMessage() + " " + cluster.outputTail(), e);
         }
     }
 
-    private static Map<HostAndPort, String> processes(SlotkeeperContender cluster) {
-        Map<HostAndPort, String> processes = new HashMap<>();
+    private static Map<HostAndPort, String> runIds(SlotkeeperContender cluster) {
+        Map<HostAndPort, String> runIds = new HashMap<>();
         for (HostAndPort node : cluster.addresses()) {
             try (RedisProbe probe = new RedisProbe(node)) {
-                processes.put(node, probe.info("run_id"));
+                runIds.put(node, probe.info("run_id"));
             }
         }
-        return processes;
+        return runIds;
     }
 
-    private static List<String> ended(Map<HostAndPort, String> before, Map<HostAndPort, String> after) {
+    private static List<String> restartedNodes(Map<HostAndPort, String> before, Map<HostAndPort, String> after) {
         return before.keySet().stream()
                 .filter(node -> !before.get(node).equals(after.get(node)))
                 .map(HostAndPort::toString)
@@ -108,19 +108,19 @@ public final class SoakBench {
                 .toList();
     }
 
-    private void stay(SlotkeeperContender cluster, WriteLoad writers, Burners busy, long begin) {
-        while (System.nanoTime() - begin < strain.time().toNanos()) {
-            long left = strain.time().toNanos() - (System.nanoTime() - begin);
-            Polls.pause(Duration.ofNanos(Math.min(left, TOLD_EVERY.toNanos())));
+    private void keepBusy(SlotkeeperContender cluster, WriteLoad writers, Burners busy, long begin) {
+        while (System.nanoTime() - begin < stress.time().toNanos()) {
+            long left = stress.time().toNanos() - (System.nanoTime() - begin);
+            Polls.pause(Duration.ofNanos(Math.min(left, PROGRESS_INTERVAL.toNanos())));
             busy.requireAlive();
-            read(cluster.client());
+            readHistory(cluster.client());
             progress.accept("busy for " + TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - begin) + " s: "
                     + writers.acknowledged() + " writes, " + elections.size() + " false failovers");
         }
     }
 
     /** Counts the new events in the history. */
-    private void read(CoordinatorClient client) {
+    private void readHistory(CoordinatorClient client) {
         String query = "/v1/history?limit=" + HISTORY_LIMIT + "&since=" + sequence;
         for (JsonNode entry : Json.parse(client.get(query)).path("history")) {
             sequence = Math.max(sequence, entry.path("sequence").asLong());
@@ -130,7 +130,7 @@ public final class SoakBench {
             } else if (event.equals("LEASE_CHANGED")) {
                 leases.add(Json.text(entry.path("text")));
             } else if (event.equals("DECISION_NOTED")) {
-                notes.merge(Json.text(entry.path("code")), 1L, Long::sum);
+                diagnoses.merge(Json.text(entry.path("code")), 1L, Long::sum);
             }
         }
     }

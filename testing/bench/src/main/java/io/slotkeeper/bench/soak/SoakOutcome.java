@@ -19,11 +19,11 @@ import java.util.stream.Collectors;
  * The results of a soak run.
  *
  * @param seconds the duration of the CPU load
- * @param strain the CPU load and limit that were applied
+ * @param stress the CPU load and limit that were applied
  * @param falseFailovers one sentence for each election, although no node had failed
  * @param endedServers the nodes whose run ID changed during the run
  * @param leases one sentence for each change of the lease duration
- * @param notes the number of diagnoses and decisions not to act, by reason code
+ * @param diagnoses the number of diagnoses and decisions not to act, by reason code
  * @param streamFaults version gaps and other faults of the slot stream
  * @param errors the writers' failed attempts, by kind
  * @param latencies the write latencies, from the first attempt to the OK
@@ -31,11 +31,11 @@ import java.util.stream.Collectors;
  */
 public record SoakOutcome(
         long seconds,
-        Strain strain,
+        CpuStress stress,
         List<String> falseFailovers,
         List<String> endedServers,
         List<String> leases,
-        Map<String, Long> notes,
+        Map<String, Long> diagnoses,
         List<String> streamFaults,
         Map<String, Long> errors,
         Percentiles latencies,
@@ -48,7 +48,7 @@ public record SoakOutcome(
         falseFailovers = List.copyOf(falseFailovers);
         endedServers = List.copyOf(endedServers);
         leases = List.copyOf(leases);
-        notes = new TreeMap<>(notes);
+        diagnoses = new TreeMap<>(diagnoses);
         streamFaults = List.copyOf(streamFaults);
         errors = new TreeMap<>(errors);
     }
@@ -74,8 +74,8 @@ public record SoakOutcome(
         Table table = new Table("WHAT", "FIGURE");
         table.row(
                 Cell.of("busy for"),
-                Cell.of(seconds + " s, beside " + strain.burners() + " processes that take all they get"));
-        strain.cpuLimit()
+                Cell.of(seconds + " s, beside " + stress.burners() + " processes that take all they get"));
+        stress.cpuLimit()
                 .ifPresent(share ->
                         table.row(Cell.of("coordinator and agents held to"), Cell.of(share + " of a core each")));
         table.row(Cell.of("acknowledged writes"), Cell.of(Long.toString(writes.acknowledged())));
@@ -93,7 +93,7 @@ public record SoakOutcome(
                 Cell.of("servers that ended"),
                 Cell.of(endedServers.isEmpty() ? "none" : String.join(", ", endedServers)));
         table.row(Cell.of("faults of the slot stream"), Cell.of(Integer.toString(streamFaults.size())));
-        table.row(Cell.of("diagnoses in the history"), Cell.of(text(notes)));
+        table.row(Cell.of("diagnoses in the history"), Cell.of(text(diagnoses)));
         terminal.block(table.render(terminal.ansi()));
         leases.forEach(terminal::line);
         streamFaults.forEach(fault -> terminal.line(terminal.paint(Style.BAD, "stream: " + fault)));
@@ -114,8 +114,8 @@ public record SoakOutcome(
     public String json() {
         Map<String, Object> json = new LinkedHashMap<>();
         json.put("seconds", seconds);
-        json.put("burners", strain.burners());
-        strain.cpuLimit().ifPresent(share -> json.put("cpuLimit", share));
+        json.put("burners", stress.burners());
+        stress.cpuLimit().ifPresent(share -> json.put("cpuLimit", share));
         json.put("falseFailovers", falseFailovers);
         json.put("endedServers", endedServers);
         json.put("refused", refused());
@@ -127,7 +127,7 @@ public record SoakOutcome(
         json.put("worstMillis", latencies.maxMillis());
         json.put("errors", errors);
         json.put("streamFaults", streamFaults);
-        json.put("notes", notes);
+        json.put("notes", diagnoses);
         json.put("clean", clean());
         return Json.write(json);
     }

@@ -31,27 +31,27 @@ public record StreamBench(BenchSetup layout, int subscribers, int changes, Consu
         return session.with(() -> QuickstartContender.start(layout), cluster -> {
             progress.accept("connecting " + subscribers + " subscribers");
             return session.with(
-                    () -> Subscribers.join(cluster.client().coordinators(), OptionalLong.empty(), subscribers),
-                    crowd -> measure(cluster, crowd));
+                    () -> Subscribers.connect(cluster.client().coordinators(), OptionalLong.empty(), subscribers),
+                    connected -> measure(cluster, connected));
         });
     }
 
-    private StreamReport measure(SlotkeeperContender cluster, Subscribers crowd) {
-        List<DeliveryTimes> spreads = new ArrayList<>();
+    private StreamReport measure(SlotkeeperContender cluster, Subscribers connected) {
+        List<DeliveryTimes> deliveries = new ArrayList<>();
         for (int i = 0; i < changes; i++) {
             cluster.awaitHealthy();
-            DeliveryTimes spread = change(cluster.client(), "s" + (i % layout.shards() + 1), crowd);
-            spreads.add(spread);
-            progress.accept("change " + (i + 1) + " of " + changes + ": the last of " + subscribers + " subscribers received it after " + Distribution.text(spread.last() / 1e6) + " ms");
+            DeliveryTimes delivery = change(cluster.client(), "s" + (i % layout.shards() + 1), connected);
+            deliveries.add(delivery);
+            progress.accept("change " + (i + 1) + " of " + changes + ": the last of " + subscribers + " subscribers received it after " + Distribution.text(delivery.last() / 1e6) + " ms");
         }
-        return new StreamReport(subscribers, spreads, crowd.faultCount(), crowd.faults());
+        return new StreamReport(subscribers, deliveries, connected.faultCount(), connected.faults());
     }
 
-    private static DeliveryTimes change(CoordinatorClient client, String shard, Subscribers crowd) {
+    private static DeliveryTimes change(CoordinatorClient client, String shard, Subscribers connected) {
         long version = Json.parse(client.post("/v1/shards/" + shard + "/switchover", "{}", SWITCH_TIMEOUT))
                 .path("version")
                 .asLong();
-        List<Long> arrivals = crowd.await(version, ARRIVAL_MILLIS).sorted();
+        List<Long> arrivals = connected.await(version, ARRIVAL_MILLIS).sorted();
         long recorded = recordedNanos(client, version);
         return new DeliveryTimes(
                 arrivals.get(0) - recorded,

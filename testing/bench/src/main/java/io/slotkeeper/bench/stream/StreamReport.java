@@ -61,8 +61,8 @@ public record StreamReport(int subscribers, List<DeliveryTimes> changes, int fau
         return Json.write(json);
     }
 
-    private void row(Table table, String name, ToLongFunction<DeliveryTimes> figure) {
-        Distribution times = of(figure);
+    private void row(Table table, String name, ToLongFunction<DeliveryTimes> metric) {
+        Distribution times = of(metric);
         table.row(
                 Cell.of(name),
                 Cell.of(times.count()),
@@ -72,7 +72,7 @@ public record StreamReport(int subscribers, List<DeliveryTimes> changes, int fau
                 Cell.of(Distribution.text(times.max())));
     }
 
-    private Distribution of(ToLongFunction<DeliveryTimes> figure) {
-        return Distribution.ofNanos(changes.stream().map(figure::applyAsLong).toList());
+    private Distribution of(ToLongFunction<DeliveryTimes> metric) {
+        return Distribution.ofNanos(changes.stream().map(metric::applyAsLong).toList());
     }
 }

@@ -29,7 +29,7 @@ public final class Subscribers implements Disposable {
 
     private final int size;
     private final Vertx vertx;
-    private final Map<Long, Arrivals> arrivals = new ConcurrentHashMap<>();
+    private final Map<Long, VersionArrivals> arrivals = new ConcurrentHashMap<>();
     private final List<String> faults = new ArrayList<>();
     private final AtomicInteger connected = new AtomicInteger();
     private int faultCount;
@@ -46,23 +46,23 @@ public final class Subscribers implements Disposable {
      * @param since the version that they already have; if empty, each receives a snapshot
      * @throws BenchFailure if a subscriber cannot connect
      */
-    public static Subscribers join(List<URI> coordinators, OptionalLong since, int size) {
-        Subscribers crowd = new Subscribers(size);
+    public static Subscribers connect(List<URI> coordinators, OptionalLong since, int size) {
+        Subscribers subscribers = new Subscribers(size);
         AtomicInteger places = new AtomicInteger();
         try {
-            crowd.vertx
+            subscribers.vertx
                     .deployVerticle(
-                            () -> new CrowdVerticle(crowd, coordinators, since, share(size, places.getAndIncrement())),
+                            () -> new SubscriberVerticle(subscribers, coordinators, since, share(size, places.getAndIncrement())),
                             new DeploymentOptions().setInstances(EVENT_LOOPS))
                     .toCompletionStage()
                     .toCompletableFuture()
                     .get(JOIN_SECONDS, TimeUnit.SECONDS);
-            return crowd;
+            return subscribers;
         } catch (ExecutionException | TimeoutException e) {
-            crowd.close();
+            subscribers.close();
             throw new BenchFailure("Not all of " + size + " subscribers could connect: " + e + ".", e);
         } catch (InterruptedException e) {
-            crowd.close();
+            subscribers.close();
             Thread.currentThread().interrupt();
             throw new BenchFailure("Interrupted.", e);
         }
@@ -73,17 +73,17 @@ public final class Subscribers implements Disposable {
     }
 
     /** Returns the index of the next subscriber to connect, from 0. */
-    int nextPlace() {
+    int nextIndex() {
         return connected.getAndIncrement();
     }
 
     /** Records that a subscriber has received a version. */
-    void arrived(long version, long nanos) {
-        arrivals.computeIfAbsent(version, v -> new Arrivals(size)).add(nanos);
+    void onArrival(long version, long nanos) {
+        arrivals.computeIfAbsent(version, v -> new VersionArrivals(size)).add(nanos);
     }
 
     /** Records a fault. */
-    synchronized void fault(String text) {
+    synchronized void addFault(String text) {
         if (!closing) {
             faultCount++;
             if (faults.size() < FAULTS_KEPT) {
@@ -108,8 +108,8 @@ public final class Subscribers implements Disposable {
      * @return the arrival times, which this object then discards
      * @throws BenchFailure on timeout
      */
-    Arrivals await(long version, long timeoutMillis) {
-        Arrivals wanted = arrivals.computeIfAbsent(version, v -> new Arrivals(size));
+    VersionArrivals await(long version, long timeoutMillis) {
+        VersionArrivals wanted = arrivals.computeIfAbsent(version, v -> new VersionArrivals(size));
         try {
             if (!wanted.awaitAll(timeoutMillis)) {
                 throw new BenchFailure(wanted.missing() + " of " + size + " subscribers do not have version " + version

@@ -19,7 +19,7 @@ import redis.clients.jedis.exceptions.JedisException;
 
 /** Runs planned promotions in one cluster under load, one shard after the other. Not thread-safe. */
 final class SwitchoverRounds {
-    private static final Duration WRITES_LIMIT = Duration.ofSeconds(30);
+    private static final Duration WRITES_TIMEOUT = Duration.ofSeconds(30);
     private static final int WRITES_BETWEEN = 200;
 
     private final MeasuredCluster cluster;
@@ -46,7 +46,7 @@ final class SwitchoverRounds {
                     cluster.name(),
                     blocked,
                     refused,
-                    Optional.of(e.getMessage() + " " + cluster.said()),
+                    Optional.of(e.getMessage() + " " + cluster.outputTail()),
                     Optional.empty());
         }
     }
@@ -65,14 +65,14 @@ final class SwitchoverRounds {
     }
 
     private long switchOnce(int round, WriteLoad load) {
-        load.awaitMore(WRITES_BETWEEN, WRITES_LIMIT);
+        load.awaitMore(WRITES_BETWEEN, WRITES_TIMEOUT);
         int slot = SlotOwner.slotOfShard(round % shape.shards(), shape.shards());
         SlotOwner target = SlotOwner.of(slot, cluster.addresses());
         long from = System.nanoTime();
         refused += cluster.switchOver(slot);
         long to = System.nanoTime();
         // Wait until the blocked writes are in the history, and the new replica is in sync for the next round.
-        load.awaitAckSentAfter(to, target.slots()::get, WRITES_LIMIT);
+        load.awaitAckSentAfter(to, target.slots()::get, WRITES_TIMEOUT);
         cluster.awaitHealthy();
         return longestBlocked(load, target, from, to);
     }

@@ -5,7 +5,7 @@ import io.slotkeeper.bench.cluster.BenchDirectory;
 import io.slotkeeper.bench.cluster.BenchFailure;
 import io.slotkeeper.bench.cluster.BenchSetup;
 import io.slotkeeper.bench.cluster.ProcessesContender;
-import io.slotkeeper.bench.data.DataPrint;
+import io.slotkeeper.bench.data.DataFingerprint;
 import io.slotkeeper.bench.data.DataSet;
 import io.slotkeeper.bench.report.Distribution;
 import io.slotkeeper.commandline.RedisAccess;
@@ -44,7 +44,7 @@ import java.util.stream.IntStream;
  * baseline is {@code redis-cli --rdb} of each primary.
  */
 public final class BackupBench {
-    static final NodeAccess OPEN = new NodeAccess(RedisAccess.none(), Optional.empty(), false);
+    static final NodeAccess NO_AUTH = new NodeAccess(RedisAccess.none(), Optional.empty(), false);
     private static final int CLIENTS = 2;
     private static final int KEYS_PER_CLIENT = 1_000;
     private static final long WARM_ANSWERS = 5_000;
@@ -55,7 +55,7 @@ public final class BackupBench {
     private final int restoredShards;
     private final DataSet data;
     private final Consumer<String> progress;
-    private DataPrint before;
+    private DataFingerprint before;
 
     /**
      * Creates the benchmark without starting anything.
@@ -86,8 +86,8 @@ public final class BackupBench {
 
     private List<Variant> save(ProcessesContender cluster, Path backup, Path directory, Optional<Path> redisCli) {
         progress.accept("writing " + data.keys() + " keys");
-        DataPrint.write(data, cluster.addresses());
-        before = DataPrint.of(data, cluster.addresses());
+        DataFingerprint.write(data, cluster.addresses());
+        before = DataFingerprint.of(data, cluster.addresses());
         List<Integer> slots = IntStream.range(0, NativeCluster.SLOTS).boxed().toList();
         try (CheckingClient client = new CheckingClient(cluster.addresses(), Login.NONE, Duration.ofMillis(1))
                 .start(CLIENTS, slots, KEYS_PER_CLIENT, data.seed())) {
@@ -98,12 +98,12 @@ public final class BackupBench {
             // Measure the client latencies while no backup runs.
             LockSupport.parkNanos(IDLE_NANOS);
             Distribution idle = distribution(client.latencies(idleFrom, System.nanoTime()));
-            long keys = DataPrint.count(cluster.addresses());
+            long keys = DataFingerprint.count(cluster.addresses());
             List<Variant> variants = new ArrayList<>();
             progress.accept("slotkeeper backup");
             long from = System.nanoTime();
             try (FolderTarget target = FolderTarget.open(new LocalFolder(backup))) {
-                new Backup(cluster.client(), OPEN, 0, progress).run(target);
+                new Backup(cluster.client(), NO_AUTH, 0, progress).run(target);
             } catch (IOException e) {
                 throw new BenchFailure("The backup cannot be written: " + e.getMessage(), e);
             }
@@ -171,14 +171,14 @@ public final class BackupBench {
         RestoreResult result;
         try (Storage storage = new Storage(new StorageOptions(Map.of(), Optional.empty(), Optional.empty()));
                 BackupOpener opener = new BackupOpener(storage, InputStream.nullInputStream(), backup)) {
-            result = new Restore(cluster.client(), OPEN, RestoreOptions.FULL, progress)
+            result = new Restore(cluster.client(), NO_AUTH, RestoreOptions.FULL, progress)
                     .run(opener.open(List.of(backup.toString())));
         } catch (IOException e) {
             throw new BenchFailure("The backup cannot be read: " + e.getMessage(), e);
         }
         double seconds = (System.nanoTime() - from) / 1e9;
         progress.accept("comparing");
-        int wrong = before.differences(DataPrint.of(data, cluster.addresses()));
+        int wrong = before.differences(DataFingerprint.of(data, cluster.addresses()));
         List<Variant> variants = new ArrayList<>(saved);
         Variant ours = variants.get(0);
         variants.set(0, new Variant(ours.name(), ours.seconds(), ours.keys(), ours.idle(), ours.busy(), wrong));

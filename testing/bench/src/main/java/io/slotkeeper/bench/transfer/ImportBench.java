@@ -5,7 +5,7 @@ import io.slotkeeper.bench.cluster.BenchDirectory;
 import io.slotkeeper.bench.cluster.BenchFailure;
 import io.slotkeeper.bench.cluster.BenchSetup;
 import io.slotkeeper.bench.cluster.ProcessesContender;
-import io.slotkeeper.bench.data.DataPrint;
+import io.slotkeeper.bench.data.DataFingerprint;
 import io.slotkeeper.bench.data.DataSet;
 import io.slotkeeper.bench.report.Distribution;
 import io.slotkeeper.local.FreePorts;
@@ -36,7 +36,7 @@ import redis.clients.jedis.HostAndPort;
 public final class ImportBench {
     private static final int CLIENTS = 2;
     private static final long IDLE_NANOS = 3_000_000_000L;
-    private static final Duration START = Duration.ofSeconds(30);
+    private static final Duration START_TIMEOUT = Duration.ofSeconds(30);
 
     private final BenchSetup layout;
     private final boolean withNative;
@@ -64,15 +64,15 @@ public final class ImportBench {
                         layout.debuggable(RedisServerOptions.in(directory.path().resolve("source"), port))
                                 .withSyncGuard(false)
                                 .withLine("cluster-enabled no"))) {
-            source.start().awaitAnswering(START);
+            source.start().awaitAnswering(START_TIMEOUT);
             progress.accept("writing " + data.keys() + " keys");
-            DataPrint.writeAt(data, source.address());
+            DataFingerprint.writeAt(data, source.address());
             List<Variant> variants = new ArrayList<>();
             List<String> notes = new ArrayList<>();
-            variants.add(ours(cluster, source.address(), directory, notes));
+            variants.add(measureImport(cluster, source.address(), directory, notes));
             if (withNative) {
-                forget(cluster, source.address());
-                variants.add(loop(cluster, source.address()));
+                resetAfterImport(cluster, source.address());
+                variants.add(measureScanAndMigrate(cluster, source.address()));
             }
             return new TransferReport(
                     "import into " + layout.shards() + " shards from a server that is written to", variants, notes);
@@ -81,7 +81,7 @@ public final class ImportBench {
         }
     }
 
-    private Variant ours(ProcessesContender cluster, HostAndPort source, BenchDirectory directory, List<String> notes) {
+    private Variant measureImport(ProcessesContender cluster, HostAndPort source, BenchDirectory directory, List<String> notes) {
         try (SourceLoad load = new SourceLoad(source, "ours", CLIENTS)) {
             Distribution idle = idle(load);
             progress.accept("slotkeeper import");
@@ -89,19 +89,19 @@ public final class ImportBench {
             Import running = new Import(
                     new ImportOptions(
                             SourceAddress.parse(source.toString()),
-                            BackupBench.OPEN,
+                            BackupBench.NO_AUTH,
                             Databases.parse(List.of()),
                             Optional.empty(),
                             new ImportOptions.Managed(false, false),
                             directory.path(),
                             progress),
-                    new RestoreTarget(cluster.client(), BackupBench.OPEN));
+                    new RestoreTarget(cluster.client(), BackupBench.NO_AUTH));
             running.cutOver();
             Import.Result result = running.run(ImportPlan.FRESH);
             long to = System.nanoTime();
             progress.accept("comparing");
             long missing = load.missingAt(cluster.addresses());
-            int differ = DataPrint.at(data, source).differences(DataPrint.of(data, cluster.addresses()));
+            int differ = DataFingerprint.at(data, source).differences(DataFingerprint.of(data, cluster.addresses()));
             notes.add(String.format(
                     Locale.ROOT,
                     "cut-over: nobody took writes for %.1f ms; of %d writes acknowledged meanwhile %d are missing, of %d"
@@ -130,7 +130,7 @@ public final class ImportBench {
         return load.latencies(from, System.nanoTime());
     }
 
-    private static void forget(ProcessesContender cluster, HostAndPort source) {
+    private static void resetAfterImport(ProcessesContender cluster, HostAndPort source) {
         ClusterView.read(cluster.addresses()).primaries().forEach(primary -> {
             try (RedisProbe probe = new RedisProbe(primary.address())) {
                 probe.command("FLUSHALL", "ASYNC");
@@ -141,7 +141,7 @@ public final class ImportBench {
         }
     }
 
-    private Variant loop(ProcessesContender cluster, HostAndPort source) {
+    private Variant measureScanAndMigrate(ProcessesContender cluster, HostAndPort source) {
         try (SourceLoad load = new SourceLoad(source, "loop", CLIENTS)) {
             Distribution idle = idle(load);
             progress.accept("SCAN and MIGRATE COPY");
@@ -149,7 +149,7 @@ public final class ImportBench {
             new ScanAndMigrate(source, cluster.addresses()).run();
             long to = System.nanoTime();
             load.stop();
-            int differ = DataPrint.at(data, source).differences(DataPrint.of(data, cluster.addresses()));
+            int differ = DataFingerprint.at(data, source).differences(DataFingerprint.of(data, cluster.addresses()));
             return new Variant(
                     "SCAN, MIGRATE COPY", (to - from) / 1e9, data.keys(), idle, load.latencies(from, to), differ);
         }

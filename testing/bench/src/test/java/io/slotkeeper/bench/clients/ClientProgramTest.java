@@ -45,7 +45,7 @@ class ClientProgramTest {
             Polls.until(() -> missing(application), "the program", LIMIT);
 
             assertThat(application.errors()).containsExactly("RangeError: no more");
-            ClientFigures figures = new ClientFigures();
+            ClientStats figures = new ClientStats();
             application.report(figures);
             assertThat(figures.errors()).isPositive();
             assertThat(figures.writeGaps().get(0)).isGreaterThanOrEqualTo(Application.PAUSE.toNanos());
@@ -65,7 +65,7 @@ class ClientProgramTest {
     }
 
     private static Optional<String> missing(Application application) {
-        return application.answers() > 20 ? application.missingSince(0) : Optional.of("waiting for answers");
+        return application.answers() > 20 ? application.pendingSince(0) : Optional.of("waiting for answers");
     }
 
     private void install(String source) throws IOException {
@@ -76,8 +76,8 @@ class ClientProgramTest {
 
     private Application start() {
         ProgramLibraries libraries = new ProgramLibraries(Optional.of(modules), Optional.empty());
-        assertThat(ClientProgram.IOREDIS.complaint(libraries)).isEmpty();
-        assertThat(ClientProgram.NODE_REDIS.complaint(libraries).orElseThrow()).contains("has no redis");
+        assertThat(ClientProgram.IOREDIS.findProblem(libraries)).isEmpty();
+        assertThat(ClientProgram.NODE_REDIS.findProblem(libraries).orElseThrow()).contains("has no redis");
         return ClientProgram.IOREDIS.run(NOWHERE, libraries);
     }
 }

@@ -13,7 +13,7 @@ class OperationReportsTest {
     void theFigureIsTheLongestTimeBetweenTwoAnswersToOneThread() {
         hear("0 1010 ok", "1 1020 ok", "2 1030 ok", "0 1110 ok", "1 1050 ok", "2 1070 ok");
 
-        ClientFigures figures = figuresAt(1111);
+        ClientStats figures = figuresAt(1111);
         assertThat(figures.writeGaps()).containsExactly(100L);
         assertThat(figures.readGaps()).containsExactly(41L);
         assertThat(figures.errors()).isZero();
@@ -24,7 +24,7 @@ class OperationReportsTest {
     void anErrorIsNoAnswer() {
         hear("0 1010 ok", "0 1020 ClusterAllFailedError: Failed to refresh slots cache.", "1 1050 ok", "2 1050 ok");
 
-        ClientFigures figures = figuresAt(1060);
+        ClientStats figures = figuresAt(1060);
         assertThat(figures.writeGaps()).containsExactly(50L);
         assertThat(figures.errors()).isEqualTo(1);
         assertThat(reports.errors()).containsExactly("ClusterAllFailedError: Failed to refresh slots cache.");
@@ -39,7 +39,7 @@ class OperationReportsTest {
         // This one was on its way.
         hear("2 1205 ok", "1 1206 Error: late", "0 1220 ok", "1 1220 ok", "2 1220 ok");
 
-        ClientFigures figures = figuresAt(1221);
+        ClientStats figures = figuresAt(1221);
         assertThat(figures.writeGaps()).containsExactly(210L);
         assertThat(figures.readGaps()).containsExactly(15L);
         assertThat(figures.errors()).isZero();
@@ -50,23 +50,23 @@ class OperationReportsTest {
         hear("Error: Cannot find module 'ioredis'", "7 1010 ok", "", "0 1010");
 
         assertThat(reports.answers()).isZero();
-        assertThat(reports.said()).isEqualTo("Error: Cannot find module 'ioredis'\n7 1010 ok\n\n0 1010");
+        assertThat(reports.otherOutput()).isEqualTo("Error: Cannot find module 'ioredis'\n7 1010 ok\n\n0 1010");
     }
 
     @Test
     void anotherClockIsRefused() {
-        assertThatThrownBy(() -> reports.hear("0 999 ok", 2000)).hasMessageContaining("clock");
-        assertThatThrownBy(() -> reports.hear("0 2001 ok", 2000)).hasMessageContaining("clock");
+        assertThatThrownBy(() -> reports.onLine("0 999 ok", 2000)).hasMessageContaining("clock");
+        assertThatThrownBy(() -> reports.onLine("0 2001 ok", 2000)).hasMessageContaining("clock");
     }
 
     private void hear(String... lines) {
         for (String line : lines) {
-            reports.hear(line, 2000);
+            reports.onLine(line, 2000);
         }
     }
 
-    private ClientFigures figuresAt(long nanoTime) {
-        ClientFigures figures = new ClientFigures();
+    private ClientStats figuresAt(long nanoTime) {
+        ClientStats figures = new ClientStats();
         reports.report(figures, nanoTime);
         return figures;
     }

@@ -39,7 +39,7 @@ class ClusterHealthIT {
             await(() ->
                     replica.clusterNodes().stream().anyMatch(node -> node.id().equals(id)));
             replica.command("CLUSTER", "REPLICATE", id);
-            Polls.until(new ClusterHealth(group.addresses(), 1)::missing, "the pair", LIMIT);
+            Polls.until(new ClusterHealth(group.addresses(), 1)::findProblem, "the pair", LIMIT);
 
             assertThat(primary.clusterNodes()).map(ListedNode::primaryId).contains(Optional.of(id));
         }

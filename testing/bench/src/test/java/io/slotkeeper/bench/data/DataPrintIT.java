@@ -19,7 +19,7 @@ class DataPrintIT {
         try (RedisServer withoutSlots = new RedisServer(RedisBinary.find(), RedisServerOptions.in(directory, port))) {
             withoutSlots.start().awaitAnswering(Duration.ofSeconds(10));
 
-            assertThatThrownBy(() -> DataPrint.writeAt(new DataSet(10), withoutSlots.address()))
+            assertThatThrownBy(() -> DataFingerprint.writeAt(new DataSet(10), withoutSlots.address()))
                     .isInstanceOf(BenchFailure.class)
                     .hasMessageContaining("CLUSTERDOWN");
         } finally {

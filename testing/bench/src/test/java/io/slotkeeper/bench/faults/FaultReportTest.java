@@ -15,9 +15,9 @@ import org.junit.jupiter.api.Test;
 import picocli.CommandLine.Help.Ansi;
 
 class FaultReportTest {
-    private static final FaultFigures OURS_CRASH =
-            new FaultFigures(List.of(10_000_000L, 20_000_000L, 30_000_000L), 0, Optional.empty());
-    private static final FaultFigures OURS_ZONE = new FaultFigures(List.of(1_000_000_000L), 0, Optional.empty());
+    private static final FaultResult OURS_CRASH =
+            new FaultResult(List.of(10_000_000L, 20_000_000L, 30_000_000L), 0, Optional.empty());
+    private static final FaultResult OURS_ZONE = new FaultResult(List.of(1_000_000_000L), 0, Optional.empty());
 
     @Test
     void theRatioIsThatToTheFastestOfTheOthers() {
@@ -41,19 +41,19 @@ class FaultReportTest {
 
     @Test
     void aFaultThatSlotkeeperDidNotRecoverFromIsNotClean() {
-        FaultReport never = report(OURS_CRASH, new FaultFigures(List.of(), 1, Optional.empty()));
+        FaultReport never = report(OURS_CRASH, new FaultResult(List.of(), 1, Optional.empty()));
         assertThat(never.clean()).isFalse();
         assertThat(never.ratio(BenchFault.ZONE_LOSS)).isEmpty();
         FaultReport broken =
-                report(OURS_CRASH, new FaultFigures(List.of(5_000_000L), 0, Optional.of("it did not get healthy")));
+                report(OURS_CRASH, new FaultResult(List.of(5_000_000L), 0, Optional.of("it did not get healthy")));
         assertThat(broken.clean()).isFalse();
-        FaultReport failed = report(OURS_CRASH, new FaultFigures(List.of(), 0, Optional.of("it did not start")));
+        FaultReport failed = report(OURS_CRASH, new FaultResult(List.of(), 0, Optional.of("it did not start")));
         assertThat(failed.clean()).isFalse();
     }
 
     @Test
     void whatCannotBeMeasuredHereIsNoFailure() {
-        assertThat(report(OURS_CRASH, FaultFigures.notMeasured("no namespaces")).clean())
+        assertThat(report(OURS_CRASH, FaultResult.notMeasured("no namespaces")).clean())
                 .isTrue();
         assertThat(Json.parse(report(OURS_CRASH, OURS_ZONE).json())
                         .path("ratio")
@@ -61,26 +61,26 @@ class FaultReportTest {
                 .isCloseTo(20, within(1e-9));
     }
 
-    private static FaultReport report(FaultFigures oursCrash, FaultFigures oursZone) {
-        Map<String, Map<BenchFault, FaultFigures>> figures = new LinkedHashMap<>();
+    private static FaultReport report(FaultResult oursCrash, FaultResult oursZone) {
+        Map<String, Map<BenchFault, FaultResult>> figures = new LinkedHashMap<>();
         figures.put(
                 "slotkeeper",
                 Map.of(
                         BenchFault.CRASH, oursCrash,
                         BenchFault.ZONE_LOSS, oursZone,
-                        BenchFault.SILENCE, FaultFigures.notMeasured("no namespaces")));
+                        BenchFault.SILENCE, FaultResult.notMeasured("no namespaces")));
         figures.put(
                 "native",
                 Map.of(
-                        BenchFault.CRASH, new FaultFigures(List.of(2_000_000_000L), 0, Optional.empty()),
-                        BenchFault.ZONE_LOSS, new FaultFigures(List.of(), 1, Optional.empty()),
-                        BenchFault.SILENCE, FaultFigures.notMeasured("no namespaces")));
+                        BenchFault.CRASH, new FaultResult(List.of(2_000_000_000L), 0, Optional.empty()),
+                        BenchFault.ZONE_LOSS, new FaultResult(List.of(), 1, Optional.empty()),
+                        BenchFault.SILENCE, FaultResult.notMeasured("no namespaces")));
         figures.put(
                 "sentinel",
                 Map.of(
-                        BenchFault.CRASH, new FaultFigures(List.of(3_000_000_000L), 0, Optional.empty()),
-                        BenchFault.ZONE_LOSS, new FaultFigures(List.of(4_000_000_000L), 0, Optional.empty()),
-                        BenchFault.SILENCE, FaultFigures.notMeasured("no namespaces")));
+                        BenchFault.CRASH, new FaultResult(List.of(3_000_000_000L), 0, Optional.empty()),
+                        BenchFault.ZONE_LOSS, new FaultResult(List.of(4_000_000_000L), 0, Optional.empty()),
+                        BenchFault.SILENCE, FaultResult.notMeasured("no namespaces")));
         return new FaultReport(List.of(BenchFault.CRASH, BenchFault.ZONE_LOSS, BenchFault.SILENCE), figures);
     }
 

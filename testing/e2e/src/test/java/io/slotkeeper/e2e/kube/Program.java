@@ -22,7 +22,7 @@ public final class Program {
 
     /** Notes the classes of the servers, as the build of the images does. */
     static void rehearse() {
-        ProcessBuilder builder = new ProcessBuilder(launcher(), "rehearse")
+        ProcessBuilder builder = new ProcessBuilder(launcher(), "build-cds")
                 .redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.DISCARD);
         builder.environment().putAll(environment());

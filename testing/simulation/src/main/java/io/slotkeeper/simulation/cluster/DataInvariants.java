@@ -5,8 +5,8 @@ import static io.slotkeeper.simulation.machine.InvariantViolation.require;
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.protocol.Guard;
-import io.slotkeeper.core.protocol.NodeView;
-import io.slotkeeper.core.protocol.Rank;
+import io.slotkeeper.core.protocol.ReportedNodeState;
+import io.slotkeeper.core.protocol.FencingToken;
 import io.slotkeeper.core.record.ApplyOutcome;
 import io.slotkeeper.core.record.ClusterState;
 import io.slotkeeper.core.record.Election;
@@ -39,10 +39,10 @@ public final class DataInvariants implements FakeRedisCluster.Listener, CheckedC
     /** When the committed map last left a shard without slots. */
     private final Map<String, Long> withoutSlotsNanos = new HashMap<>();
 
-    private boolean begun;
+    private boolean checking;
 
     private record Progress(String runId, String replicationId, long offset, long keys) {
-        Progress(NodeView view) {
+        Progress(ReportedNodeState view) {
             this(view.runId(), view.replicationId(), view.offset(), view.keys());
         }
     }
@@ -53,7 +53,7 @@ public final class DataInvariants implements FakeRedisCluster.Listener, CheckedC
 
     /** Starts checking. The data that the primaries hold now counts as acknowledged. */
     public void begin() {
-        begun = true;
+        checking = true;
         checker.begin(cluster.map().shards());
         cluster.redis().listen(this);
     }
@@ -68,23 +68,23 @@ public final class DataInvariants implements FakeRedisCluster.Listener, CheckedC
     }
 
     /** Records that an agent has read the state of its node. */
-    void read(NodeView view) {
-        if (begun) {
+    void onNodeRead(ReportedNodeState view) {
+        if (checking) {
             readNanos.put(new Progress(view), cluster.nanos());
         }
     }
 
-    void proposed(FakeCoordinator proposer, SlotMapRecord record) {
-        if (begun && record instanceof PrimaryElected elected) {
-            long heartbeatNanos = proposer.lastHeard(elected.election().former())
+    void onProposed(FakeCoordinator proposer, SlotMapRecord record) {
+        if (checking && record instanceof PrimaryElected elected) {
+            long heartbeatNanos = proposer.lastReportedState(elected.election().oldPrimary())
                     .map(view -> readNanos.get(new Progress(view)))
                     .orElse(Long.MIN_VALUE);
             checker.onElectionProposed(elected.election(), heartbeatNanos);
         }
     }
 
-    void committed(SlotMapRecord record, ClusterState before, ApplyOutcome outcome) {
-        if (!begun || outcome.rejection().isPresent()) {
+    void onCommitted(SlotMapRecord record, ClusterState before, ApplyOutcome outcome) {
+        if (!checking || outcome.rejection().isPresent()) {
             return;
         }
         if (record instanceof PrimaryElected elected) {
@@ -97,19 +97,19 @@ public final class DataInvariants implements FakeRedisCluster.Listener, CheckedC
     }
 
     /** Records that an agent is about to promote its node. */
-    void promoting(FakeNode node, Guard guard) {
+    void onPromoting(FakeNode node, Guard guard) {
         promotions.put(node.id, guard);
     }
 
     @Override
-    public void acknowledged(FakeNode node, Write write) {
+    public void onAcknowledged(FakeNode node, Write write) {
         checker.onAcknowledged(node, write);
     }
 
     @Override
-    public void tookOver(FakeNode node, FakeNode former) {
+    public void onTakeover(FakeNode node, FakeNode former) {
         Guard guard = promotions.get(node.id);
-        Election election = guard == null ? null : elections.get(key(guard.shard(), Rank.count(guard.epoch())));
+        Election election = guard == null ? null : elections.get(key(guard.shard(), FencingToken.counter(guard.epoch())));
         require(
                 election != null && election.candidate().equals(node.id),
                 () -> nameOf(node) + " is promoted without a committed election");
@@ -118,25 +118,25 @@ public final class DataInvariants implements FakeRedisCluster.Listener, CheckedC
     }
 
     @Override
-    public void lostSlots(FakeNode node, FakeNode winner) {
+    public void onSlotsLost(FakeNode node, FakeNode winner) {
         cluster.trace(() -> nameOf(node) + " loses slots " + node.slots.intersect(winner.slots) + " to " + nameOf(winner) + ": config epoch " + node.configEpoch + " against " + winner.configEpoch);
         cluster.invariants().movedKeys().checkNotWonBack(node, winner);
     }
 
     @Override
-    public void raised(FakeNode node) {
+    public void onEpochRaised(FakeNode node) {
         cluster.trace(() -> nameOf(node) + " has config epoch " + node.configEpoch);
     }
 
     @Override
-    public void started(FakeNode node, boolean withLess, boolean duringOtherFault) {
-        cluster.trace(() -> nameOf(node) + " has started with " + node.data + "; its previous process had " + node.held);
-        checker.onStart(node, withLess, duringOtherFault);
+    public void onStarted(FakeNode node, boolean lostWrites, boolean duringOtherFault) {
+        cluster.trace(() -> nameOf(node) + " has started with " + node.data + "; its previous process had " + node.dataAtExit);
+        checker.onStart(node, lostWrites, duringOtherFault);
     }
 
     @Override
-    public void overwrites(FakeNode primary, FakeNode replica) {
-        cluster.trace(() -> "a full sync replaces " + replica.data + " on " + nameOf(replica) + " with " + primary.data + " from " + nameOf(primary) + "; replication histories [" + replica.lineage.text() + "] and [" + primary.lineage.text() + "]");
+    public void onOverwrite(FakeNode primary, FakeNode replica) {
+        cluster.trace(() -> "a full sync replaces " + replica.data + " on " + nameOf(replica) + " with " + primary.data + " from " + nameOf(primary) + "; replication histories [" + replica.history.text() + "] and [" + primary.history.text() + "]");
         checker.onOverwrite(primary, replica);
     }
 
@@ -161,8 +161,8 @@ public final class DataInvariants implements FakeRedisCluster.Listener, CheckedC
     }
 
     @Override
-    public boolean keepsLineage() {
-        return cluster.redis().keepsNotes();
+    public boolean storesHistory() {
+        return cluster.redis().storesHistory();
     }
 
     @Override

@@ -1,26 +1,26 @@
 package io.slotkeeper.simulation.cluster;
 
-import io.slotkeeper.core.detect.ReportRhythm;
-import io.slotkeeper.core.lease.DataMemory;
+import io.slotkeeper.core.detect.HeartbeatPacer;
+import io.slotkeeper.core.lease.DataTracker;
 import io.slotkeeper.core.protocol.AgentIdentity;
 import io.slotkeeper.core.protocol.AgentReport;
 import io.slotkeeper.core.protocol.DataReport;
-import io.slotkeeper.core.protocol.EndorseRequest;
+import io.slotkeeper.core.protocol.PeerLeaseRequest;
 import io.slotkeeper.core.protocol.FeatureLevel;
 import io.slotkeeper.core.protocol.Guard;
-import io.slotkeeper.core.protocol.GuardedOrder;
-import io.slotkeeper.core.protocol.Guarding;
+import io.slotkeeper.core.protocol.GuardedCommand;
+import io.slotkeeper.core.protocol.GuardStatus;
 import io.slotkeeper.core.protocol.Heartbeat;
 import io.slotkeeper.core.protocol.NodeCondition;
 import io.slotkeeper.core.protocol.NodeProblem;
-import io.slotkeeper.core.protocol.NodeView;
-import io.slotkeeper.core.protocol.Order;
-import io.slotkeeper.core.protocol.OrderType;
+import io.slotkeeper.core.protocol.ReportedNodeState;
+import io.slotkeeper.core.protocol.AgentCommand;
+import io.slotkeeper.core.protocol.CommandType;
 import io.slotkeeper.core.protocol.ProcessState;
 import io.slotkeeper.simulation.machine.FakeProcess;
 import io.slotkeeper.simulation.machine.VirtualTime;
 import io.slotkeeper.simulation.redis.FakeNode;
-import io.slotkeeper.simulation.redis.FakeOrders;
+import io.slotkeeper.simulation.redis.FakeAgentCommands;
 import io.slotkeeper.simulation.redis.FakeRedisCluster;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -38,18 +38,18 @@ public final class FakeAgent {
     private final FakeRedisCluster redis;
     private FakeNode node;
     private final FakeProcess process;
-    private final Map<OrderType, Deque<Reaction>> reactions = new EnumMap<>(OrderType.class);
+    private final Map<CommandType, Deque<Reaction>> reactions = new EnumMap<>(CommandType.class);
     private AgentIdentity identity;
     private NodeProblem problem = NodeProblem.NONE;
-    private Optional<NodeView> lastView = Optional.empty();
+    private Optional<ReportedNodeState> lastView = Optional.empty();
     private Optional<DataReport> sentData = Optional.empty();
     private Optional<NodeCondition> condition = Optional.empty();
     private long sequence;
-    private ReportRhythm reports = new ReportRhythm(HEARTBEAT_MILLIS);
+    private HeartbeatPacer pacer = new HeartbeatPacer(HEARTBEAT_MILLIS);
     private long dueNanos;
     private FakeGuard guard;
     private FakeExecutor executor;
-    private FakeDataWatch data;
+    private FakeHistoryWatch data;
 
     FakeAgent(FakeCluster cluster, FakeNode node, AgentIdentity identity, long clockOffsetNanos) {
         this.cluster = cluster;
@@ -60,7 +60,7 @@ public final class FakeAgent {
         this.process = new FakeProcess(time, clockOffsetNanos);
         this.dueNanos = clockNanos();
         this.guard = new FakeGuard(cluster, this);
-        this.data = new FakeDataWatch(cluster, this);
+        this.data = new FakeHistoryWatch(cluster, this);
         this.executor = new FakeExecutor(cluster, this, guard, data);
     }
 
@@ -96,11 +96,11 @@ public final class FakeAgent {
     }
 
     /** Returns whether the node is empty, or has restarted with less data than its previous process held. */
-    boolean lacksData(NodeView view) {
-        return view.keys() == 0 || dataMemory().isOlder(view.runId());
+    boolean lacksData(ReportedNodeState view) {
+        return view.keys() == 0 || dataMemory().mayHaveLostData(view.runId());
     }
 
-    DataMemory dataMemory() {
+    DataTracker dataMemory() {
         return data.memory();
     }
 
@@ -112,30 +112,30 @@ public final class FakeAgent {
         return guard;
     }
 
-    Optional<NodeView> lastView() {
+    Optional<ReportedNodeState> lastView() {
         return lastView;
     }
 
-    void endorse(EndorseRequest request, FakeGuard asker) {
-        process.run(() -> guard.answer(request, asker));
+    void onPeerLeaseRequest(PeerLeaseRequest request, FakeGuard requester) {
+        process.run(() -> guard.onPeerLeaseRequest(request, requester));
     }
 
     /** Schedules the reaction to the next command of this type. */
-    public void next(OrderType type, Reaction reaction) {
+    public void scheduleReaction(CommandType type, Reaction reaction) {
         reactions.computeIfAbsent(type, t -> new ArrayDeque<>()).add(reaction);
     }
 
-    public void problem(NodeProblem present) {
-        problem = present;
+    public void problem(NodeProblem newProblem) {
+        problem = newProblem;
     }
 
     /** Replaces the node that answers at the address of this agent's node. */
-    void finds(FakeNode other) {
+    void replaceNode(FakeNode other) {
         node = other;
     }
 
     /** Returns whether the address belongs to this agent process, and not to an earlier one. */
-    boolean takes(String address) {
+    boolean ownsAddress(String address) {
         return address.endsWith(identity.instance());
     }
 
@@ -145,7 +145,7 @@ public final class FakeAgent {
     }
 
     public void stop() {
-        process.end();
+        process.exit();
         guard.stop();
     }
 
@@ -159,35 +159,35 @@ public final class FakeAgent {
     }
 
     public void restart() {
-        process.begin();
+        process.start();
         sequence = 0;
-        reports = new ReportRhythm(HEARTBEAT_MILLIS);
+        pacer = new HeartbeatPacer(HEARTBEAT_MILLIS);
         dueNanos = clockNanos();
         lastView = Optional.empty();
         condition = Optional.empty();
         guard.stop();
         guard = new FakeGuard(cluster, this);
-        data = new FakeDataWatch(cluster, this);
+        data = new FakeHistoryWatch(cluster, this);
         executor = new FakeExecutor(cluster, this, guard, data);
         identity = new AgentIdentity(
                 identity.name(),
-                "i" + process.life(),
+                "i" + process.incarnation(),
                 identity.zone(),
                 identity.host(),
                 identity.port(),
                 identity.busPort());
-        cluster.known(this);
+        cluster.registerAddresses(this);
     }
 
     /** Returns whether a periodic heartbeat is due, and if so schedules the next one. */
-    boolean isDue() {
+    boolean pollHeartbeatDue() {
         long now = clockNanos();
         if (now - dueNanos < 0) {
             return false;
         }
-        reports.beaten((now - dueNanos) / 1_000_000 - HEARTBEAT_MILLIS / 2, now);
+        pacer.onHeartbeatSent((now - dueNanos) / 1_000_000 - HEARTBEAT_MILLIS / 2, now);
         // Allow half an interval of tolerance: the agent's clock may run slower than the timer that calls this method.
-        dueNanos = now + reports.millis(guard.timing(), now) * 1_000_000 - HEARTBEAT_MILLIS * 500_000;
+        dueNanos = now + pacer.intervalMillis(guard.timing(), now) * 1_000_000 - HEARTBEAT_MILLIS * 500_000;
         return true;
     }
 
@@ -201,7 +201,7 @@ public final class FakeAgent {
         return new Heartbeat(
                 FeatureLevel.LATEST,
                 report,
-                Optional.of(guard.note()),
+                Optional.of(guard.takeLeaseStatus()),
                 cluster.has(Flaw.DATA_NOT_TOLD) ? Optional.empty() : sentData,
                 condition,
                 Optional.empty(),
@@ -210,33 +210,33 @@ public final class FakeAgent {
     }
 
     /** Returns whether the agent has read a replication history that must not wait for the next periodic heartbeat. */
-    boolean hasDataNews() {
+    boolean hasUnreportedData() {
         return !data.memory().newest().equals(sentData)
-                && sentData.filter(data.memory().newest().orElseThrow()::repeats)
+                && sentData.filter(data.memory().newest().orElseThrow()::isUnchangedSince)
                         .isEmpty();
     }
 
     /** Adds this condition to all further heartbeats. The leader receives a heartbeat at once. */
     public void reportCondition(NodeCondition newCondition) {
         condition = Optional.of(newCondition);
-        cluster.leader().heard(heartbeat());
+        cluster.leader().onHeartbeat(heartbeat());
     }
 
     AgentReport report() {
-        AgentReport report = look();
-        reports.reported(report);
+        AgentReport report = probeNode();
+        pacer.onReportSent(report);
         return report;
     }
 
-    private AgentReport look() {
+    private AgentReport probeNode() {
         ProcessState state = processState();
         if (state == ProcessState.UP && !node.hung) {
-            NodeView view = redis.view(node);
+            ReportedNodeState view = redis.view(node);
             lastView = Optional.of(view);
-            cluster.dataInvariants().read(view);
-            data.look(view);
+            cluster.dataInvariants().onNodeRead(view);
+            data.onProbe(view);
         }
-        guard.look();
+        guard.probeNode();
         long down = state == ProcessState.GONE ? DOWN_MICROS : 0;
         return new AgentReport(
                 identity,
@@ -246,7 +246,7 @@ public final class FakeAgent {
                 down,
                 0,
                 problem,
-                new Guarding(true, guard.guards(), name(), node.port, 0, guard.askedReplicas()),
+                new GuardStatus(true, guard.guards(), name(), node.port, 0, guard.peerDigest()),
                 lastView);
     }
 
@@ -254,29 +254,29 @@ public final class FakeAgent {
         if (!node.up) {
             return ProcessState.GONE;
         }
-        if (node.hung && !node.starvation.lasts()) {
+        if (node.hung && !node.cpuWait.isWaiting()) {
             return node.stopped ? ProcessState.HUNG : ProcessState.SILENT;
         }
         return ProcessState.UP;
     }
 
-    Reaction reactionTo(GuardedOrder command) {
-        Deque<Reaction> planned = reactions.get(command.order().type());
+    Reaction pollReaction(GuardedCommand command) {
+        Deque<Reaction> planned = reactions.get(command.command().type());
         return planned == null || planned.isEmpty() ? Reaction.OBEY : planned.remove();
     }
 
     /** Returns whether the agent has to wait before it can execute the command. */
-    boolean mustWait(GuardedOrder command) {
-        return FakeOrders.mustWait(command.order(), node);
+    boolean mustWait(GuardedCommand command) {
+        return FakeAgentCommands.mustWait(command.command(), node);
     }
 
     /** Returns the fencing token of the highest term that the agent has seen. */
-    public long obeyed() {
-        return executor.obeyed();
+    public long highestTerm() {
+        return executor.highestTerm();
     }
 
     /** Makes the agent remember this fencing token, as if it had received commands from another coordinator group. */
-    public void obeyed(long rank) {
-        executor.admits(new GuardedOrder(1, new Guard(rank, "", 0, Long.MAX_VALUE), new Order.Report()));
+    public void highestTerm(long fencingToken) {
+        executor.validate(new GuardedCommand(1, new Guard(fencingToken, "", 0, Long.MAX_VALUE), new AgentCommand.Report()));
     }
 }

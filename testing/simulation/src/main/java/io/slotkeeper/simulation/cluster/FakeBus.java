@@ -3,12 +3,12 @@ package io.slotkeeper.simulation.cluster;
 import io.slotkeeper.core.context.ControlEvent;
 import io.slotkeeper.core.context.Effect;
 import io.slotkeeper.core.protocol.CommandReply;
-import io.slotkeeper.core.protocol.GuardedOrder;
+import io.slotkeeper.core.protocol.GuardedCommand;
 import io.slotkeeper.core.protocol.Heartbeat;
 import io.slotkeeper.core.protocol.LeaseGrant;
 import io.slotkeeper.core.protocol.LeaseTiming;
-import io.slotkeeper.core.protocol.Order;
-import io.slotkeeper.core.protocol.OrderType;
+import io.slotkeeper.core.protocol.AgentCommand;
+import io.slotkeeper.core.protocol.CommandType;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.Optional;
@@ -20,7 +20,7 @@ public final class FakeBus {
     private static final long LONG_LEASE_MILLIS = 5000;
 
     private final FakeCluster cluster;
-    private final Map<OrderType, Long> delays = new EnumMap<>(OrderType.class);
+    private final Map<CommandType, Long> delays = new EnumMap<>(CommandType.class);
 
     FakeBus(FakeCluster cluster) {
         this.cluster = cluster;
@@ -29,25 +29,25 @@ public final class FakeBus {
     /** Sends a heartbeat of the agent to all coordinators. */
     public void report(FakeAgent agent) {
         agent.process().run(() -> {
-            Heartbeat heartbeat = cluster.codec().coded(agent.heartbeat());
+            Heartbeat heartbeat = cluster.codec().roundTrip(agent.heartbeat());
             for (FakeCoordinator coordinator : cluster.coordinators()) {
-                int life = coordinator.process().life();
+                int incarnation = coordinator.process().incarnation();
                 cluster.network().send(agent.name(), coordinator.name(), () -> {
                     // Connections close when a process exits, so a restarted coordinator receives no message that was
                     // in flight.
-                    if (coordinator.process().life() == life) {
-                        coordinator.heard(heartbeat);
+                    if (coordinator.process().incarnation() == incarnation) {
+                        coordinator.onHeartbeat(heartbeat);
                     }
                 });
             }
-            if (agent.hasDataNews()) {
+            if (agent.hasUnreportedData()) {
                 report(agent);
             }
         });
     }
 
     void grant(FakeCoordinator sender, Effect.Grant effect) {
-        LeaseGrant grant = cluster.codec().coded(effect.grant());
+        LeaseGrant grant = cluster.codec().roundTrip(effect.grant());
         LeaseGrant given = cluster.has(Flaw.LEASE_NOT_WAITED_FOR)
                 ? new LeaseGrant(
                         grant.term(),
@@ -55,41 +55,41 @@ public final class FakeBus {
                         grant.sentNanos(),
                         grant.runId(),
                         LeaseTiming.ofLease(LONG_LEASE_MILLIS),
-                        grant.endorsers())
+                        grant.peers())
                 : grant;
         cluster.leaseholderAt(effect.address()).ifPresent(agent -> cluster.network()
-                .send(sender.name(), agent.name(), () -> agent.guard().granted(given)));
+                .send(sender.name(), agent.name(), () -> agent.guard().onLeaseGranted(given)));
     }
 
     /** Delays the next command of this type. */
-    public void delayNext(OrderType type, long millis) {
+    public void delayNext(CommandType type, long millis) {
         delays.put(type, millis);
     }
 
     void deliver(FakeCoordinator sender, Effect.Send effect) {
-        GuardedOrder command = cluster.codec().coded(effect.command());
-        Long late = delays.remove(command.order().type());
-        long extraMicros = late == null ? 0 : late * 1000;
+        GuardedCommand command = cluster.codec().roundTrip(effect.command());
+        Long delayMillis = delays.remove(command.command().type());
+        long extraMicros = delayMillis == null ? 0 : delayMillis * 1000;
         String host = cluster.agentAt(effect.address()).map(FakeAgent::name).orElse(effect.agent());
         sender.process().after(effect.timeoutMillis() * 1000, () -> sender.step(lost(command, true)));
-        Asker asker = new Asker(sender, sender.process().life());
-        cluster.network().send(sender.name(), host, extraMicros, () -> arrive(asker, effect.address(), command));
+        Requester requester = new Requester(sender, sender.process().incarnation());
+        cluster.network().send(sender.name(), host, extraMicros, () -> arrive(requester, effect.address(), command));
     }
 
-    private static ControlEvent lost(GuardedOrder command, boolean delivered) {
+    private static ControlEvent lost(GuardedCommand command, boolean delivered) {
         return new ControlEvent.CommandLost(command.id(), delivered);
     }
 
-    private void arrive(Asker sender, String address, GuardedOrder command) {
+    private void arrive(Requester sender, String address, GuardedCommand command) {
         Optional<FakeAgent> agent = cluster.agentAt(address);
-        Reaction reaction = agent.map(a -> a.reactionTo(command)).orElse(Reaction.UNDELIVERED);
+        Reaction reaction = agent.map(a -> a.pollReaction(command)).orElse(Reaction.UNDELIVERED);
         if (reaction == Reaction.UNDELIVERED) {
             sender.step(lost(command, false));
         } else {
             FakeAgent receiver = agent.orElseThrow();
             long waitUntilNanos = cluster.nanos() + WAIT_LIMIT_NANOS;
             receiver.process().run(() -> {
-                if (receiver.executor().isNew(command)) {
+                if (receiver.executor().tryRemember(command)) {
                     begin(sender, receiver, command, reaction, waitUntilNanos);
                 }
             });
@@ -97,40 +97,40 @@ public final class FakeBus {
     }
 
     /** Starts a command. A command that has to wait is validated when it arrives, and again after the wait. */
-    private void begin(Asker sender, FakeAgent agent, GuardedOrder command, Reaction reaction, long waitUntilNanos) {
-        boolean waits = reaction.carriedOut() && agent.mustWait(command);
-        if (waits && agent.executor().admits(command).isEmpty()) {
-            work(sender, agent, command, reaction, waitUntilNanos);
+    private void begin(Requester sender, FakeAgent agent, GuardedCommand command, Reaction reaction, long waitUntilNanos) {
+        boolean waits = reaction.isExecuted() && agent.mustWait(command);
+        if (waits && agent.executor().validate(command).isEmpty()) {
+            awaitAndFinish(sender, agent, command, reaction, waitUntilNanos);
         } else {
             finish(sender, agent, command, reaction, false);
         }
     }
 
-    private void work(Asker sender, FakeAgent agent, GuardedOrder command, Reaction reaction, long waitUntilNanos) {
+    private void awaitAndFinish(Requester sender, FakeAgent agent, GuardedCommand command, Reaction reaction, long waitUntilNanos) {
         if (agent.mustWait(command) && cluster.nanos() < waitUntilNanos) {
-            agent.process().after(WAIT_MICROS, () -> work(sender, agent, command, reaction, waitUntilNanos));
+            agent.process().after(WAIT_MICROS, () -> awaitAndFinish(sender, agent, command, reaction, waitUntilNanos));
         } else {
             finish(sender, agent, command, reaction, true);
         }
     }
 
-    private void finish(Asker sender, FakeAgent agent, GuardedOrder command, Reaction reaction, boolean waited) {
-        CommandReply reply = cluster.codec().coded(agent.executor().execute(command, reaction, waited));
-        if (reaction.carriedOut() && !(command.order() instanceof Order.Report)) {
+    private void finish(Requester sender, FakeAgent agent, GuardedCommand command, Reaction reaction, boolean waited) {
+        CommandReply reply = cluster.codec().roundTrip(agent.executor().execute(command, reaction, waited));
+        if (reaction.isExecuted() && !(command.command() instanceof AgentCommand.Report)) {
             cluster.trace(() -> sender.name() + " to " + agent.name() + " term "
                     + command.guard().term() + " "
                     + command.guard().shard() + "/" + command.guard().epoch() + ": "
-                    + command.order().type() + " "
+                    + command.command().type() + " "
                     + reply.result());
         }
-        if (reaction.answers()) {
-            cluster.network().send(agent.name(), sender.name(), () -> sender.answered(reply));
+        if (reaction.sendsReply()) {
+            cluster.network().send(agent.name(), sender.name(), () -> sender.onReply(reply));
         }
         report(agent);
     }
 
     /** The recipient of a reply: the coordinator process that sent the command, and never a later incarnation. */
-    private record Asker(FakeCoordinator coordinator, int life) {
+    private record Requester(FakeCoordinator coordinator, int incarnation) {
         String name() {
             return coordinator.name();
         }
@@ -139,12 +139,12 @@ public final class FakeBus {
             ifAlive(() -> coordinator.step(event));
         }
 
-        void answered(CommandReply reply) {
-            ifAlive(() -> coordinator.answered(reply));
+        void onReply(CommandReply reply) {
+            ifAlive(() -> coordinator.onReply(reply));
         }
 
         private void ifAlive(Runnable action) {
-            if (coordinator.process().life() == life) {
+            if (coordinator.process().incarnation() == incarnation) {
                 action.run();
             }
         }

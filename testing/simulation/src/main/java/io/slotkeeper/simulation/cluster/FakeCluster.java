@@ -9,7 +9,7 @@ import io.slotkeeper.core.map.SlotMap;
 import io.slotkeeper.core.options.ControlOptions;
 import io.slotkeeper.core.protocol.AgentIdentity;
 import io.slotkeeper.core.protocol.FeatureLevel;
-import io.slotkeeper.core.protocol.OrderType;
+import io.slotkeeper.core.protocol.CommandType;
 import io.slotkeeper.core.protocol.Presence;
 import io.slotkeeper.core.request.Request;
 import io.slotkeeper.simulation.loss.Exemption;
@@ -40,9 +40,9 @@ import java.util.function.Supplier;
 public class FakeCluster {
     private static final long HEARTBEAT_MICROS = 100_000;
     /** A probe succeeds if the node answers within this time. */
-    private static final long PROBE_PATIENCE_NANOS = 400_000_000;
+    private static final long PROBE_TIMEOUT_NANOS = 400_000_000;
 
-    private static final long NOTE_MICROS = 1_000_000;
+    private static final long CPU_LIMIT_CHECK_MICROS = 1_000_000;
     private static final int FIRST_PORT = 7000;
     private static final int BUS_PORT_OFFSET = 10_000;
     private static final long HOUR_NANOS = 3_600_000_000_000L;
@@ -52,13 +52,13 @@ public class FakeCluster {
     private final DataInvariants data = new DataInvariants(this);
     private final Invariants invariants = new Invariants(this);
     private final VirtualTime time = new VirtualTime(invariants::check);
-    private final Ambush ambush = new Ambush();
+    private final FaultTriggers faultTriggers = new FaultTriggers();
     private final FakeNetwork network = new FakeNetwork(time);
     private final FakeBus bus = new FakeBus(this);
     private final Set<Flaw> flaws = EnumSet.noneOf(Flaw.class);
     private final FakeRedisCluster redis = new FakeRedisCluster(time, this::hostsConnect);
     private final ControlOptions options;
-    private final boolean thorough;
+    private final boolean recordsEffects;
     private final FakeCodec codec;
     private final FakeConsensus consensus;
     private final List<FakeCoordinator> coordinators = new ArrayList<>();
@@ -76,7 +76,7 @@ public class FakeCluster {
      */
     FakeCluster(ControlOptions options, Function<FakeCluster, FakeConsensus> log) {
         this.options = options;
-        this.thorough = true;
+        this.recordsEffects = true;
         this.codec = new FakeCodec(true);
         this.trace = Optional.of(new ArrayList<>());
         this.consensus = log.apply(this);
@@ -84,9 +84,9 @@ public class FakeCluster {
 
     private FakeCluster(ControlOptions options, int coordinators, Random random, boolean traced) {
         this.options = options;
-        this.thorough = false;
+        this.recordsEffects = false;
         this.codec = new FakeCodec(false);
-        network.chance(random);
+        network.setRandom(random);
         if (traced) {
             trace = Optional.of(new ArrayList<>());
         }
@@ -102,7 +102,7 @@ public class FakeCluster {
      *
      * @param random the only source of randomness
      */
-    public static FakeCluster electing(
+    public static FakeCluster withRaft(
             ControlOptions options, int coordinators, Random random, Set<Flaw> flaws, boolean traced) {
         FakeCluster cluster = new FakeCluster(options, coordinators, random, traced);
         flaws.forEach(cluster::add);
@@ -113,8 +113,8 @@ public class FakeCluster {
         return addCoordinator(options, clockOffsetNanos);
     }
 
-    FakeCoordinator addCoordinator(ControlOptions own, long clockOffsetNanos) {
-        FakeCoordinator coordinator = new FakeCoordinator("c" + (coordinators.size() + 1), this, own, clockOffsetNanos);
+    FakeCoordinator addCoordinator(ControlOptions coordinatorOptions, long clockOffsetNanos) {
+        FakeCoordinator coordinator = new FakeCoordinator("c" + (coordinators.size() + 1), this, coordinatorOptions, clockOffsetNanos);
         coordinators.add(coordinator);
         return coordinator;
     }
@@ -145,31 +145,31 @@ public class FakeCluster {
         boolean second = agents.containsKey(identity.name());
         agents.put(second ? identity.name() + "/" + identity.instance() : identity.name(), agent);
         agentsByNode.putIfAbsent(node.id, agent);
-        known(agent);
+        registerAddresses(agent);
         agent.process().every(firstReportMicros, HEARTBEAT_MICROS, () -> {
-            if (agent.isDue()) {
+            if (agent.pollHeartbeatDue()) {
                 bus.report(agent);
             }
         });
         agent.process()
-                .every(firstReportMicros, NOTE_MICROS, () -> agent.guard().tell());
+                .every(firstReportMicros, CPU_LIMIT_CHECK_MICROS, () -> agent.guard().reportCpuLimitChange());
         return agent;
     }
 
     /** Registers the addresses of an agent process that has started, so that it receives commands and leases. */
-    void known(FakeAgent agent) {
+    void registerAddresses(FakeAgent agent) {
         agentsByAddress.put(agent.identity().commandAddress(), agent);
         agentsByAddress.put(agent.identity().leaseAddress(), agent);
     }
 
     /** Returns the agent process that receives leases at an address. */
     Optional<FakeAgent> leaseholderAt(String address) {
-        return Optional.ofNullable(agentsByAddress.get(address)).filter(a -> a.takes(address));
+        return Optional.ofNullable(agentsByAddress.get(address)).filter(a -> a.ownsAddress(address));
     }
 
     /** Returns the running agent process that receives commands at an address. */
     Optional<FakeAgent> agentAt(String address) {
-        return Optional.ofNullable(agentsByAddress.get(address)).filter(a -> a.isRunning() && a.takes(address));
+        return Optional.ofNullable(agentsByAddress.get(address)).filter(a -> a.isRunning() && a.ownsAddress(address));
     }
 
     /** Simulates a coordinator of an earlier release, which cannot read records above this feature level. */
@@ -189,10 +189,10 @@ public class FakeCluster {
     public void add(Flaw flaw) {
         flaws.add(flaw);
         switch (flaw) {
-            case SYNC_NOT_HELD -> redis.feedAtOnce();
+            case SYNC_NOT_HELD -> redis.allowFullSyncsAtStart();
             case FENCE_LEAKS -> redis.leakFences();
             case LINK_NOT_WATCHED -> redis.hideBrokenLinks();
-            case EPOCHS_COLLIDE -> redis.commands().rememberFormer();
+            case EPOCHS_COLLIDE -> redis.commands().keepFormerPrimaries();
             default -> {
                 // The other flaws are looked up where they apply.
             }
@@ -240,32 +240,32 @@ public class FakeCluster {
     /** Removes all network cuts. The nodes exchange gossip at once. */
     public void healNetwork() {
         network.heal();
-        consensus.noticed();
+        consensus.onNetworkHealed();
         redis.gossipSoon();
     }
 
     boolean hostsConnect(FakeNode one, FakeNode other) {
-        return network.isWhole() || one.equals(other) || network.connectsBothWays(hostOf(one.id), hostOf(other.id));
+        return network.hasNoCuts() || one.equals(other) || network.connectsBothWays(hostOf(one.id), hostOf(other.id));
     }
 
     private String hostOf(NodeId id) {
-        return agentBeside(id).map(FakeAgent::name).orElse("");
+        return agentOf(id).map(FakeAgent::name).orElse("");
     }
 
-    public Optional<FakeAgent> agentBeside(NodeId id) {
+    public Optional<FakeAgent> agentOf(NodeId id) {
         return Optional.ofNullable(agentsByNode.get(id));
     }
 
     /** Returns the result of probing a node's address from another host. */
-    Presence find(String from, NodeId id) {
+    Presence probe(String from, NodeId id) {
         FakeNode node = redis.node(id);
         if (node == null || !network.connectsBothWays(from, hostOf(id))) {
             return Presence.NOBODY;
         }
-        if (node.usurped) {
+        if (node.addressTaken) {
             return has(Flaw.STRANGER_BELIEVED) ? Presence.ITSELF : Presence.ANOTHER;
         }
-        return node.answersWithin(nanos(), PROBE_PATIENCE_NANOS) ? Presence.ITSELF : Presence.NOBODY;
+        return node.answersWithin(nanos(), PROBE_TIMEOUT_NANOS) ? Presence.ITSELF : Presence.NOBODY;
     }
 
     public VirtualTime time() {
@@ -285,8 +285,8 @@ public class FakeCluster {
     }
 
     /** Returns the faults that wait for an event. */
-    public Ambush ambush() {
-        return ambush;
+    public FaultTriggers faultTriggers() {
+        return faultTriggers;
     }
 
     Invariants invariants() {
@@ -311,7 +311,7 @@ public class FakeCluster {
 
     /** Returns the name of the node's agent, or the node ID if it has no agent. */
     public String nameOf(FakeNode node) {
-        return agentBeside(node.id).map(FakeAgent::name).orElse(node.id.hex());
+        return agentOf(node.id).map(FakeAgent::name).orElse(node.id.hex());
     }
 
     public FakeConsensus consensus() {
@@ -324,7 +324,7 @@ public class FakeCluster {
 
     /** Returns whether the coordinators' effects are recorded for tests. */
     boolean keepsEffects() {
-        return thorough;
+        return recordsEffects;
     }
 
     public SlotMap map() {
@@ -390,13 +390,13 @@ public class FakeCluster {
     }
 
     /** Restarts a node so fast that its agent never sees the process down. */
-    public void restartUnseen(FakeAgent agent, boolean empty) {
+    public void restartUnnoticed(FakeAgent agent, boolean empty) {
         redis.crash(agent.node());
         start(agent, empty);
     }
 
     /** Restarts a node from the backup of its data files, so fast that its agent never sees the process down. */
-    public void restoreUnseen(FakeAgent agent) {
+    public void restoreUnnoticed(FakeAgent agent) {
         redis.crash(agent.node());
         agent.node().disk.restore(agent.node());
         start(agent, false);
@@ -442,7 +442,7 @@ public class FakeCluster {
     }
 
     /** Delays the next command of this type. */
-    public void delayNext(OrderType type, long millis) {
+    public void delayNext(CommandType type, long millis) {
         bus.delayNext(type, millis);
     }
 }

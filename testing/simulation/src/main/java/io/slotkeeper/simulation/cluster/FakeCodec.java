@@ -1,8 +1,8 @@
 package io.slotkeeper.simulation.cluster;
 
 import io.slotkeeper.core.protocol.CommandReply;
-import io.slotkeeper.core.protocol.EndorseRequest;
-import io.slotkeeper.core.protocol.GuardedOrder;
+import io.slotkeeper.core.protocol.PeerLeaseRequest;
+import io.slotkeeper.core.protocol.GuardedCommand;
 import io.slotkeeper.core.protocol.Heartbeat;
 import io.slotkeeper.core.protocol.HeartbeatReader;
 import io.slotkeeper.core.protocol.LeaseGrant;
@@ -25,7 +25,7 @@ final class FakeCodec {
     }
 
     /** Encodes only the changes, as an agent does. */
-    Heartbeat coded(Heartbeat heartbeat) {
+    Heartbeat roundTrip(Heartbeat heartbeat) {
         if (!encodes) {
             return heartbeat;
         }
@@ -35,23 +35,23 @@ final class FakeCodec {
         return readers.computeIfAbsent(agent, first -> new HeartbeatReader()).read(message);
     }
 
-    GuardedOrder coded(GuardedOrder command) {
-        return encodes ? GuardedOrder.decode(command.encode()) : command;
+    GuardedCommand roundTrip(GuardedCommand command) {
+        return encodes ? GuardedCommand.decode(command.encode()) : command;
     }
 
-    CommandReply coded(CommandReply reply) {
+    CommandReply roundTrip(CommandReply reply) {
         return encodes ? CommandReply.decode(reply.encode()) : reply;
     }
 
-    LeaseGrant coded(LeaseGrant grant) {
+    LeaseGrant roundTrip(LeaseGrant grant) {
         return encodes ? LeaseGrant.decode(grant.encode()) : grant;
     }
 
-    EndorseRequest coded(EndorseRequest request) {
-        return encodes ? EndorseRequest.decode(request.encode()) : request;
+    PeerLeaseRequest roundTrip(PeerLeaseRequest request) {
+        return encodes ? PeerLeaseRequest.decode(request.encode()) : request;
     }
 
-    SlotMapRecord coded(SlotMapRecord record) {
+    SlotMapRecord roundTrip(SlotMapRecord record) {
         return encodes ? RecordCodec.decode(RecordCodec.encode(record)) : record;
     }
 }

@@ -23,11 +23,11 @@ public interface FakeConsensus {
     void propose(FakeCoordinator proposer, SlotMapRecord record);
 
     /** Asks a quorum to confirm that no higher term exists. The callback receives true or false, or is never called. */
-    void confirm(FakeCoordinator asker, long term, Consumer<Boolean> answer);
+    void confirm(FakeCoordinator requester, long term, Consumer<Boolean> callback);
 
     /**
      * Called when the network has healed, so that a deposed leader learns of its successor. Only implementations in
      * which it does not find out by itself need this.
      */
-    default void noticed() {}
+    default void onNetworkHealed() {}
 }

@@ -9,7 +9,7 @@ import io.slotkeeper.core.options.ControlOptions;
 import io.slotkeeper.core.protocol.AgentReport;
 import io.slotkeeper.core.protocol.CommandReply;
 import io.slotkeeper.core.protocol.Heartbeat;
-import io.slotkeeper.core.protocol.NodeView;
+import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.slotkeeper.core.protocol.ProcessState;
 import io.slotkeeper.core.record.ElectionKind;
 import io.slotkeeper.core.record.PrimaryElected;
@@ -37,10 +37,10 @@ public final class FakeCoordinator implements Effect.Handler {
     private final FakeProcess process;
     private final List<Effect> effects = new ArrayList<>();
 
-    private final Map<NodeId, String> deaf = new HashMap<>();
+    private final Map<NodeId, String> ignoredPrimaries = new HashMap<>();
     private ControlLoop loop;
     private long tickDueNanos;
-    private long shownVersion;
+    private long publishedVersion;
 
     FakeCoordinator(String name, FakeCluster cluster, ControlOptions options, long clockOffsetNanos) {
         this.name = name;
@@ -48,15 +48,15 @@ public final class FakeCoordinator implements Effect.Handler {
         this.options = options;
         this.process = new FakeProcess(cluster.time(), clockOffsetNanos);
         this.loop = new ControlLoop(options);
-        plan(TICK_MICROS / 2);
+        scheduleTick(TICK_MICROS / 2);
     }
 
     /** Schedules the next tick. As in production, a tick carries how late it is. */
-    private void plan(long micros) {
+    private void scheduleTick(long micros) {
         tickDueNanos = process.clockNanos() + micros * 1000;
         process.after(micros, () -> {
             long lagMillis = (process.clockNanos() - tickDueNanos) / 1_000_000;
-            plan(TICK_MICROS);
+            scheduleTick(TICK_MICROS);
             step(new ControlEvent.Tick(Math.max(0, lagMillis)));
         });
     }
@@ -65,12 +65,12 @@ public final class FakeCoordinator implements Effect.Handler {
         process.run(() -> perform(loop.step(event, now())));
     }
 
-    private void perform(List<Effect> wanted) {
-        for (Effect effect : wanted) {
+    private void perform(List<Effect> newEffects) {
+        for (Effect effect : newEffects) {
             if (cluster.keepsEffects()) {
                 effects.add(effect);
             }
-            if (effect instanceof Effect.Note note) {
+            if (effect instanceof Effect.ReportEvent note) {
                 cluster.trace(() -> name + " reports event " + note.shard() + " " + note.code());
             }
             effect.accept(this);
@@ -86,12 +86,12 @@ public final class FakeCoordinator implements Effect.Handler {
     }
 
     /** Returns the map version that this coordinator's clients saw last. */
-    long shownVersion() {
-        return shownVersion;
+    long publishedVersion() {
+        return publishedVersion;
     }
 
-    void shows(long version) {
-        shownVersion = version;
+    void setPublishedVersion(long version) {
+        publishedVersion = version;
     }
 
     /** Returns the time that this coordinator's control loop sees. */
@@ -104,9 +104,9 @@ public final class FakeCoordinator implements Effect.Handler {
      * it.
      */
     private long wallMillis() {
-        long right = cluster.time().epochMillis();
-        long setting = (right / WALL_CLOCK_SET_EVERY_MILLIS) * WALL_CLOCK_STEP + name.hashCode();
-        return right + Math.floorMod(setting, DAY_MILLIS) - DAY_MILLIS / 2;
+        long trueMillis = cluster.time().epochMillis();
+        long jump = (trueMillis / WALL_CLOCK_SET_EVERY_MILLIS) * WALL_CLOCK_STEP + name.hashCode();
+        return trueMillis + Math.floorMod(jump, DAY_MILLIS) - DAY_MILLIS / 2;
     }
 
     public ControlLoop loop() {
@@ -120,52 +120,52 @@ public final class FakeCoordinator implements Effect.Handler {
 
     /** Kills the process. All state that is not in the log is lost. */
     void crash() {
-        process.end();
+        process.exit();
     }
 
     void restart() {
-        process.begin();
+        process.start();
         loop = new ControlLoop(options);
         // Clients wait until a restarted coordinator has caught up (docs/design/consensus.md).
-        shownVersion = 0;
+        publishedVersion = 0;
 
-        deaf.clear();
-        plan(TICK_MICROS);
+        ignoredPrimaries.clear();
+        scheduleTick(TICK_MICROS);
     }
 
     /**
      * Returns the last node state that the control loop has accepted. The loop ignores a restarted agent while its
      * previous process may still run.
      */
-    Optional<NodeView> lastHeard(NodeId node) {
+    Optional<ReportedNodeState> lastReportedState(NodeId node) {
         return loop.overview(now()).nodes().stream()
-                .flatMap(status -> status.view().stream())
+                .flatMap(status -> status.reportedState().stream())
                 .filter(view -> view.id().equals(node))
                 .findFirst();
     }
 
-    void heard(Heartbeat heartbeat) {
+    void onHeartbeat(Heartbeat heartbeat) {
         process.run(() -> {
-            if (!isDeafTo(heartbeat.report())) {
+            if (!isIgnored(heartbeat.report())) {
                 step(new ControlEvent.HeartbeatReceived(heartbeat));
             }
         });
     }
 
-    void answered(CommandReply reply) {
+    void onReply(CommandReply reply) {
         process.run(() -> {
-            if (!isDeafTo(reply.report())) {
+            if (!isIgnored(reply.report())) {
                 step(new ControlEvent.ReplyReceived(reply));
             }
         });
     }
 
     /** With {@link Flaw#PRIMARY_NOT_RECHECKED}, ignores a primary's reports after the decision to replace it. */
-    private boolean isDeafTo(AgentReport report) {
-        if (deaf.isEmpty()) {
+    private boolean isIgnored(AgentReport report) {
+        if (ignoredPrimaries.isEmpty()) {
             return false;
         }
-        String shard = report.view().map(view -> deaf.get(view.id())).orElse(null);
+        String shard = report.nodeState().map(view -> ignoredPrimaries.get(view.id())).orElse(null);
         return shard != null
                 && report.process() != ProcessState.GONE
                 && cluster.consensus().state().map().shard(shard).isPresent()
@@ -177,9 +177,9 @@ public final class FakeCoordinator implements Effect.Handler {
         if (effect.record() instanceof PrimaryElected elected
                 && elected.election().kind() == ElectionKind.FAILOVER
                 && cluster.has(Flaw.PRIMARY_NOT_RECHECKED)) {
-            deaf.put(elected.election().former(), elected.election().shard());
+            ignoredPrimaries.put(elected.election().oldPrimary(), elected.election().shard());
         }
-        cluster.dataInvariants().proposed(this, effect.record());
+        cluster.dataInvariants().onProposed(this, effect.record());
         cluster.consensus().propose(this, effect.record());
     }
 
@@ -195,7 +195,7 @@ public final class FakeCoordinator implements Effect.Handler {
         process.after(
                 PROBE_MICROS,
                 () -> step(new ControlEvent.NodeProbed(
-                        node, cluster.find(name, node), cluster.redis().node(node).runId)));
+                        node, cluster.probe(name, node), cluster.redis().node(node).runId)));
     }
 
     @Override
@@ -227,7 +227,7 @@ public final class FakeCoordinator implements Effect.Handler {
                         confirmed -> step(
                                 confirmed
                                         ? new ControlEvent.LeadershipConfirmed(effect.round(), cluster.readableLevel())
-                                        : new ControlEvent.LeadershipDoubted(effect.round())));
+                                        : new ControlEvent.LeadershipUnconfirmed(effect.round())));
     }
 
     @Override
@@ -241,5 +241,5 @@ public final class FakeCoordinator implements Effect.Handler {
 
     /** Does nothing; tests read the effect from {@link #effects()}. */
     @Override
-    public void note(Effect.Note effect) {}
+    public void reportEvent(Effect.ReportEvent effect) {}
 }

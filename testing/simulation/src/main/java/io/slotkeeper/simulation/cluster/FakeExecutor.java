@@ -3,16 +3,16 @@ package io.slotkeeper.simulation.cluster;
 import io.slotkeeper.core.protocol.CommandGuard;
 import io.slotkeeper.core.protocol.CommandReply;
 import io.slotkeeper.core.protocol.CommandReply.Result;
-import io.slotkeeper.core.protocol.GuardedOrder;
-import io.slotkeeper.core.protocol.MoveFigures;
+import io.slotkeeper.core.protocol.GuardedCommand;
+import io.slotkeeper.core.protocol.MoveStats;
 import io.slotkeeper.core.protocol.MoveProblem;
 import io.slotkeeper.core.protocol.NodeRole;
-import io.slotkeeper.core.protocol.Order;
+import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.Presence;
-import io.slotkeeper.core.protocol.SlotOrder;
+import io.slotkeeper.core.protocol.SlotCommand;
 import io.slotkeeper.core.slot.SlotSet;
 import io.slotkeeper.simulation.redis.FakeNode;
-import io.slotkeeper.simulation.redis.FakeOrders;
+import io.slotkeeper.simulation.redis.FakeAgentCommands;
 import io.slotkeeper.simulation.redis.FakeRedisCluster;
 import java.util.Map;
 import java.util.Optional;
@@ -24,10 +24,10 @@ final class FakeExecutor {
     private final FakeAgent agent;
     private final FakeGuard guard;
     private final FakeSlotCopy copy;
-    private final FakeDataWatch data;
+    private final FakeHistoryWatch data;
     private final CommandGuard commands = new CommandGuard();
 
-    FakeExecutor(FakeCluster cluster, FakeAgent agent, FakeGuard guard, FakeDataWatch data) {
+    FakeExecutor(FakeCluster cluster, FakeAgent agent, FakeGuard guard, FakeHistoryWatch data) {
         this.cluster = cluster;
         this.redis = cluster.redis();
         this.agent = agent;
@@ -37,28 +37,28 @@ final class FakeExecutor {
     }
 
     /** Returns the fencing token of the highest term that this process has seen. */
-    long obeyed() {
-        return commands.obeyed();
+    long highestTerm() {
+        return commands.highestTerm();
     }
 
-    boolean isNew(GuardedOrder command) {
-        return commands.isNew(command);
+    boolean tryRemember(GuardedCommand command) {
+        return commands.tryRemember(command);
     }
 
     /** Returns the reason to refuse a command, if there is one. Also remembers the command's term and epoch. */
-    Optional<Result> admits(GuardedOrder command) {
-        return refusal(command).or(() -> promised(command.order()));
+    Optional<Result> validate(GuardedCommand command) {
+        return refusal(command).or(() -> peerLeaseRefusal(command.command()));
     }
 
-    private Optional<Result> promised(Order order) {
-        return Optional.of(order)
-                .filter(Order.Promote.class::isInstance)
-                .flatMap(o -> guard.objection((Order.Promote) o))
+    private Optional<Result> peerLeaseRefusal(AgentCommand command) {
+        return Optional.of(command)
+                .filter(AgentCommand.Promote.class::isInstance)
+                .flatMap(o -> guard.promotionRefusal((AgentCommand.Promote) o))
                 .filter(objection -> !cluster.has(Flaw.PROMISE_IGNORED))
                 .map(objection -> Result.REFUSED_PROMISED);
     }
 
-    private Optional<Result> refusal(GuardedOrder command) {
+    private Optional<Result> refusal(GuardedCommand command) {
         return commands.check(command, agent.clockNanos())
                 .map(CommandGuard.Refusal::result)
                 .filter(result -> result != Result.REFUSED_STALE || !cluster.has(Flaw.STALE_TERM_OBEYED));
@@ -69,136 +69,136 @@ final class FakeExecutor {
      *
      * @param waited whether the command was validated on arrival and has waited since
      */
-    CommandReply execute(GuardedOrder command, Reaction reaction, boolean waited) {
+    CommandReply execute(GuardedCommand command, Reaction reaction, boolean waited) {
         Result result = Result.DONE;
-        if (reaction.carriedOut()) {
-            boolean judge = !waited || !cluster.has(Flaw.DEADLINE_NOT_RECHECKED);
-            Optional<Result> refusal = judge ? admits(command) : Optional.empty();
-            result = refusal.orElseGet(() -> obey(command));
+        if (reaction.isExecuted()) {
+            boolean mustValidate = !waited || !cluster.has(Flaw.DEADLINE_NOT_RECHECKED);
+            Optional<Result> refusal = mustValidate ? validate(command) : Optional.empty();
+            result = refusal.orElseGet(() -> executeValidated(command));
             if (result == Result.DONE) {
-                cluster.invariants().movedKeys().done(command.order());
+                cluster.invariants().movedKeys().onExecuted(command.command());
             }
         }
-        Result told = reaction.forced().orElse(result);
-        long offset = told == Result.DONE ? offset(command.order()) : -1;
+        Result reported = reaction.forcedResult().orElse(result);
+        long offset = reported == Result.DONE ? offset(command.command()) : -1;
         return new CommandReply(
-                command.id(), told, text(command.order(), told), offset, 1, figures(command.order()), agent.report());
+                command.id(), reported, text(command.command(), reported), offset, 1, stats(command.command()), agent.report());
     }
 
-    private Map<String, Long> figures(Order order) {
-        return switch (order.type()) {
-            case MOVE_KEYS, COPY_SLOTS, PURGE_SLOTS, RESTORE_KEYS, MIGRATE_SLOTS -> new MoveFigures(0, 0, 0, 0).toMap();
-            case COUNT_KEYS -> Map.of(SlotOrder.CountKeys.KEYS, 0L, SlotOrder.CountKeys.ATOMIC, 1L);
-            case DISCLOSE -> node().disclosedFigures;
-            case LOOK -> Map.of(Presence.FIGURE, find((Order.Look) order).number());
+    private Map<String, Long> stats(AgentCommand command) {
+        return switch (command.type()) {
+            case MOVE_KEYS, COPY_SLOTS, PURGE_SLOTS, RESTORE_KEYS, MIGRATE_SLOTS -> new MoveStats(0, 0, 0, 0).toMap();
+            case COUNT_KEYS -> Map.of(SlotCommand.CountKeys.KEYS, 0L, SlotCommand.CountKeys.ATOMIC, 1L);
+            case DISCLOSE -> node().localConfigStats;
+            case LOOK -> Map.of(Presence.STAT, probe((AgentCommand.ProbeNode) command).number());
             case SETTLE_SLOTS -> {
-                SlotOrder.SettleSlots settle = (SlotOrder.SettleSlots) order;
+                SlotCommand.SettleSlots settle = (SlotCommand.SettleSlots) command;
                 SlotSet owned = cluster.redis().node(settle.target()).slots;
-                yield Map.of(SlotOrder.SettleSlots.TAKEN, owned.containsAll(settle.slots()) ? 1L : 0L);
+                yield Map.of(SlotCommand.SettleSlots.TAKEN, owned.containsAll(settle.slots()) ? 1L : 0L);
             }
             default -> Map.of();
         };
     }
 
-    private Presence find(Order.Look look) {
-        return cluster.find(agent.name(), look.node().id());
+    private Presence probe(AgentCommand.ProbeNode look) {
+        return cluster.probe(agent.name(), look.node().id());
     }
 
-    private String text(Order order, Result result) {
+    private String text(AgentCommand command, Result result) {
         if (result == Result.DONE) {
-            return order instanceof Order.Disclose ? node().belongings.toText() : "";
+            return command instanceof AgentCommand.ReadLocalConfig ? node().localConfig.toText() : "";
         }
-        return order instanceof SlotOrder.CopySlots slots && copy.lacksRoom(slots)
-                ? MoveProblem.TARGET_OUT_OF_MEMORY.say("the target has no room for more keys")
+        return command instanceof SlotCommand.CopySlots slots && copy.isTargetOutOfMemory(slots)
+                ? MoveProblem.TARGET_OUT_OF_MEMORY.message("the target has no room for more keys")
                 : "because of the test";
     }
 
-    private long offset(Order order) {
-        return switch (order.type()) {
+    private long offset(AgentCommand command) {
+        return switch (command.type()) {
             case PAUSE_WRITES -> node().offset;
             case COUNT_KEYS -> node().strandedKeys;
             default -> -1;
         };
     }
 
-    private Result obey(GuardedOrder command) {
-        Order order = command.order();
-        data.ordered(command);
-        if (order instanceof Order.Dismiss) {
+    private Result executeValidated(GuardedCommand command) {
+        AgentCommand order = command.command();
+        data.onCommand(command);
+        if (order instanceof AgentCommand.Dismiss) {
             agent.stop();
             return Result.DONE;
         }
-        if (order instanceof Order.Report) {
+        if (order instanceof AgentCommand.Report) {
             return Result.DONE;
         }
-        if (order instanceof Order.Look look) {
-            return find(look) == Presence.ITSELF ? Result.DONE : Result.FAILED;
+        if (order instanceof AgentCommand.ProbeNode look) {
+            return probe(look) == Presence.ITSELF ? Result.DONE : Result.FAILED;
         }
-        if (order instanceof Order.StopScript) {
+        if (order instanceof AgentCommand.StopScript) {
             return redis.stopScript(node()) ? Result.DONE : Result.FAILED;
         }
-        if (order instanceof Order.Release) {
-            if (node().up && !guard.mayFeed(command.guard())) {
+        if (order instanceof AgentCommand.Release) {
+            if (node().up && !guard.checkFullSyncAllowed(command.guard())) {
                 return Result.FAILED;
             }
-            guard.released();
+            guard.onReleased();
         }
         if (!node().up) {
             return Result.FAILED;
         }
-        if (order instanceof Order.Drill drill) {
-            return drill.rehearsal() ? Result.DONE : make(drill);
+        if (order instanceof AgentCommand.Drill drill) {
+            return drill.dryRun() ? Result.DONE : injectFault(drill);
         }
-        if (order instanceof Order.KillNode) {
+        if (order instanceof AgentCommand.KillNode) {
             redis.crash(node());
             return Result.DONE;
         }
-        if (order instanceof Order.Unfence
+        if (order instanceof AgentCommand.Unfence
                 && !node().hung
-                && !guard.mayUnfence(command.guard().epoch())) {
+                && !guard.tryUnfence(command.guard().epoch())) {
             return Result.FAILED;
         }
-        if (order instanceof Order.AllowSync && !guard.mayFeed(command.guard())) {
+        if (order instanceof AgentCommand.AllowSync && !guard.checkFullSyncAllowed(command.guard())) {
             return Result.FAILED;
         }
-        if (order instanceof Order.Fence && !node().hung) {
-            guard.fencedByOrder(command.guard().epoch());
+        if (order instanceof AgentCommand.Fence && !node().hung) {
+            guard.onFenceCommand(command.guard().epoch());
         }
-        if (order instanceof Order.PauseWrites pause && !node().hung) {
-            guard.writesPaused(pause.millis());
+        if (order instanceof AgentCommand.PauseWrites pause && !node().hung) {
+            guard.onWritesPaused(pause.millis());
         }
-        if (order instanceof Order.ResumeWrites resume
+        if (order instanceof AgentCommand.ResumeWrites resume
                 && !node().hung
-                && (!resume.onceReplica() || node().role == NodeRole.REPLICA)) {
-            guard.writesResumed();
+                && (!resume.afterDemotion() || node().role == NodeRole.REPLICA)) {
+            guard.onWritesResumed();
         }
-        if (order instanceof Order.Promote promote && !node().hung) {
+        if (order instanceof AgentCommand.Promote promote && !node().hung) {
             if (!promote.isFor(node().runId) && !cluster.has(Flaw.RESTART_NOT_NOTICED)) {
                 return Result.FAILED;
             }
-            guard.promoting(promote, command.guard());
-            cluster.dataInvariants().promoting(node(), command.guard());
+            guard.onPromoting(promote, command.guard());
+            cluster.dataInvariants().onPromoting(node(), command.guard());
         }
         if (node().hung) {
             return Result.UNKNOWN;
         }
-        if (order instanceof SlotOrder.CopySlots slots) {
-            return copy.carryOut(slots);
+        if (order instanceof SlotCommand.CopySlots slots) {
+            return copy.execute(slots);
         }
-        if (order instanceof SlotOrder.SwitchSlots slots) {
-            return copy.carryOut(slots);
+        if (order instanceof SlotCommand.CutOverSlots slots) {
+            return copy.execute(slots);
         }
-        Result result = FakeOrders.carryOut(order, node(), redis, cluster.time());
-        if (order instanceof Order.PauseWrites && result == Result.DONE) {
-            cluster.ambush().happened(Ambush.Cue.PAUSE, agent);
+        Result result = FakeAgentCommands.execute(order, node(), redis, cluster.time());
+        if (order instanceof AgentCommand.PauseWrites && result == Result.DONE) {
+            cluster.faultTriggers().fire(FaultTriggers.Event.PAUSE, agent);
         }
-        if (order instanceof Order.Promote && result == Result.DONE) {
-            cluster.ambush().happened(Ambush.Cue.PROMOTION, agent);
+        if (order instanceof AgentCommand.Promote && result == Result.DONE) {
+            cluster.faultTriggers().fire(FaultTriggers.Event.PROMOTION, agent);
         }
         return result;
     }
 
-    private Result make(Order.Drill drill) {
+    private Result injectFault(AgentCommand.Drill drill) {
         switch (drill.fault()) {
             case CRASH -> redis.crash(node());
             case HANG -> {

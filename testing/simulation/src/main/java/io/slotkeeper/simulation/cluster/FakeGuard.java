@@ -4,19 +4,19 @@ import io.slotkeeper.core.lease.FenceTimer;
 import io.slotkeeper.core.lease.LeaseEffect;
 import io.slotkeeper.core.lease.LeaseEvent;
 import io.slotkeeper.core.lease.LeaseKeeper;
-import io.slotkeeper.core.lease.Promises;
+import io.slotkeeper.core.lease.PeerLeaseGranter;
 import io.slotkeeper.core.map.NodeId;
-import io.slotkeeper.core.protocol.AgentNote;
-import io.slotkeeper.core.protocol.EndorseReply;
-import io.slotkeeper.core.protocol.EndorseRequest;
-import io.slotkeeper.core.protocol.Endorser;
+import io.slotkeeper.core.protocol.AgentLeaseStatus;
+import io.slotkeeper.core.protocol.PeerLeaseReply;
+import io.slotkeeper.core.protocol.PeerLeaseRequest;
+import io.slotkeeper.core.protocol.LeasePeer;
 import io.slotkeeper.core.protocol.Guard;
 import io.slotkeeper.core.protocol.KillReason;
 import io.slotkeeper.core.protocol.LeaseGrant;
 import io.slotkeeper.core.protocol.LeaseTiming;
 import io.slotkeeper.core.protocol.NodeRole;
-import io.slotkeeper.core.protocol.NodeView;
-import io.slotkeeper.core.protocol.Order;
+import io.slotkeeper.core.protocol.ReportedNodeState;
+import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.ViewDigest;
 import io.slotkeeper.simulation.redis.FakeNode;
 import java.util.List;
@@ -33,12 +33,12 @@ final class FakeGuard {
     private final FakeCluster cluster;
     private final FakeAgent agent;
     private LeaseKeeper keeper = new LeaseKeeper(LeaseTiming.defaults());
-    private final Promises promises;
+    private final PeerLeaseGranter promises;
     private final FenceTimer fences = new FenceTimer();
     private Optional<LeaseEffect.Kill> killed = Optional.empty();
     private boolean stopped;
     private long releasedNanos = Long.MIN_VALUE;
-    private long wishes;
+    private long lastWakeUpId;
     private long reportedCpuLimit;
     private List<NodeId> digested = List.of();
     private long digest = ViewDigest.ofNodes(List.of());
@@ -46,7 +46,7 @@ final class FakeGuard {
     FakeGuard(FakeCluster cluster, FakeAgent agent) {
         this.cluster = cluster;
         this.agent = agent;
-        this.promises = new Promises(agent.clockNanos() - (cluster.has(Flaw.PROMISE_FORGOTTEN) ? LONG_AGO_NANOS : 0));
+        this.promises = new PeerLeaseGranter(agent.clockNanos() - (cluster.has(Flaw.PROMISE_FORGOTTEN) ? LONG_AGO_NANOS : 0));
     }
 
     /** Disables this guard because the agent process has exited. */
@@ -54,20 +54,20 @@ final class FakeGuard {
         stopped = true;
     }
 
-    void look() {
+    void probeNode() {
         FakeNode node = agent.node();
         if (!node.up) {
-            step(new LeaseEvent.NodeGone());
+            step(new LeaseEvent.NodeDown());
         } else if (!node.hung) {
-            NodeView view = cluster.redis().view(node);
+            ReportedNodeState view = cluster.redis().view(node);
             fences.onView(view, agent.clockNanos());
             boolean primary = view.role() == NodeRole.PRIMARY && !view.slots().isEmpty();
-            step(new LeaseEvent.NodeSeen(view.id(), view.runId(), primary, view.fenced(), agent.lacksData(view)));
+            step(new LeaseEvent.NodeProbed(view.id(), view.runId(), primary, view.fenced(), agent.lacksData(view)));
         }
         step(new LeaseEvent.Tick());
     }
 
-    void granted(LeaseGrant grant) {
+    void onLeaseGranted(LeaseGrant grant) {
         agent.process().run(() -> {
             if (grant.sentNanos() > releasedNanos) {
                 fences.onLeaseGranted();
@@ -76,7 +76,7 @@ final class FakeGuard {
         });
     }
 
-    void released() {
+    void onReleased() {
         releasedNanos = agent.clockNanos();
         keeper = new LeaseKeeper(LeaseTiming.defaults());
     }
@@ -86,11 +86,11 @@ final class FakeGuard {
     }
 
     boolean guards() {
-        return keeper.guards();
+        return keeper.enforcesLease();
     }
 
-    long askedReplicas() {
-        List<NodeId> asked = keeper.askedReplicas();
+    long peerDigest() {
+        List<NodeId> asked = keeper.peerReplicas();
         if (!asked.equals(digested)) {
             digested = asked;
             digest = ViewDigest.ofNodes(asked);
@@ -98,30 +98,30 @@ final class FakeGuard {
         return digest;
     }
 
-    Optional<String> objection(Order.Promote order) {
-        return promises.objection(order, agent.clockNanos());
+    Optional<String> promotionRefusal(AgentCommand.Promote command) {
+        return promises.checkPromote(command, agent.clockNanos());
     }
 
-    void promoting(Order.Promote order, Guard guard) {
+    void onPromoting(AgentCommand.Promote command, Guard guard) {
         step(new LeaseEvent.Promoted(
-                cluster.redis().view(agent.node()).runId(), agent.clockNanos(), order.timing(), guard));
+                cluster.redis().view(agent.node()).runId(), agent.clockNanos(), command.timing(), guard));
     }
 
-    void fencedByOrder(long epoch) {
+    void onFenceCommand(long epoch) {
         cluster.trace(() -> agent.name() + " is fenced by command");
-        step(new LeaseEvent.FenceOrdered(epoch));
+        step(new LeaseEvent.FenceCommanded(epoch));
     }
 
-    void writesPaused(long millis) {
+    void onWritesPaused(long millis) {
         long grace = keeper.pauseGraceNanos();
         FakeNode node = agent.node();
         if (grace > 0 && node.up && node.role == NodeRole.PRIMARY) {
-            node.pausedUntilNanos = cluster.nanos() + grace + (millis + Order.PauseWrites.OUTLASTS_MILLIS) * 1_000_000;
+            node.pausedUntilNanos = cluster.nanos() + grace + (millis + AgentCommand.PauseWrites.SERVER_MARGIN_MILLIS) * 1_000_000;
         }
         step(new LeaseEvent.WritesPaused(agent.clockNanos() + millis * 1_000_000, grace));
     }
 
-    void writesResumed() {
+    void onWritesResumed() {
         step(new LeaseEvent.WritesResumed());
     }
 
@@ -129,17 +129,17 @@ final class FakeGuard {
      * Returns whether the node may serve full syncs. Probes first, because a real agent reaches a restarted node only
      * over a new connection, and reads the node's state first.
      */
-    boolean mayFeed(Guard guard) {
-        look();
-        return keeper.mayFeed(guard);
+    boolean checkFullSyncAllowed(Guard guard) {
+        probeNode();
+        return keeper.mayAllowSync(guard);
     }
 
-    boolean mayUnfence(long epoch) {
+    boolean tryUnfence(long epoch) {
         if (!keeper.mayUnfence(epoch, agent.clockNanos()) && !cluster.has(Flaw.UNFENCED_WITHOUT_LEASE)) {
             return false;
         }
         cluster.trace(() -> agent.name() + " is unfenced by command");
-        step(new LeaseEvent.UnfenceOrdered());
+        step(new LeaseEvent.UnfenceCommanded());
         return true;
     }
 
@@ -150,12 +150,12 @@ final class FakeGuard {
     }
 
     private void perform(LeaseEffect effect) {
-        if (!(effect instanceof LeaseEffect.WakeAt || effect instanceof LeaseEffect.Examine)) {
+        if (!(effect instanceof LeaseEffect.WakeAt || effect instanceof LeaseEffect.MeasureCpuWait)) {
             cluster.trace(() -> agent.name() + " decides " + effect.getClass().getSimpleName());
         }
         FakeNode node = agent.node();
-        if (effect instanceof LeaseEffect.Ask ask) {
-            ask.endorsers().stream().filter(endorser -> endorser.port() != 0).forEach(endorser -> ask(ask, endorser));
+        if (effect instanceof LeaseEffect.RequestPeerLease ask) {
+            ask.peers().stream().filter(peer -> peer.port() != 0).forEach(peer -> ask(ask, peer));
         } else if (effect instanceof LeaseEffect.Fence) {
             fences.onLeaseExpired();
             fence(node);
@@ -165,9 +165,9 @@ final class FakeGuard {
             node.fenced = node.fenced && (!node.up || node.hung);
         } else if (effect instanceof LeaseEffect.Unpause) {
             node.pausedUntilNanos = Long.MIN_VALUE;
-        } else if (effect instanceof LeaseEffect.Examine examine) {
-            long waited = cluster.has(Flaw.WAITING_NOT_COUNTED) ? 0 : node.starvation.waitedNanos(cluster.nanos());
-            step(new LeaseEvent.Examined(examine.runId(), waited));
+        } else if (effect instanceof LeaseEffect.MeasureCpuWait examine) {
+            long waited = cluster.has(Flaw.WAITING_NOT_COUNTED) ? 0 : node.cpuWait.waitedNanos(cluster.nanos());
+            step(new LeaseEvent.CpuWaitMeasured(examine.runId(), waited));
         } else if (effect instanceof LeaseEffect.Kill kill) {
             killed = Optional.of(kill);
             cluster.redis().crash(node);
@@ -177,30 +177,30 @@ final class FakeGuard {
     }
 
     /** Sends a heartbeat at once if the CPU limit has changed. */
-    void tell() {
+    void reportCpuLimitChange() {
         if (reportedCpuLimit != agent.process().cpuLimitMillis()) {
             cluster.bus().report(agent);
         }
     }
 
-    AgentNote note() {
+    AgentLeaseStatus takeLeaseStatus() {
         reportedCpuLimit = agent.process().cpuLimitMillis();
-        return new AgentNote(
+        return new AgentLeaseStatus(
                 agent.name(),
                 agent.identity().instance(),
                 keeper.leaseMillis(),
                 killed.map(LeaseEffect.Kill::runId).orElse(""),
                 killed.map(LeaseEffect.Kill::reason).orElse(KillReason.NONE),
-                agent.obeyed(),
+                agent.highestTerm(),
                 reportedCpuLimit,
-                fences.takeForNote());
+                fences.takeForHeartbeat());
     }
 
     private void wakeAt(long nanos) {
-        long wish = ++wishes;
+        long wakeUpId = ++lastWakeUpId;
         cluster.time()
                 .after(agent.process().microsUntil(nanos), () -> agent.process().run(() -> {
-                    if (wish == wishes) {
+                    if (wakeUpId == lastWakeUpId) {
                         step(new LeaseEvent.Tick());
                     }
                 }));
@@ -209,7 +209,7 @@ final class FakeGuard {
     private void fence(FakeNode node) {
         if (node.up && !node.hung) {
             node.fenced = true;
-            step(new LeaseEvent.FenceEnded(true));
+            step(new LeaseEvent.FenceCompleted(true));
         } else if (node.up && !stopped) {
             agent.process().after(RETRY_MICROS, () -> {
                 if (!keeper.mayServe(agent.clockNanos())) {
@@ -219,24 +219,24 @@ final class FakeGuard {
         }
     }
 
-    private void ask(LeaseEffect.Ask ask, Endorser endorser) {
-        EndorseRequest request = ask.request(endorser, keeper.isFenced(), agent.dataMemory());
-        cluster.agentBeside(endorser.node()).ifPresent(other -> cluster.network()
+    private void ask(LeaseEffect.RequestPeerLease ask, LeasePeer peer) {
+        PeerLeaseRequest request = ask.request(peer, keeper.isFenced(), agent.dataMemory());
+        cluster.agentOf(peer.node()).ifPresent(other -> cluster.network()
                 .send(
                         agent.name(),
                         other.name(),
-                        () -> other.endorse(cluster.codec().coded(request), this)));
+                        () -> other.onPeerLeaseRequest(cluster.codec().roundTrip(request), this)));
     }
 
     /** Answers another agent's request for a peer lease. */
-    void answer(EndorseRequest request, FakeGuard asker) {
-        EndorseReply reply = promises.answer(request, agent.lastView(), agent.dataMemory(), agent.clockNanos());
-        cluster.trace(() -> asker.agent.name() + " asks " + agent.name() + " for a peer lease for " + request.runId() + ": " + (reply.promised() ? "granted" : "refused"));
-        if (reply.promised()) {
-            cluster.ambush().happened(Ambush.Cue.PROMISE, agent);
+    void onPeerLeaseRequest(PeerLeaseRequest request, FakeGuard requester) {
+        PeerLeaseReply reply = promises.answer(request, agent.lastView(), agent.dataMemory(), agent.clockNanos());
+        cluster.trace(() -> requester.agent.name() + " asks " + agent.name() + " for a peer lease for " + request.runId() + ": " + (reply.granted() ? "granted" : "refused"));
+        if (reply.granted()) {
+            cluster.faultTriggers().fire(FaultTriggers.Event.PROMISE, agent);
         }
-        cluster.network().send(agent.name(), asker.agent.name(), () -> asker.agent
+        cluster.network().send(agent.name(), requester.agent.name(), () -> requester.agent
                 .process()
-                .run(() -> asker.step(new LeaseEvent.Answered(reply.round(), reply.node(), reply.promised()))));
+                .run(() -> requester.step(new LeaseEvent.PeerReplied(reply.round(), reply.node(), reply.granted()))));
     }
 }

@@ -23,18 +23,18 @@ import java.util.function.Consumer;
  */
 public final class FakeRaft implements FakeConsensus {
     public static final long DISK_MICROS = 500;
-    private static final long PROPOSAL_LASTS_MICROS = 1_000_000;
-    private static final long ROUND_LASTS_MICROS = 500_000;
+    private static final long PROPOSAL_TIMEOUT_MICROS = 1_000_000;
+    private static final long ROUND_TIMEOUT_MICROS = 500_000;
 
     private final FakeCluster cluster;
     private final Random random;
     private final Map<FakeCoordinator, RaftMember> members = new LinkedHashMap<>();
     private final Map<RaftMember, List<RaftMember>> others = new LinkedHashMap<>();
     private final Map<RaftMember, Long> slowDisks = new LinkedHashMap<>();
-    private final Map<FakeCoordinator, List<SlotMapRecord>> open = new LinkedHashMap<>();
+    private final Map<FakeCoordinator, List<SlotMapRecord>> pendingProposals = new LinkedHashMap<>();
     private final List<RaftMember.Entry> committed = new ArrayList<>();
     private final List<ApplyOutcome> outcomes = new ArrayList<>();
-    private List<RaftMember.Entry> first = List.of();
+    private List<RaftMember.Entry> initialEntries = List.of();
     private ClusterState state = ClusterState.initial();
     private RaftMember leader;
     private long highestTerm;
@@ -47,22 +47,22 @@ public final class FakeRaft implements FakeConsensus {
 
     void add(FakeCoordinator coordinator) {
         members.put(coordinator, new RaftMember(this, coordinator));
-        open.put(coordinator, new ArrayList<>());
+        pendingProposals.put(coordinator, new ArrayList<>());
     }
 
     /** Starts all members with these committed records, and makes the first member the leader. */
     public void begin(List<SlotMapRecord> records) {
-        first = records.stream()
+        initialEntries = records.stream()
                 .map(r -> new RaftMember.Entry(1, Optional.of(r)))
                 .toList();
         for (RaftMember member : members.values()) {
             others.put(
                     member, members.values().stream().filter(m -> m != member).toList());
-            member.begin(first);
+            member.begin(initialEntries);
         }
-        first.forEach(this::append);
+        initialEntries.forEach(this::append);
         members.keySet().forEach(c -> c.step(new ControlEvent.StateReplaced(state)));
-        members.values().iterator().next().lead();
+        members.values().iterator().next().becomeLeader();
     }
 
     /** Sets how long a leader without a quorum keeps acting as the leader before it steps down. */
@@ -75,7 +75,7 @@ public final class FakeRaft implements FakeConsensus {
     }
 
     /** Sets how long each write to a coordinator's disk takes. */
-    public void disk(FakeCoordinator coordinator, long micros) {
+    public void setDiskLatency(FakeCoordinator coordinator, long micros) {
         slowDisks.put(members.get(coordinator), micros);
     }
 
@@ -87,7 +87,7 @@ public final class FakeRaft implements FakeConsensus {
         cluster.trace(() -> coordinator.name() + " dies");
         coordinator.crash();
         members.get(coordinator).crash();
-        open.get(coordinator).clear();
+        pendingProposals.get(coordinator).clear();
     }
 
     public void restart(FakeCoordinator coordinator) {
@@ -118,7 +118,7 @@ public final class FakeRaft implements FakeConsensus {
     }
 
     List<RaftMember.Entry> firstEntries() {
-        return first;
+        return initialEntries;
     }
 
     void send(RaftMember from, RaftMember to, Runnable arrival) {
@@ -146,7 +146,7 @@ public final class FakeRaft implements FakeConsensus {
     }
 
     /** Returns whether the last elected leader is running and has not stepped down. */
-    public boolean isLed() {
+    public boolean hasLeader() {
         return leader.isLeader();
     }
 
@@ -157,48 +157,48 @@ public final class FakeRaft implements FakeConsensus {
             proposer.process().after(1, () -> proposer.step(failed(record, "it is not the leader any more")));
             return;
         }
-        open.get(proposer).add(record);
+        pendingProposals.get(proposer).add(record);
         member.append(Optional.of(record));
         if (cluster.has(Flaw.UNCOMMITTED_OBEYED)) {
             proposer.step(new ControlEvent.RecordApplied(
                     record, record.applyTo(proposer.loop().state())));
         }
-        proposer.process().after(PROPOSAL_LASTS_MICROS, () -> {
-            if (open.get(proposer).remove(record)) {
+        proposer.process().after(PROPOSAL_TIMEOUT_MICROS, () -> {
+            if (pendingProposals.get(proposer).remove(record)) {
                 proposer.step(failed(record, "no quorum in time"));
             }
         });
     }
 
-    private static ControlEvent failed(SlotMapRecord record, String why) {
-        return new ControlEvent.ProposalFailed(record, why);
+    private static ControlEvent failed(SlotMapRecord record, String reason) {
+        return new ControlEvent.ProposalFailed(record, reason);
     }
 
     @Override
-    public void confirm(FakeCoordinator asker, long term, Consumer<Boolean> answer) {
-        RaftMember self = members.get(asker);
-        Round round = new Round(answer);
-        round.hear(self, self.term() <= term);
+    public void confirm(FakeCoordinator requester, long term, Consumer<Boolean> callback) {
+        RaftMember self = members.get(requester);
+        Round round = new Round(callback);
+        round.onReply(self, self.term() <= term);
         for (RaftMember other : othersThan(self)) {
             send(self, other, () -> other.coordinator().process().run(() -> {
                 boolean agrees = other.term() <= term;
-                send(other, self, () -> asker.process().run(() -> round.hear(other, agrees)));
+                send(other, self, () -> requester.process().run(() -> round.onReply(other, agrees)));
             }));
         }
-        asker.process().after(ROUND_LASTS_MICROS, () -> round.end(false));
+        requester.process().after(ROUND_TIMEOUT_MICROS, () -> round.end(false));
     }
 
     /** One round of asking all members to confirm the leader's term. */
     private final class Round {
-        private final Consumer<Boolean> answer;
+        private final Consumer<Boolean> callback;
         private final Set<RaftMember> agreeing = new HashSet<>();
         private boolean ended;
 
-        Round(Consumer<Boolean> answer) {
-            this.answer = answer;
+        Round(Consumer<Boolean> callback) {
+            this.callback = callback;
         }
 
-        void hear(RaftMember member, boolean agrees) {
+        void onReply(RaftMember member, boolean agrees) {
             if (!agrees) {
                 end(false);
             } else {
@@ -212,12 +212,12 @@ public final class FakeRaft implements FakeConsensus {
         void end(boolean confirmed) {
             if (!ended) {
                 ended = true;
-                answer.accept(confirmed);
+                callback.accept(confirmed);
             }
         }
     }
 
-    void elected(RaftMember member) {
+    void onElected(RaftMember member) {
         if (leader == null || member.term() >= highestTerm) {
             leader = member;
             highestTerm = member.term();
@@ -225,17 +225,17 @@ public final class FakeRaft implements FakeConsensus {
         cluster.trace(() -> member.coordinator().name() + " is elected for term " + member.term());
     }
 
-    void ready(RaftMember member, int length) {
+    void onLeaderReady(RaftMember member, int length) {
         long term = member.term();
         replaceState(member, length);
         member.coordinator().step(new ControlEvent.LeadershipGained(term, stateAt(length), "cluster-1"));
     }
 
-    void deposed(RaftMember member) {
+    void onDeposed(RaftMember member) {
         FakeCoordinator coordinator = member.coordinator();
         cluster.trace(() -> coordinator.name() + " is no longer the leader");
-        List<SlotMapRecord> unknown = List.copyOf(open.get(coordinator));
-        open.get(coordinator).clear();
+        List<SlotMapRecord> unknown = List.copyOf(pendingProposals.get(coordinator));
+        pendingProposals.get(coordinator).clear();
         unknown.forEach(r -> coordinator.step(failed(r, "it lost the leadership")));
         coordinator.step(new ControlEvent.LeadershipLost());
     }
@@ -263,8 +263,8 @@ public final class FakeRaft implements FakeConsensus {
             cluster.trace(() -> "committed " + entry.record().orElseThrow());
             ClusterState before = state;
             state = outcome.state();
-            cluster.invariants().committed(state.map());
-            cluster.dataInvariants().committed(entry.record().orElseThrow(), before, outcome);
+            cluster.invariants().onCommitted(state.map());
+            cluster.dataInvariants().onCommitted(entry.record().orElseThrow(), before, outcome);
         }
     }
 
@@ -283,7 +283,7 @@ public final class FakeRaft implements FakeConsensus {
 
     void apply(RaftMember member, int at) {
         committed.get(at).record().ifPresent(record -> {
-            open.get(member.coordinator()).remove(record);
+            pendingProposals.get(member.coordinator()).remove(record);
             member.coordinator().step(new ControlEvent.RecordApplied(record, outcomes.get(at)));
         });
     }

@@ -2,12 +2,12 @@ package io.slotkeeper.simulation.cluster;
 
 import io.slotkeeper.core.protocol.CommandReply.Result;
 import io.slotkeeper.core.protocol.CopyStep;
-import io.slotkeeper.core.protocol.Order;
-import io.slotkeeper.core.protocol.SlotOrder;
+import io.slotkeeper.core.protocol.AgentCommand;
+import io.slotkeeper.core.protocol.SlotCommand;
 import io.slotkeeper.core.slot.SlotSet;
 import io.slotkeeper.simulation.machine.VirtualTime;
 import io.slotkeeper.simulation.redis.FakeNode;
-import io.slotkeeper.simulation.redis.FakeOrders;
+import io.slotkeeper.simulation.redis.FakeAgentCommands;
 import io.slotkeeper.simulation.redis.FakeRedisCluster;
 
 /**
@@ -22,7 +22,7 @@ final class FakeSlotCopy {
     private final VirtualTime time;
     private SlotSet copied = SlotSet.empty();
     /** The slots whose cutover the paused writes are waiting for. */
-    private SlotSet awaited = SlotSet.empty();
+    private SlotSet pausedSlots = SlotSet.empty();
 
     FakeSlotCopy(FakeCluster cluster, FakeAgent agent, FakeGuard guard) {
         this.cluster = cluster;
@@ -33,60 +33,60 @@ final class FakeSlotCopy {
     }
 
     /** Returns whether the command would send keys to a node that could store them only by evicting other keys. */
-    boolean lacksRoom(SlotOrder.CopySlots order) {
-        return order.step() != CopyStep.STOP && redis.node(order.target().id()).memoryFull;
+    boolean isTargetOutOfMemory(SlotCommand.CopySlots command) {
+        return command.step() != CopyStep.STOP && redis.node(command.target().id()).memoryFull;
     }
 
-    Result carryOut(SlotOrder.CopySlots order) {
+    Result execute(SlotCommand.CopySlots command) {
         FakeNode node = agent.node();
-        if (lacksRoom(order) && !cluster.has(Flaw.MEMORY_NOT_WATCHED)) {
+        if (isTargetOutOfMemory(command) && !cluster.has(Flaw.MEMORY_NOT_WATCHED)) {
             copied = SlotSet.empty();
-            if (awaited.equals(order.slots())) {
+            if (pausedSlots.equals(command.slots())) {
                 resume(node);
             }
             return Result.FAILED;
         }
-        if (order.step() == CopyStep.BEGIN) {
-            copied = order.slots();
-        } else if (order.step() != CopyStep.STOP && !copied.equals(order.slots())) {
+        if (command.step() == CopyStep.BEGIN) {
+            copied = command.slots();
+        } else if (command.step() != CopyStep.STOP && !copied.equals(command.slots())) {
             return Result.FAILED;
         }
-        if (order.step() != CopyStep.FINISH) {
-            if (awaited.equals(order.slots())) {
+        if (command.step() != CopyStep.FINISH) {
+            if (pausedSlots.equals(command.slots())) {
                 resume(node);
             }
             return Result.DONE;
         }
-        if (!node.slots.containsAll(order.slots())) {
+        if (!node.slots.containsAll(command.slots())) {
             return Result.FAILED;
         }
-        awaited = order.slots();
-        long millis = order.limits().maxMillis() + SlotOrder.CopySlots.PAUSE_MILLIS;
-        guard.writesPaused(millis);
-        return FakeOrders.pause(new Order.PauseWrites(millis), node, time);
+        pausedSlots = command.slots();
+        long millis = command.limits().maxMillis() + SlotCommand.CopySlots.PAUSE_MILLIS;
+        guard.onWritesPaused(millis);
+        return FakeAgentCommands.pause(new AgentCommand.PauseWrites(millis), node, time);
     }
 
-    Result carryOut(SlotOrder.SwitchSlots order) {
+    Result execute(SlotCommand.CutOverSlots command) {
         FakeNode node = agent.node();
-        FakeNode target = redis.node(order.target().id());
-        if (order.alone()) {
-            node.own(node.slots.minus(order.slots()));
-        } else if (!redis.commands().outranks(target, node)
-                || !redis.commands().giveSlots(node, target, order.slots())) {
+        FakeNode target = redis.node(command.target().id());
+        if (command.sourceOnly()) {
+            node.own(node.slots.minus(command.slots()));
+        } else if (!redis.commands().tryRaiseEpochAbove(target, node)
+                || !redis.commands().giveSlots(node, target, command.slots())) {
             return Result.FAILED;
         } else {
             // The target's own agent is not informed of this.
             target.pausedUntilNanos = Long.MIN_VALUE;
         }
-        if (awaited.isEmpty() || awaited.equals(order.slots())) {
+        if (pausedSlots.isEmpty() || pausedSlots.equals(command.slots())) {
             resume(node);
         }
         return Result.DONE;
     }
 
     private void resume(FakeNode node) {
-        awaited = SlotSet.empty();
-        guard.writesResumed();
+        pausedSlots = SlotSet.empty();
+        guard.onWritesResumed();
         node.pausedUntilNanos = Long.MIN_VALUE;
     }
 }

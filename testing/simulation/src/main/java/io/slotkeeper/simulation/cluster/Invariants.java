@@ -6,9 +6,9 @@ import io.slotkeeper.core.context.Effect;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.map.SlotMap;
 import io.slotkeeper.core.protocol.Guard;
-import io.slotkeeper.core.protocol.Order;
-import io.slotkeeper.core.protocol.Rank;
-import io.slotkeeper.core.protocol.SlotOrder;
+import io.slotkeeper.core.protocol.AgentCommand;
+import io.slotkeeper.core.protocol.FencingToken;
+import io.slotkeeper.core.protocol.SlotCommand;
 import io.slotkeeper.core.record.Election;
 import io.slotkeeper.core.slot.KeySlot;
 import io.slotkeeper.core.slot.SlotSet;
@@ -53,15 +53,15 @@ public final class Invariants {
     void check() {
         for (FakeCoordinator coordinator : cluster.coordinators()) {
             long version = coordinator.loop().state().map().version();
-            if (version != coordinator.shownVersion()) {
-                checkShown(coordinator, version);
+            if (version != coordinator.publishedVersion()) {
+                checkPublished(coordinator, version);
             }
         }
         checkOneWriter();
     }
 
     /** Checks the map after a record was committed. */
-    void committed(SlotMap map) {
+    void onCommitted(SlotMap map) {
         long before = current == null ? 0 : current.version();
         require(map.version() >= before, () -> "the map version decreases from " + before + " to " + map.version());
         current = map;
@@ -82,19 +82,19 @@ public final class Invariants {
 
     private void checkEpoch(Shard shard) {
         Long before = epochs.put(shard.id(), shard.epoch());
-        long least = before == null ? 1 : before;
+        long minEpoch = before == null ? 1 : before;
         require(
-                shard.epoch() >= least,
-                () -> "the epoch of " + shard.id() + " decreases from " + least + " to " + shard.epoch());
+                shard.epoch() >= minEpoch,
+                () -> "the epoch of " + shard.id() + " decreases from " + minEpoch + " to " + shard.epoch());
     }
 
     /**
      * Checks the map that a coordinator publishes. A coordinator that has just started is behind, and its clients wait
      * for it (docs/design/consensus.md).
      */
-    private void checkShown(FakeCoordinator coordinator, long version) {
-        long before = coordinator.shownVersion();
-        coordinator.shows(version);
+    private void checkPublished(FakeCoordinator coordinator, long version) {
+        long before = coordinator.publishedVersion();
+        coordinator.setPublishedVersion(version);
         if (version == 0) {
             return;
         }
@@ -114,7 +114,7 @@ public final class Invariants {
             if (cluster.redis().acceptsWrites(node)) {
                 for (FakeNode other : writers) {
                     require(
-                            !other.givenSlots().intersects(node.givenSlots()),
+                            !other.assignedSlots().intersects(node.assignedSlots()),
                             () -> "more than one node accepts writes for a slot: " + cluster.nameOf(other) + " and "
                                     + cluster.nameOf(node));
                 }
@@ -130,16 +130,16 @@ public final class Invariants {
     void checkSent(Effect.Send sent) {
         Guard guard = sent.command().guard();
         long term = cluster.consensus().term();
-        require(Rank.count(guard.term()) <= term, () -> "no leader was elected for the term of " + sent);
+        require(FencingToken.counter(guard.term()) <= term, () -> "no leader was elected for the term of " + sent);
         // A deposed leader may still send commands. The agent must refuse those, so they are not checked here.
-        boolean now = Rank.count(guard.term()) == term;
-        if (now && sent.command().order() instanceof SlotOrder.PurgeSlots purge) {
+        boolean isCurrentTerm = FencingToken.counter(guard.term()) == term;
+        if (isCurrentTerm && sent.command().command() instanceof SlotCommand.PurgeSlots purge) {
             movedKeys.checkPurge(guard.shard(), purge);
         }
-        if (now && sent.command().order() instanceof Order.Promote) {
+        if (isCurrentTerm && sent.command().command() instanceof AgentCommand.Promote) {
             Election election = cluster.consensus().state().elections().get(guard.shard());
             require(
-                    election != null && election.epoch() == Rank.count(guard.epoch()),
+                    election != null && election.epoch() == FencingToken.counter(guard.epoch()),
                     () -> "no election is open for " + sent + ": " + election);
             require(guard.notAfterNanos() < Long.MAX_VALUE, () -> "no deadline in " + sent);
         }

@@ -4,10 +4,10 @@ import static io.slotkeeper.simulation.machine.InvariantViolation.require;
 
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.map.SlotMap;
-import io.slotkeeper.core.operation.MoveWindow;
+import io.slotkeeper.core.operation.SlotBatch;
 import io.slotkeeper.core.protocol.CopyStep;
-import io.slotkeeper.core.protocol.Order;
-import io.slotkeeper.core.protocol.SlotOrder;
+import io.slotkeeper.core.protocol.AgentCommand;
+import io.slotkeeper.core.protocol.SlotCommand;
 import io.slotkeeper.core.slot.SlotSet;
 import io.slotkeeper.simulation.redis.FakeNode;
 import io.slotkeeper.simulation.redis.FakeRedisCluster;
@@ -29,25 +29,25 @@ final class MovedKeys {
     }
 
     /** Records that an agent has executed a command. */
-    void done(Order order) {
-        boolean careful = !cluster.has(Flaw.MOVED_KEYS_ASSUMED);
-        if (order instanceof SlotOrder.CopySlots copy && copy.step() != CopyStep.STOP) {
+    void onExecuted(AgentCommand command) {
+        boolean withoutFlaw = !cluster.has(Flaw.MOVED_KEYS_ASSUMED);
+        if (command instanceof SlotCommand.CopySlots copy && copy.step() != CopyStep.STOP) {
             FakeNode target = cluster.redis().node(copy.target().id());
             require(!target.memoryFull, () -> "a move evicts keys: " + cluster.nameOf(target) + " is out of memory");
         }
-        if (order instanceof SlotOrder.CopySlots copy && copy.step() == CopyStep.FINISH) {
+        if (command instanceof SlotCommand.CopySlots copy && copy.step() == CopyStep.FINISH) {
             holders.put(copy.slots(), new HashSet<>());
-            arrive(copy.slots(), copy.target().id(), careful && copy.replicas() > 0);
-        } else if (order instanceof SlotOrder.RestoreKeys restore && careful) {
-            arrive(restore.slots(), restore.owner().id(), false);
+            recordArrival(copy.slots(), copy.target().id(), withoutFlaw && copy.replicas() > 0);
+        } else if (command instanceof SlotCommand.RestoreKeys restore && withoutFlaw) {
+            recordArrival(restore.slots(), restore.owner().id(), false);
         }
     }
 
-    private void arrive(SlotSet slots, NodeId target, boolean confirmed) {
+    private void recordArrival(SlotSet slots, NodeId target, boolean confirmed) {
         Set<NodeId> reached = holders.computeIfAbsent(slots, unknown -> new HashSet<>());
         reached.add(target);
         FakeRedisCluster redis = cluster.redis();
-        Runnable replicate = () -> redis.fedBy(redis.node(target)).forEach(replica -> reached.add(replica.id));
+        Runnable replicate = () -> redis.reachableReplicas(redis.node(target)).forEach(replica -> reached.add(replica.id));
         if (confirmed) {
             replicate.run();
         } else {
@@ -56,16 +56,16 @@ final class MovedKeys {
     }
 
     /** Checks the leader's command to delete leftover keys on a shard's primary. */
-    void checkPurge(String shard, SlotOrder.PurgeSlots purge) {
-        boolean given = cluster.consensus()
+    void checkPurge(String shard, SlotCommand.PurgeSlots purge) {
+        boolean isCutOver = cluster.consensus()
                 .state()
                 .operations()
-                .windows()
-                .anyMatch(window -> window.state() == MoveWindow.State.SWITCHED
-                        && window.move().from().equals(shard)
-                        && window.move().slots().equals(purge.slots()));
+                .batches()
+                .anyMatch(batch -> batch.state() == SlotBatch.State.SWITCHED
+                        && batch.move().from().equals(shard)
+                        && batch.move().slots().equals(purge.slots()));
         require(
-                !given || holders.getOrDefault(purge.slots(), Set.of()).contains(purge.owner()),
+                !isCutOver || holders.getOrDefault(purge.slots(), Set.of()).contains(purge.owner()),
                 () -> "the last copies of moved keys are deleted: " + cluster.nameOf(cluster.redis().node(purge.owner())) + " never received the keys of slots " + purge.slots());
     }
 
@@ -74,17 +74,17 @@ final class MovedKeys {
      * slot that a node loses.
      */
     void checkNotWonBack(FakeNode loser, FakeNode winner) {
-        cluster.consensus().state().operations().windows().forEach(window -> checkNotWonBack(window, loser, winner));
+        cluster.consensus().state().operations().batches().forEach(batch -> checkNotWonBack(batch, loser, winner));
     }
 
-    private void checkNotWonBack(MoveWindow window, FakeNode loser, FakeNode winner) {
+    private void checkNotWonBack(SlotBatch batch, FakeNode loser, FakeNode winner) {
         SlotMap map = cluster.map();
-        SlotSet lost = window.move().slots().intersect(loser.slots).intersect(winner.slots);
-        boolean back = !window.isOpen()
-                && map.shard(window.move().to())
+        SlotSet lost = batch.move().slots().intersect(loser.slots).intersect(winner.slots);
+        boolean back = !batch.isOpen()
+                && map.shard(batch.move().to())
                         .filter(to -> to.primary().id().equals(loser.id))
                         .isPresent()
-                && map.shard(window.move().from())
+                && map.shard(batch.move().from())
                         .flatMap(from -> from.node(winner.id))
                         .isPresent();
         require(

@@ -17,7 +17,7 @@ import java.util.Set;
  */
 final class RaftMember {
     private static final long HEARTBEAT_MICROS = 150_000;
-    private static final long SHORTEST_TIMEOUT_MICROS = 300_000;
+    private static final long MIN_TIMEOUT_MICROS = 300_000;
     private static final int TIMEOUT_SPREAD_MICROS = 200_000;
 
     private final FakeRaft raft;
@@ -31,13 +31,13 @@ final class RaftMember {
     private int appliedLength;
     private boolean ready;
     private long dueNanos;
-    private long leaderHeardNanos = Long.MIN_VALUE / 2;
+    private long lastLeaderContactNanos = Long.MIN_VALUE / 2;
     private int diskLength;
     private long diskFreeNanos;
     private final Set<RaftMember> votes = new HashSet<>();
     private final Map<RaftMember, Integer> matched = new HashMap<>();
     private final Map<RaftMember, Integer> next = new HashMap<>();
-    private final Map<RaftMember, Long> answeredNanos = new HashMap<>();
+    private final Map<RaftMember, Long> lastReplyNanos = new HashMap<>();
 
     private enum Role {
         FOLLOWER,
@@ -94,8 +94,8 @@ final class RaftMember {
         diskLength = committed.size();
         commitLength = committed.size();
         appliedLength = committed.size();
-        postpone();
-        watch();
+        resetElectionTimer();
+        runElectionTimer();
     }
 
     void crash() {
@@ -104,45 +104,45 @@ final class RaftMember {
     }
 
     /** Starts a new process from the state on disk. */
-    void restart(boolean forgets) {
-        disk = forgets ? disk.with(0, null).with(raft.firstEntries()) : disk;
+    void restart(boolean loseDisk) {
+        disk = loseDisk ? disk.with(0, null).with(raft.firstEntries()) : disk;
         memory = disk;
         diskLength = memory.log.size();
         commitLength = 0;
         appliedLength = 0;
-        postpone();
-        watch();
+        resetElectionTimer();
+        runElectionTimer();
     }
 
-    private void postpone() {
-        long micros = SHORTEST_TIMEOUT_MICROS + raft.random().nextInt(TIMEOUT_SPREAD_MICROS);
+    private void resetElectionTimer() {
+        long micros = MIN_TIMEOUT_MICROS + raft.random().nextInt(TIMEOUT_SPREAD_MICROS);
         dueNanos = raft.time().nanos() + micros * 1000;
     }
 
     /** Runs the election timer. Each incarnation of the process has one timer. */
-    private void watch() {
+    private void runElectionTimer() {
         long left = dueNanos - raft.time().nanos();
         if (left <= 0) {
             timedOut();
         }
-        process.after(Math.max(1000, (dueNanos - raft.time().nanos()) / 1000), this::watch);
+        process.after(Math.max(1000, (dueNanos - raft.time().nanos()) / 1000), this::runElectionTimer);
     }
 
     private void timedOut() {
-        postpone();
+        resetElectionTimer();
         if (role == Role.LEADER) {
             stepDownIfAlone();
         } else {
-            ask(true);
+            startElection(true);
         }
     }
 
     private void stepDownIfAlone() {
         long oldest = raft.time().nanos() - raft.stepDownMicros() * 1000;
-        long heard =
-                1 + answeredNanos.values().stream().filter(at -> at >= oldest).count();
-        if (heard <= raft.members().size() / 2) {
-            follow(memory.term);
+        long reachable =
+                1 + lastReplyNanos.values().stream().filter(at -> at >= oldest).count();
+        if (reachable <= raft.members().size() / 2) {
+            becomeFollower(memory.term);
         }
     }
 
@@ -150,15 +150,15 @@ final class RaftMember {
     void electNow() {
         process.run(() -> {
             if (role != Role.LEADER) {
-                ask(false);
+                startElection(false);
             }
         });
     }
 
-    private void ask(boolean inAdvance) {
+    private void startElection(boolean preVote) {
         long term = memory.term + 1;
         votes.clear();
-        if (inAdvance) {
+        if (preVote) {
             // A late vote from the previous election must not count in this one.
             role = Role.FOLLOWER;
             requestVotes(term, true);
@@ -173,53 +173,53 @@ final class RaftMember {
         });
     }
 
-    private void requestVotes(long term, boolean inAdvance) {
+    private void requestVotes(long term, boolean preVote) {
         long lastTerm = memory.lastTerm();
         int length = memory.log.size();
-        voted(this, term, inAdvance);
-        others().forEach(m -> send(m, () -> m.voteAsked(this, term, lastTerm, length, inAdvance)));
+        onVote(this, term, preVote);
+        others().forEach(m -> send(m, () -> m.onVoteRequest(this, term, lastTerm, length, preVote)));
     }
 
-    private void voteAsked(RaftMember candidate, long term, long lastTerm, int length, boolean inAdvance) {
-        if (inAdvance) {
-            boolean hearsLeader =
-                    role == Role.LEADER || raft.time().nanos() - leaderHeardNanos < SHORTEST_TIMEOUT_MICROS * 1000;
-            if (!hearsLeader && term > memory.term && memory.isNotNewerThan(lastTerm, length)) {
-                send(candidate, () -> candidate.voted(this, term, true));
+    private void onVoteRequest(RaftMember candidate, long term, long lastTerm, int length, boolean preVote) {
+        if (preVote) {
+            boolean hasLeader =
+                    role == Role.LEADER || raft.time().nanos() - lastLeaderContactNanos < MIN_TIMEOUT_MICROS * 1000;
+            if (!hasLeader && term > memory.term && memory.isNotNewerThan(lastTerm, length)) {
+                send(candidate, () -> candidate.onVote(this, term, true));
             }
             return;
         }
         if (term > memory.term) {
-            follow(term);
+            becomeFollower(term);
         }
         boolean free = memory.vote == null || memory.vote == candidate;
         if (term == memory.term && free && role == Role.FOLLOWER && memory.isNotNewerThan(lastTerm, length)) {
             memory = memory.with(term, candidate);
-            postpone();
-            persist(() -> send(candidate, () -> candidate.voted(this, term, false)));
+            resetElectionTimer();
+            persist(() -> send(candidate, () -> candidate.onVote(this, term, false)));
         } else if (term < memory.term) {
             long known = memory.term;
-            send(candidate, () -> candidate.heardOf(known));
+            send(candidate, () -> candidate.onTermSeen(known));
         }
     }
 
-    private void heardOf(long term) {
+    private void onTermSeen(long term) {
         if (term > memory.term) {
-            follow(term);
+            becomeFollower(term);
         }
     }
 
-    private void voted(RaftMember voter, long term, boolean inAdvance) {
-        boolean awaited = inAdvance ? role != Role.LEADER && term == memory.term + 1 : isCandidateOf(term);
+    private void onVote(RaftMember voter, long term, boolean preVote) {
+        boolean awaited = preVote ? role != Role.LEADER && term == memory.term + 1 : isCandidateOf(term);
         if (!awaited) {
             return;
         }
         votes.add(voter);
         if (votes.size() > raft.members().size() / 2) {
-            if (inAdvance) {
-                ask(false);
+            if (preVote) {
+                startElection(false);
             } else {
-                lead();
+                becomeLeader();
             }
         }
     }
@@ -232,26 +232,26 @@ final class RaftMember {
      * Becomes the leader. The leader decides nothing until an entry of its own term is committed, because only then
      * does it know all committed entries.
      */
-    void lead() {
+    void becomeLeader() {
         role = Role.LEADER;
         ready = false;
         matched.clear();
         next.clear();
-        answeredNanos.clear();
+        lastReplyNanos.clear();
         others().forEach(m -> {
             next.put(m, memory.log.size());
-            answeredNanos.put(m, raft.time().nanos());
+            lastReplyNanos.put(m, raft.time().nanos());
         });
-        raft.elected(this);
+        raft.onElected(this);
         append(Optional.empty());
         long term = memory.term;
-        beat(term);
+        sendHeartbeats(term);
     }
 
-    private void beat(long term) {
+    private void sendHeartbeats(long term) {
         if (role == Role.LEADER && memory.term == term) {
             others().forEach(this::replicateTo);
-            process.after(HEARTBEAT_MICROS, () -> beat(term));
+            process.after(HEARTBEAT_MICROS, () -> sendHeartbeats(term));
         }
     }
 
@@ -272,32 +272,32 @@ final class RaftMember {
                 length == 0 ? 0 : memory.log.get(length - 1).term(),
                 entries.isEmpty() ? List.of() : List.copyOf(entries),
                 commitLength);
-        send(follower, () -> follower.appendAsked(this, append));
+        send(follower, () -> follower.onAppendRequest(this, append));
     }
 
-    private void appendAsked(RaftMember leader, Append append) {
+    private void onAppendRequest(RaftMember leader, Append append) {
         if (append.term < memory.term) {
             long known = memory.term;
-            send(leader, () -> leader.heardOf(known));
+            send(leader, () -> leader.onTermSeen(known));
             return;
         }
         if (append.term > memory.term || role != Role.FOLLOWER) {
-            follow(append.term);
+            becomeFollower(append.term);
         }
-        leaderHeardNanos = raft.time().nanos();
-        postpone();
+        lastLeaderContactNanos = raft.time().nanos();
+        resetElectionTimer();
         boolean fits = append.length <= memory.log.size()
                 && (append.length == 0 || memory.log.get(append.length - 1).term() == append.lengthTerm);
         if (!fits) {
             int shorter = Math.min(memory.log.size(), append.length - 1);
-            send(leader, () -> leader.appended(this, append.term, -shorter - 1));
+            send(leader, () -> leader.onAppendReply(this, append.term, -shorter - 1));
             return;
         }
         int end = append.length + append.entries.size();
-        boolean changes = take(append);
+        boolean changes = appendEntries(append);
         Runnable answer = () -> {
-            send(leader, () -> leader.appended(this, append.term, end));
-            learn(Math.min(append.commitLength, end));
+            send(leader, () -> leader.onAppendReply(this, append.term, end));
+            advanceCommit(Math.min(append.commitLength, end));
         };
         if (changes || end > diskLength) {
             persist(answer);
@@ -310,7 +310,7 @@ final class RaftMember {
      * Appends the entries and returns whether the log changed. An old message never truncates entries that a newer
      * message has added.
      */
-    private boolean take(Append append) {
+    private boolean appendEntries(Append append) {
         for (int i = 0; i < append.entries.size(); i++) {
             int at = append.length + i;
             boolean same = at < memory.log.size()
@@ -326,11 +326,11 @@ final class RaftMember {
         return false;
     }
 
-    private void appended(RaftMember follower, long term, int length) {
+    private void onAppendReply(RaftMember follower, long term, int length) {
         if (role != Role.LEADER || term != memory.term) {
             return;
         }
-        answeredNanos.put(follower, raft.time().nanos());
+        lastReplyNanos.put(follower, raft.time().nanos());
         if (length < 0) {
             next.put(follower, Math.min(next.get(follower), -length - 1));
             replicateTo(follower);
@@ -350,14 +350,14 @@ final class RaftMember {
             int at = length;
             long holders = matched.values().stream().filter(m -> m >= at).count() + (diskLength >= at ? 1 : 0);
             if (memory.log.get(length - 1).term() == memory.term && holders > half) {
-                learn(length);
+                advanceCommit(length);
                 return;
             }
         }
     }
 
     /** Advances the commit index and applies the newly committed entries. */
-    private void learn(int length) {
+    private void advanceCommit(int length) {
         commitLength = Math.max(commitLength, Math.min(length, memory.log.size()));
         raft.committed(this, memory.log, commitLength);
         if (appliedLength == 0 && commitLength > 0 && role != Role.LEADER) {
@@ -370,32 +370,32 @@ final class RaftMember {
         }
         if (role == Role.LEADER && !ready && memory.log.get(commitLength - 1).term() == memory.term) {
             ready = true;
-            raft.ready(this, commitLength);
+            raft.onLeaderReady(this, commitLength);
         }
     }
 
-    private void follow(long term) {
-        boolean led = role == Role.LEADER;
+    private void becomeFollower(long term) {
+        boolean wasLeader = role == Role.LEADER;
         role = Role.FOLLOWER;
         if (term > memory.term) {
             memory = memory.with(term, null);
             persist(() -> {});
         }
-        if (led) {
+        if (wasLeader) {
             ready = false;
-            postpone();
-            raft.deposed(this);
+            resetElectionTimer();
+            raft.onDeposed(this);
         }
     }
 
-    private void persist(Runnable then) {
+    private void persist(Runnable callback) {
         Disk written = memory;
         // Writes complete in order, even if the disk has become faster in between.
         diskFreeNanos = Math.max(diskFreeNanos, raft.time().nanos() + raft.diskMicros(this) * 1000);
         process.at(diskFreeNanos, () -> {
             disk = written;
             diskLength = commonLength(written.log);
-            then.run();
+            callback.run();
         });
     }
 

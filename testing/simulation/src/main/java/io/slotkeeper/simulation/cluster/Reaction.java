@@ -20,24 +20,24 @@ public enum Reaction {
     /** The command is not delivered, and the sender knows that. */
     UNDELIVERED(false, Optional.empty());
 
-    private final boolean carriedOut;
-    private final Optional<CommandReply.Result> forced;
+    private final boolean isExecuted;
+    private final Optional<CommandReply.Result> forcedResult;
 
-    Reaction(boolean carriedOut, Optional<CommandReply.Result> forced) {
-        this.carriedOut = carriedOut;
-        this.forced = forced;
+    Reaction(boolean isExecuted, Optional<CommandReply.Result> forcedResult) {
+        this.isExecuted = isExecuted;
+        this.forcedResult = forcedResult;
     }
 
-    boolean carriedOut() {
-        return carriedOut;
+    boolean isExecuted() {
+        return isExecuted;
     }
 
     /** Returns the result that is reported regardless of what happened to the command. */
-    Optional<CommandReply.Result> forced() {
-        return forced;
+    Optional<CommandReply.Result> forcedResult() {
+        return forcedResult;
     }
 
-    boolean answers() {
-        return this == OBEY || forced.isPresent();
+    boolean sendsReply() {
+        return this == OBEY || forcedResult.isPresent();
     }
 }

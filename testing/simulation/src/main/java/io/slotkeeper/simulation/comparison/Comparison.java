@@ -14,15 +14,15 @@ import java.util.stream.IntStream;
  * of the possible message orders.
  */
 public final class Comparison {
-    private static final long FORM_NANOS = 15_000_000_000L;
+    private static final long FORMATION_TIMEOUT_NANOS = 15_000_000_000L;
     /**
      * How long the servers get to reach a state. The slowest cases are the 2 s after a start in which Redis refuses
      * writes, and the replication cron, which runs once a second.
      */
-    private static final long LONGEST_NANOS = 8_000_000_000L;
+    private static final long STEP_TIMEOUT_NANOS = 8_000_000_000L;
 
     private static final long POLL_NANOS = 20_000_000;
-    private static final long STILL_NANOS = 1_200_000_000L;
+    private static final long STABLE_NANOS = 1_200_000_000L;
     /** Covers the moment during each reconnect attempt in which a node lists a dead node as connected. */
     private static final long FLICKER_NANOS = 100_000_000L;
 
@@ -79,14 +79,14 @@ public final class Comparison {
         }
 
         Optional<Difference> run() {
-            Optional<Difference> difference = settle(0, FORM_NANOS);
+            Optional<Difference> difference = awaitSameState(0, FORMATION_TIMEOUT_NANOS);
             for (int i = 0; i < schedule.steps().size() && difference.isEmpty(); i++) {
                 difference = take(i + 1, schedule.steps().get(i));
                 if (difference.isPresent() && hasHung(i)) {
                     return Optional.empty();
                 }
             }
-            return difference.isPresent() ? difference : stay(schedule.steps().size());
+            return difference.isPresent() ? difference : checkStable(schedule.steps().size());
         }
 
         /**
@@ -101,20 +101,20 @@ public final class Comparison {
                     && schedule.steps().stream()
                             .limit(index)
                             .anyMatch(before -> before.action() == NodeAction.TAKE_OVER)
-                    && real.look().get(step.node()).isEmpty();
+                    && real.readStates().get(step.node()).isEmpty();
         }
 
         private Optional<Difference> take(int number, Step step) {
-            boolean expected = simulated.take(step);
-            long end = System.nanoTime() + LONGEST_NANOS;
-            boolean done = real.take(step, number);
+            boolean expected = simulated.perform(step);
+            long end = System.nanoTime() + STEP_TIMEOUT_NANOS;
+            boolean done = real.perform(step, number);
             // A server that has just started refuses some commands for a while.
             while (expected && !done && System.nanoTime() - end < 0) {
                 LockSupport.parkNanos(POLL_NANOS);
-                done = real.take(step, number);
+                done = real.perform(step, number);
             }
             return done == expected
-                    ? settle(number, LONGEST_NANOS)
+                    ? awaitSameState(number, STEP_TIMEOUT_NANOS)
                     : Optional.of(new Difference(schedule, number, List.of(answer(expected)), List.of(answer(done))));
         }
 
@@ -123,20 +123,20 @@ public final class Comparison {
         }
 
         /** Waits until the servers reach the simulator's state, and returns the difference if they do not in time. */
-        private Optional<Difference> settle(int number, long nanos) {
+        private Optional<Difference> awaitSameState(int number, long nanos) {
             long end = System.nanoTime() + nanos;
             while (true) {
-                List<Optional<ServerState>> seen = real.look();
+                List<Optional<ServerState>> seen = real.readStates();
                 List<String> described = realNames.describe(seen);
-                boolean over = System.nanoTime() - end > 0;
-                if (over && !described.equals(simulated.state())) {
-                    simulated = simulated.raced(described).orElse(simulated);
+                boolean timedOut = System.nanoTime() - end > 0;
+                if (timedOut && !described.equals(simulated.state())) {
+                    simulated = simulated.findRaceEndingIn(described).orElse(simulated);
                 }
                 if (described.equals(simulated.state())) {
                     realNames.remember(seen);
                     return Optional.empty();
                 }
-                if (over) {
+                if (timedOut) {
                     return Optional.of(new Difference(schedule, number, simulated.state(), described));
                 }
                 LockSupport.parkNanos(POLL_NANOS);
@@ -144,10 +144,10 @@ public final class Comparison {
         }
 
         /** Checks that the state of the servers does not change any more. */
-        private Optional<Difference> stay(int number) {
+        private Optional<Difference> checkStable(int number) {
             // Only waiting can show that nothing changes.
-            LockSupport.parkNanos(STILL_NANOS);
-            return settle(number, FLICKER_NANOS);
+            LockSupport.parkNanos(STABLE_NANOS);
+            return awaitSameState(number, FLICKER_NANOS);
         }
     }
 }

@@ -18,9 +18,9 @@ import java.util.stream.IntStream;
 
 /** Runs the schedules of many seeds. Several run in parallel, because they mostly wait for servers. */
 public final class Comparisons {
-    private static final int MOST_RUNS = 40;
+    private static final int MAX_SHRINK_RUNS = 40;
     private static final int REPEATS = 3;
-    private static final long LONGEST_NANOS = 120_000_000_000L;
+    private static final long SHRINK_TIMEOUT_NANOS = 120_000_000_000L;
 
     private final Comparison comparison;
     private final AtomicReference<Comparison.Difference> found = new AtomicReference<>();
@@ -34,25 +34,25 @@ public final class Comparisons {
     /**
      * Runs a range of seeds until one shows a difference that also occurs in {@value #REPEATS} more runs.
      *
-     * @param atOnce how many clusters run in parallel
-     * @param done receives the number of completed seeds, on any thread
+     * @param parallelism how many clusters run in parallel
+     * @param progress receives the number of completed seeds, on any thread
      * @return the shortest differing schedule that was found in at most {@value #MOST_RUNS} further runs
      * @throws InterruptedException if the thread is interrupted; the clusters stop soon afterwards
      */
-    public Optional<Comparison.Difference> run(long from, long count, int atOnce, LongConsumer done)
+    public Optional<Comparison.Difference> run(long from, long count, int parallelism, LongConsumer progress)
             throws InterruptedException {
         AtomicLong next = new AtomicLong(from);
         AtomicLong finished = new AtomicLong();
-        ExecutorService workers = Executors.newFixedThreadPool(atOnce);
+        ExecutorService workers = Executors.newFixedThreadPool(parallelism);
         try {
             List<Future<?>> running = new ArrayList<>();
-            for (int i = 0; i < atOnce; i++) {
+            for (int i = 0; i < parallelism; i++) {
                 running.add(workers.submit(() -> {
                     for (long seed = next.getAndIncrement();
                             seed < from + count && found.get() == null;
                             seed = next.getAndIncrement()) {
                         comparison.run(Schedule.of(seed)).ifPresent(this::repeat);
-                        done.accept(finished.incrementAndGet());
+                        progress.accept(finished.incrementAndGet());
                     }
                 }));
             }
@@ -87,12 +87,12 @@ public final class Comparisons {
     }
 
     private Comparison.Difference shortest(Comparison.Difference first) {
-        long end = System.nanoTime() + LONGEST_NANOS;
+        long end = System.nanoTime() + SHRINK_TIMEOUT_NANOS;
         int[] runs = {0};
         AtomicReference<Comparison.Difference> shortest = new AtomicReference<>(first);
         Schedule schedule = first.schedule();
         DeltaDebugging.shortest(schedule.steps().subList(0, first.step()), steps -> {
-            Optional<Comparison.Difference> difference = runs[0]++ < MOST_RUNS && System.nanoTime() - end < 0
+            Optional<Comparison.Difference> difference = runs[0]++ < MAX_SHRINK_RUNS && System.nanoTime() - end < 0
                     ? comparison.run(schedule.with(steps))
                     : Optional.empty();
             difference.ifPresent(shortest::set);

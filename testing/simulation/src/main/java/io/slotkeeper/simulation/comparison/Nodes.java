@@ -11,10 +11,10 @@ interface Nodes extends AutoCloseable {
      * @param number the number of the step, from 1; a write uses it in its key
      * @return whether the node accepted the step
      */
-    boolean take(Step step, int number);
+    boolean perform(Step step, int number);
 
     /** Returns the current state of each node; empty for a node that is down or does not answer. */
-    List<Optional<ServerState>> look();
+    List<Optional<ServerState>> readStates();
 
     @Override
     void close();

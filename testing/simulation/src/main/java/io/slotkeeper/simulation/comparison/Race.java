@@ -16,7 +16,7 @@ record Race(int primaryFirst, int late) {
         return IntStream.range(1, 1 << (2 * nodes)).mapToObj(bits -> new Race(bits % (1 << nodes), bits >> nodes));
     }
 
-    boolean hearsPrimaryFirst(int node) {
+    boolean receivesPrimaryFirst(int node) {
         return (primaryFirst >> node & 1) == 1;
     }
 

@@ -68,7 +68,7 @@ final class RealNode {
     }
 
     /** Configures full syncs: held syncs do not start, and stalled syncs take very long for each key. */
-    void copies(boolean held, boolean stalled) {
+    void configureFullSyncs(boolean held, boolean stalled) {
         probe.command("CONFIG", "SET", KEY_DELAY, stalled ? LONG_MICROS : "0");
         probe.command("CONFIG", "SET", "repl-diskless-sync-delay", held ? LONG_SECONDS : "0");
         if (!stalled && probe.info("rdb_bgsave_in_progress").equals("1")) {

@@ -40,7 +40,7 @@ final class RealNodes implements Nodes {
         nodes.forEach(node -> numbers.put(node.id(), numbers.size()));
     }
 
-    /** Starts the servers. Use {@link #look} to see when the cluster has formed. */
+    /** Starts the servers. Use {@link #readStates} to see when the cluster has formed. */
     static RealNodes start(RedisBinary binary, Layout layout) {
         // Only the schedule may advance the replication offsets, so replication pings are turned off in effect.
         LocalRedisGroup group =
@@ -59,16 +59,16 @@ final class RealNodes implements Nodes {
     private void form() {
         for (int i = 0; i < nodes.size(); i++) {
             nodes.get(i).probe().command("CLUSTER", "SET-CONFIG-EPOCH", Integer.toString(i + 1));
-            nodes.get(i).copies(false, false);
+            nodes.get(i).configureFullSyncs(false, false);
         }
         for (RealNode one : nodes) {
             nodes.stream().filter(other -> other != one).forEach(one::meet);
         }
         for (int shard = 0; shard < layout.shards(); shard++) {
-            List<String> words = new ArrayList<>(List.of("CLUSTER", "ADDSLOTS"));
+            List<String> arguments = new ArrayList<>(List.of("CLUSTER", "ADDSLOTS"));
             IntStream.range(layout.firstSlot(shard), layout.firstSlot(shard + 1))
-                    .forEach(slot -> words.add(Integer.toString(slot)));
-            nodes.get(shard).probe().command(words.toArray(String[]::new));
+                    .forEach(slot -> arguments.add(Integer.toString(slot)));
+            nodes.get(shard).probe().command(arguments.toArray(String[]::new));
         }
         for (int i = layout.shards(); i < nodes.size(); i++) {
             follow(nodes.get(i), nodes.get(i % layout.shards()));
@@ -86,11 +86,11 @@ final class RealNodes implements Nodes {
     }
 
     @Override
-    public boolean take(Step step, int number) {
+    public boolean perform(Step step, int number) {
         RealNode node = nodes.get(step.node());
-        boolean alone =
+        boolean otherUnavailable =
                 step.action() == NodeAction.MEET && nodes.get(step.other()).condition() != NodeAction.Condition.RUNNING;
-        if (step.action().condition() != node.condition() || alone) {
+        if (step.action().condition() != node.condition() || otherUnavailable) {
             return false;
         }
         try {
@@ -127,16 +127,16 @@ final class RealNodes implements Nodes {
             case MEET -> node.meet(nodes.get(step.other()));
             case STOP -> node.stop(true);
             case CONTINUE -> node.stop(false);
-            case HOLD_COPIES -> node.copies(true, false);
-            case STALL_COPIES -> node.copies(false, true);
-            case ALLOW_COPIES -> node.copies(false, false);
+            case HOLD_COPIES -> node.configureFullSyncs(true, false);
+            case STALL_COPIES -> node.configureFullSyncs(false, true);
+            case ALLOW_COPIES -> node.configureFullSyncs(false, false);
             case BREAK_LINK -> node.loginToPrimary("wrong");
             case MEND_LINK -> node.loginToPrimary("");
         }
     }
 
     @Override
-    public List<Optional<ServerState>> look() {
+    public List<Optional<ServerState>> readStates() {
         return nodes.stream().map(this::look).toList();
     }
 

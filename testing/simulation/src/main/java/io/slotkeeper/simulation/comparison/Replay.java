@@ -20,24 +20,24 @@ final class Replay {
         this.layout = layout;
         this.release = release;
         this.nodes = new SimulatorNodes(layout, release);
-        look();
+        refreshState();
     }
 
     /** Performs a step, and returns whether the node accepted it. */
-    boolean take(Step step) {
-        return take(new Taken(step, Race.NONE));
+    boolean perform(Step step) {
+        return perform(new Taken(step, Race.NONE));
     }
 
-    private boolean take(Taken next) {
+    private boolean perform(Taken next) {
         taken.add(next);
-        nodes.order(next.race);
-        boolean done = nodes.take(next.step, taken.size());
-        look();
+        nodes.setMessageOrder(next.race);
+        boolean done = nodes.perform(next.step, taken.size());
+        refreshState();
         return done;
     }
 
-    private void look() {
-        List<Optional<ServerState>> states = nodes.look();
+    private void refreshState() {
+        List<Optional<ServerState>> states = nodes.readStates();
         state = names.describe(states);
         names.remember(states);
     }
@@ -51,18 +51,18 @@ final class Replay {
      * Returns a replay of the same steps that ends in the wanted state, if some message order in the last step leads
      * there.
      */
-    Optional<Replay> raced(List<String> wanted) {
+    Optional<Replay> findRaceEndingIn(List<String> wanted) {
         return Race.all(taken.isEmpty() ? 0 : layout.nodes())
-                .map(this::again)
+                .map(this::replayWith)
                 .filter(other -> other.state.equals(wanted))
                 .findFirst();
     }
 
-    private Replay again(Race race) {
+    private Replay replayWith(Race race) {
         int last = taken.size() - 1;
         Replay other = new Replay(layout, release);
-        taken.subList(0, last).forEach(other::take);
-        other.take(new Taken(taken.get(last).step, race));
+        taken.subList(0, last).forEach(other::perform);
+        other.perform(new Taken(taken.get(last).step, race));
         return other;
     }
 }

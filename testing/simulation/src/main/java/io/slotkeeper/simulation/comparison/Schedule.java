@@ -10,10 +10,10 @@ import java.util.stream.IntStream;
 
 /** A sequence of steps to perform on a cluster. The seed determines the schedule. */
 public record Schedule(long seed, Layout layout, List<Step> steps) {
-    private static final int FEWEST_NODES = 2;
-    private static final int MOST_NODES = 4;
-    private static final int FEWEST_STEPS = 5;
-    private static final int MOST_STEPS = 16;
+    private static final int MIN_NODES = 2;
+    private static final int MAX_NODES = 4;
+    private static final int MIN_STEPS = 5;
+    private static final int MAX_STEPS = 16;
 
     /** Copies the steps. */
     public Schedule {
@@ -23,10 +23,10 @@ public record Schedule(long seed, Layout layout, List<Step> steps) {
     /** Generates the schedule of a seed. */
     public static Schedule of(long seed) {
         Random random = new Random(seed);
-        int nodes = FEWEST_NODES + random.nextInt(MOST_NODES - FEWEST_NODES + 1);
+        int nodes = MIN_NODES + random.nextInt(MAX_NODES - MIN_NODES + 1);
         int shards = nodes > 2 && random.nextInt(4) == 0 ? 2 : 1;
         Layout layout = new Layout(nodes, shards, random.nextInt(3) == 0);
-        int count = FEWEST_STEPS + random.nextInt(MOST_STEPS - FEWEST_STEPS + 1);
+        int count = MIN_STEPS + random.nextInt(MAX_STEPS - MIN_STEPS + 1);
         NodeAction.Condition[] conditions = new NodeAction.Condition[nodes];
         Arrays.fill(conditions, NodeAction.Condition.RUNNING);
         List<Step> steps = new ArrayList<>();

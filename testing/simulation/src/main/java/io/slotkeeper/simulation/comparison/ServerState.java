@@ -30,7 +30,7 @@ record ServerState(
         Map<Integer, String> known,
         List<Integer> owners) {
 
-    record Replicas(long fed, long waiting) {}
+    record Replicas(long online, long waiting) {}
 
     record Link(boolean up, boolean synced, boolean copying) {}
 

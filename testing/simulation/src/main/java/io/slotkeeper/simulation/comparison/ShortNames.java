@@ -32,7 +32,7 @@ final class ShortNames {
     private static String describe(ServerState node, List<Optional<ServerState>> all, Map<String, String> names) {
         ServerState.History history = node.history();
         String role = node.primary().isEmpty()
-                ? "primary, replicas online " + node.replicas().fed() + ", waiting " + node.replicas().waiting() : "replica of " + node.primary().getAsInt() + (node.link().up() ? ", link up" : ", link down") + (node.link().synced() ? ", synced" : "") + (node.link().copying() ? ", in full sync" : "");
+                ? "primary, replicas online " + node.replicas().online() + ", waiting " + node.replicas().waiting() : "replica of " + node.primary().getAsInt() + (node.link().up() ? ", link up" : ", link down") + (node.link().synced() ? ", synced" : "") + (node.link().copying() ? ", in full sync" : "");
         String known = node.known().entrySet().stream()
                 .sorted(Map.Entry.comparingByKey())
                 .map(other -> other.getKey() + other.getValue())

@@ -38,16 +38,16 @@ final class SimulatorNodes implements Nodes {
     }
 
     /** Sets the order in which messages arrive. */
-    void order(Race race) {
+    void setMessageOrder(Race race) {
         IntStream.range(0, layout.nodes())
-                .forEach(node -> nodes.race(node, race.hearsPrimaryFirst(node), race.connectsLate(node)));
+                .forEach(node -> nodes.race(node, race.receivesPrimaryFirst(node), race.connectsLate(node)));
     }
 
     @Override
-    public boolean take(Step step, int number) {
-        boolean alone =
+    public boolean perform(Step step, int number) {
+        boolean otherUnavailable =
                 step.action() == NodeAction.MEET && condition(nodes.node(step.other())) != NodeAction.Condition.RUNNING;
-        if (step.action().condition() != condition(nodes.node(step.node())) || alone) {
+        if (step.action().condition() != condition(nodes.node(step.node())) || otherUnavailable) {
             return false;
         }
         boolean done = done(step, number);
@@ -91,17 +91,17 @@ final class SimulatorNodes implements Nodes {
                 nodes.start(node, false);
             }
             case START_EMPTY -> nodes.start(node, true);
-            case HOLD_COPIES -> nodes.copies(node, true, false);
-            case STALL_COPIES -> nodes.copies(node, false, true);
-            case ALLOW_COPIES -> nodes.copies(node, false, false);
-            case BREAK_LINK -> nodes.lockOut(node, true);
-            case MEND_LINK -> nodes.lockOut(node, false);
+            case HOLD_COPIES -> nodes.configureFullSyncs(node, true, false);
+            case STALL_COPIES -> nodes.configureFullSyncs(node, false, true);
+            case ALLOW_COPIES -> nodes.configureFullSyncs(node, false, false);
+            case BREAK_LINK -> nodes.setAuthFails(node, true);
+            case MEND_LINK -> nodes.setAuthFails(node, false);
         }
         return true;
     }
 
     @Override
-    public List<Optional<ServerState>> look() {
+    public List<Optional<ServerState>> readStates() {
         return IntStream.range(0, layout.nodes()).mapToObj(this::look).toList();
     }
 
@@ -116,9 +116,9 @@ final class SimulatorNodes implements Nodes {
         return Optional.of(new ServerState(
                 node.listedPrimary().map(nodes::numberOf).map(OptionalInt::of).orElse(OptionalInt.empty()),
                 node.role() == NodeRole.PRIMARY
-                        ? new ServerState.Replicas(nodes.linkedTo(number), nodes.waitingFor(number))
+                        ? new ServerState.Replicas(nodes.countOnlineReplicas(number), nodes.countSyncingReplicas(number))
                         : new ServerState.Replicas(0, 0),
-                new ServerState.Link(node.link.up, node.isSynced(), node.link.copying),
+                new ServerState.Link(node.link.up, node.isSynced(), node.link.inFullSync),
                 new ServerState.History(node.runId(), node.replicationId(), node.formerReplicationId(), node.offset()),
                 nodes.keys(number),
                 epoch,

@@ -2,7 +2,7 @@ package io.slotkeeper.simulation.loss;
 
 import static io.slotkeeper.simulation.machine.InvariantViolation.require;
 
-import io.slotkeeper.core.protocol.Lineage;
+import io.slotkeeper.core.protocol.ReplicationHistory;
 import io.slotkeeper.simulation.redis.FakeNode;
 import io.slotkeeper.simulation.redis.Write;
 import java.util.ArrayList;
@@ -28,7 +28,7 @@ final class AvoidableLossCheck {
     /** The nodes that loaded their data set from their own disk, and lack writes that they held before. */
     private final Map<FakeNode, Restart> restarts = new HashMap<>();
 
-    private record Restart(Lineage lineageOnDisk, boolean duringOtherFault) {}
+    private record Restart(ReplicationHistory historyOnDisk, boolean duringOtherFault) {}
 
     private record Choice(String shard, Write data, long nanos) {}
 
@@ -38,27 +38,27 @@ final class AvoidableLossCheck {
     }
 
     /** Records that the shard continues with this node's data, by an election or at the operator's request. */
-    void chosen(FakeNode node) {
+    void onChosen(FakeNode node) {
         choices.add(new Choice(cluster.shardOf(node), node.data, cluster.nanos()));
     }
 
-    void promoted(FakeNode node) {
+    void onPromoted(FakeNode node) {
         restarts.remove(node);
     }
 
-    void started(FakeNode node, boolean withLess, boolean duringOtherFault) {
-        if (withLess) {
-            restarts.put(node, new Restart(node.lineage, duringOtherFault));
+    void onStarted(FakeNode node, boolean lostWrites, boolean duringOtherFault) {
+        if (lostWrites) {
+            restarts.put(node, new Restart(node.history, duringOtherFault));
         } else {
-            restarts.computeIfPresent(node, (same, first) -> new Restart(node.lineage, first.duringOtherFault));
+            restarts.computeIfPresent(node, (same, first) -> new Restart(node.history, first.duringOtherFault));
         }
     }
 
     void checkSwitchover(FakeNode candidate, FakeNode former) {
         String shard = cluster.shardOf(candidate);
-        Write due = Write.common(ledger.served(shard), former.up ? former.data : former.held);
+        Write required = Write.common(ledger.served(shard), former.up ? former.data : former.dataAtExit);
         require(
-                Write.holds(candidate.data, due) || isExempt(shard, due, Optional.empty()),
+                Write.holds(candidate.data, required) || isExempt(shard, required, Optional.empty()),
                 () -> "a switchover of " + shard + " to " + cluster.nameOf(candidate) + " loses acknowledged writes");
     }
 
@@ -76,10 +76,10 @@ final class AvoidableLossCheck {
         if (replica.link.synced || !restarts.containsKey(primary)) {
             return Optional.empty();
         }
-        if (!cluster.keepsLineage()) {
+        if (!cluster.storesHistory()) {
             return Optional.of(Exemption.NO_LINEAGE);
         }
-        return restarts.get(primary).lineageOnDisk.last().equals(replica.lineage.last())
+        return restarts.get(primary).historyOnDisk.last().equals(replica.history.last())
                 ? Optional.of(Exemption.SAME_LINEAGE_NOTE)
                 : Optional.empty();
     }
@@ -99,7 +99,7 @@ final class AvoidableLossCheck {
     }
 
     private Optional<Exemption> exemptionForServing(FakeNode node) {
-        if (!cluster.keepsLineage()) {
+        if (!cluster.storesHistory()) {
             return Optional.of(Exemption.NO_LINEAGE);
         }
         return restarts.get(node).duringOtherFault

@@ -16,7 +16,7 @@ public interface CheckedCluster {
     String nameOf(FakeNode node);
 
     /** Returns whether the servers support functions, in which agents store the replication history. */
-    boolean keepsLineage();
+    boolean storesHistory();
 
     /** Returns whether the shard had no slots in the committed map at any time since {@code nanos}. */
     boolean hadNoSlotsSince(String shard, long nanos);

@@ -55,37 +55,37 @@ public final class LossChecker {
 
     /** Records a proposed election. The leader's newest state of the old primary was read at {@code heartbeatNanos}. */
     public void onElectionProposed(Election election, long heartbeatNanos) {
-        reports.estimated(election, heartbeatNanos);
+        reports.onEstimated(election, heartbeatNanos);
     }
 
     /** Processes a record that was committed and accepted in the state {@code before}. */
     public void onCommitted(SlotMapRecord record, ClusterState before) {
-        reports.committed(record, before, cluster.nanos());
+        reports.onCommitted(record, before, cluster.nanos());
         if (record instanceof PrimaryElected elected
                 && node(elected.election().candidate()).isPrimary()) {
             // The promotion has already happened, and this election only updates the map.
-            avoidable.chosen(node(elected.election().candidate()));
+            avoidable.onChosen(node(elected.election().candidate()));
         } else if (record instanceof ElectionAborted aborted && aborted.text().contains("are lost")) {
-            avoidable.chosen(node(before.elections().get(aborted.shard()).former()));
+            avoidable.onChosen(node(before.elections().get(aborted.shard()).oldPrimary()));
         }
     }
 
     public void onPromoted(Election election, FakeNode node) {
-        avoidable.promoted(node);
+        avoidable.onPromoted(node);
         if (election.kind() == ElectionKind.SWITCHOVER) {
-            avoidable.checkSwitchover(node, node(election.former()));
+            avoidable.checkSwitchover(node, node(election.oldPrimary()));
         } else {
-            avoidable.chosen(node);
+            avoidable.onChosen(node);
         }
     }
 
     /** Records that the operator has chosen this node's data. */
     public void onOperatorChoice(FakeNode node) {
-        avoidable.chosen(node);
+        avoidable.onChosen(node);
     }
 
-    public void onStart(FakeNode node, boolean withLess, boolean duringOtherFault) {
-        avoidable.started(node, withLess, duringOtherFault);
+    public void onStart(FakeNode node, boolean lostWrites, boolean duringOtherFault) {
+        avoidable.onStarted(node, lostWrites, duringOtherFault);
     }
 
     /** Checks a full sync that is about to overwrite writes that the primary lacks. */
@@ -94,7 +94,7 @@ public final class LossChecker {
     }
 
     /** Returns whether the primary holds at least as much of the last served data set as each of its replicas. */
-    public boolean holdsMost(Shard shard) {
+    public boolean isPrimaryMostComplete(Shard shard) {
         long held = servedWritesOn(shard, shard.primary().id());
         return shard.replicas().stream().allMatch(replica -> servedWritesOn(shard, replica.id()) <= held);
     }

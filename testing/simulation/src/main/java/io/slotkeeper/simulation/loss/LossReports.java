@@ -2,7 +2,7 @@ package io.slotkeeper.simulation.loss;
 
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.record.ClusterState;
-import io.slotkeeper.core.record.DecisionNoted;
+import io.slotkeeper.core.record.DecisionRecorded;
 import io.slotkeeper.core.record.Election;
 import io.slotkeeper.core.record.ElectionAborted;
 import io.slotkeeper.core.record.ElectionKind;
@@ -28,12 +28,12 @@ final class LossReports {
     /**
      * Records the time of the old primary's heartbeat from which the leader estimated the loss for a proposed election.
      */
-    void estimated(Election election, long heartbeatNanos) {
+    void onEstimated(Election election, long heartbeatNanos) {
         estimateNanos.putIfAbsent(election, heartbeatNanos);
     }
 
     /** Processes a record that was committed and accepted in the state {@code before}. */
-    void committed(SlotMapRecord record, ClusterState before, long nanos) {
+    void onCommitted(SlotMapRecord record, ClusterState before, long nanos) {
         if (record instanceof PrimaryActivated activated) {
             Election election = before.elections().get(activated.shard());
             if (election.kind() == ElectionKind.FAILOVER) {
@@ -41,7 +41,7 @@ final class LossReports {
                         election.shard(),
                         nanos,
                         nodesOf(election),
-                        activated.figures().get("estimatedLossBytes"),
+                        activated.stats().get("estimatedLossBytes"),
                         estimateNanos.getOrDefault(election, Long.MIN_VALUE)));
             }
         } else if (record instanceof ElectionAborted aborted && aborted.text().contains("are lost")) {
@@ -53,13 +53,13 @@ final class LossReports {
                     nodesOf(election),
                     0,
                     estimateNanos.getOrDefault(election, Long.MIN_VALUE)));
-        } else if (record instanceof DecisionNoted note && LOSS_CODES.contains(note.code())) {
+        } else if (record instanceof DecisionRecorded note && LOSS_CODES.contains(note.code())) {
             reports.add(new LossReport(note.shard(), nanos, nodesIn(note.text(), before), LossReport.UNKNOWN, nanos));
         }
     }
 
     private static Set<NodeId> nodesOf(Election election) {
-        return Set.copyOf(List.of(election.former(), election.candidate()));
+        return Set.copyOf(List.of(election.oldPrimary(), election.candidate()));
     }
 
     private static Set<NodeId> nodesIn(String text, ClusterState state) {

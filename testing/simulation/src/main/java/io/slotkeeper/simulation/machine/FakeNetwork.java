@@ -16,7 +16,7 @@ public final class FakeNetwork {
     private Random random = new Random(0);
     private double loss;
     private double duplicates;
-    private double late;
+    private double delayedShare;
     private long lateMicros;
     private long jitterMicros;
 
@@ -25,7 +25,7 @@ public final class FakeNetwork {
     }
 
     /** Sets the source of randomness, which the whole run shares. */
-    public void chance(Random source) {
+    public void setRandom(Random source) {
         random = source;
     }
 
@@ -51,7 +51,7 @@ public final class FakeNetwork {
 
     /** Delays a fraction of the messages by up to {@code upToMicros}, so that very old messages can still arrive. */
     public void delay(double share, long upToMicros) {
-        late = share;
+        delayedShare = share;
         lateMicros = upToMicros;
     }
 
@@ -64,11 +64,11 @@ public final class FakeNetwork {
     }
 
     /** Undoes one cut. */
-    public void mend(String from, String to) {
-        Map<String, Integer> ways = cuts.get(from);
-        if (ways != null) {
-            ways.computeIfPresent(to, (host, count) -> count == 1 ? null : count - 1);
-            if (ways.isEmpty()) {
+    public void uncut(String from, String to) {
+        Map<String, Integer> destinations = cuts.get(from);
+        if (destinations != null) {
+            destinations.computeIfPresent(to, (host, count) -> count == 1 ? null : count - 1);
+            if (destinations.isEmpty()) {
                 cuts.remove(from);
             }
         }
@@ -86,14 +86,14 @@ public final class FakeNetwork {
     }
 
     /** Stops losing, duplicating and delaying messages. Cuts remain. */
-    public void calm() {
+    public void clearImpairments() {
         loss = 0;
         duplicates = 0;
-        late = 0;
+        delayedShare = 0;
         jitterMicros = 0;
     }
 
-    public boolean isWhole() {
+    public boolean hasNoCuts() {
         return cuts.isEmpty();
     }
 
@@ -104,7 +104,7 @@ public final class FakeNetwork {
 
     /** Sends a message with an additional delay. */
     public void send(String from, String to, long extraMicros, Runnable arrival) {
-        if (!passes(from, to)) {
+        if (!tryDeliver(from, to)) {
             return;
         }
         time.after(delayMicros() + extraMicros, arrival);
@@ -118,14 +118,14 @@ public final class FakeNetwork {
         if (jitterMicros > 0) {
             micros += (long) (random.nextDouble() * jitterMicros);
         }
-        if (late > 0 && random.nextDouble() < late) {
+        if (delayedShare > 0 && random.nextDouble() < delayedShare) {
             micros += (long) (random.nextDouble() * lateMicros);
         }
         return micros;
     }
 
     /** Decides whether one message is delivered. */
-    boolean passes(String from, String to) {
+    boolean tryDeliver(String from, String to) {
         return connects(from, to) && !(loss > 0 && random.nextDouble() < loss);
     }
 
@@ -134,8 +134,8 @@ public final class FakeNetwork {
         if (cuts.isEmpty()) {
             return true;
         }
-        Map<String, Integer> ways = cuts.get(from);
-        return ways == null || !ways.containsKey(to);
+        Map<String, Integer> destinations = cuts.get(from);
+        return destinations == null || !destinations.containsKey(to);
     }
 
     public boolean connectsBothWays(String one, String other) {

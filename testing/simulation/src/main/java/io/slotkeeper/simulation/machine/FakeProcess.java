@@ -14,7 +14,7 @@ public final class FakeProcess {
     private long pausedUntilNanos = Long.MIN_VALUE;
     private boolean up = true;
     private long cpuLimitMillis;
-    private int life = 1;
+    private int incarnation = 1;
 
     /**
      * Creates a running process.
@@ -33,8 +33,8 @@ public final class FakeProcess {
     }
 
     /** Returns the number of the current incarnation, from 1. */
-    public int life() {
-        return life;
+    public int incarnation() {
+        return incarnation;
     }
 
     public boolean isPaused() {
@@ -65,13 +65,13 @@ public final class FakeProcess {
         pausedUntilNanos = Math.max(pausedUntilNanos, time.nanos() + millis * 1_000_000);
     }
 
-    public void end() {
+    public void exit() {
         up = false;
     }
 
-    public void begin() {
+    public void start() {
         up = true;
-        life++;
+        incarnation++;
         pausedUntilNanos = Long.MIN_VALUE;
     }
 
@@ -91,9 +91,9 @@ public final class FakeProcess {
 
     /** Runs an action at a time on the simulation's clock, unless this incarnation has exited by then. */
     public void at(long nanos, Runnable action) {
-        int now = life;
+        int scheduledIn = incarnation;
         time.at(nanos, () -> {
-            if (life == now) {
+            if (incarnation == scheduledIn) {
                 run(action);
             }
         });

@@ -11,9 +11,9 @@ public final class InvariantViolation extends RuntimeException {
     }
 
     /** Throws a violation with that message unless the condition holds. */
-    public static void require(boolean holds, Supplier<String> otherwise) {
+    public static void require(boolean holds, Supplier<String> messageSupplier) {
         if (!holds) {
-            throw new InvariantViolation(otherwise.get());
+            throw new InvariantViolation(messageSupplier.get());
         }
     }
 }

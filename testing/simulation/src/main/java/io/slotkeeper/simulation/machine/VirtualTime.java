@@ -15,9 +15,9 @@ public final class VirtualTime {
      * Stops a run in which something wakes itself up ever more often. A cluster in a storm needs a few thousand actions
      * per second.
      */
-    private static final int MOST_IN_A_SECOND = 1_000_000;
+    private static final int MAX_ACTIONS_PER_SECOND = 1_000_000;
 
-    private final DueActions queue = new DueActions();
+    private final ActionQueue queue = new ActionQueue();
     private final Runnable afterEach;
     private long nanos = START_NANOS;
     private long countedSinceNanos = START_NANOS;
@@ -86,7 +86,7 @@ public final class VirtualTime {
             count = 0;
         }
         count++;
-        if (count > MOST_IN_A_SECOND) {
+        if (count > MAX_ACTIONS_PER_SECOND) {
             throw new InvariantViolation("the cluster is in a busy loop: " + count + " actions within a second");
         }
     }

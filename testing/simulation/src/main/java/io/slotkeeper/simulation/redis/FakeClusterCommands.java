@@ -44,7 +44,7 @@ public final class FakeClusterCommands {
     }
 
     /** Injects a bug: a promoted node keeps accepting gossip from a former primary, which may have the newer claim. */
-    public void rememberFormer() {
+    public void keepFormerPrimaries() {
         forgetsFormer = false;
     }
 
@@ -54,7 +54,7 @@ public final class FakeClusterCommands {
     }
 
     /** Expires all {@code CLUSTER FORGET} bans, as if a minute had passed. */
-    public void endBans() {
+    public void expireBans() {
         nodes.values().forEach(node -> node.bannedUntilNanos.clear());
     }
 
@@ -63,7 +63,7 @@ public final class FakeClusterCommands {
         FakeNode other = nodes.get(id);
         if (other != null && other.up) {
             tables.meet(node, other);
-            gossip.soon();
+            gossip.scheduleSpread();
         }
     }
 
@@ -102,12 +102,12 @@ public final class FakeClusterCommands {
      * its keys. Returns whether this succeeds.
      */
     boolean followAgain(FakeNode node, NodeId other) {
-        boolean may = mayBeFollowed(node, other);
-        if (may) {
+        boolean allowed = mayBeFollowed(node, other);
+        if (allowed) {
             gossip.follow(node, nodes.get(other));
             replication.replicate();
         }
-        return may;
+        return allowed;
     }
 
     private boolean mayBeFollowed(FakeNode node, NodeId other) {
@@ -130,20 +130,20 @@ public final class FakeClusterCommands {
      */
     public void takeOver(FakeNode replica, List<FormerPrimary> formers) {
         NodeId before = replica.primary.orElseThrow();
-        List<FormerPrimary> unheard =
-                formers.stream().filter(other -> isUnheard(replica, other)).toList();
+        List<FormerPrimary> withUnseenClaim =
+                formers.stream().filter(other -> hasUnseenClaim(replica, other)).toList();
         takeOver(replica);
         if (forgetsFormer) {
-            unheard.forEach(other -> forget(replica, other.node()));
-            if (replica.heardEpoch(before) >= replica.configEpoch) {
+            withUnseenClaim.forEach(other -> forget(replica, other.node()));
+            if (replica.seenEpoch(before) >= replica.configEpoch) {
                 forget(replica, before);
             }
         }
     }
 
-    private boolean isUnheard(FakeNode replica, FormerPrimary former) {
+    private boolean hasUnseenClaim(FakeNode replica, FormerPrimary former) {
         return !replica.primary.equals(Optional.of(former.node()))
-                || replica.heardEpoch(former.node()) < former.configEpoch();
+                || replica.seenEpoch(former.node()) < former.configEpoch();
     }
 
     /**
@@ -153,30 +153,30 @@ public final class FakeClusterCommands {
     public void takeOver(FakeNode replica) {
         FakeNode former = nodes.get(replica.primary.orElseThrow());
         replica.own(gossip.slotsOfPrimary(replica));
-        replica.heardSlots.replaceAll((owner, slots) -> slots.minus(replica.slots));
+        replica.seenSlots.replaceAll((owner, slots) -> slots.minus(replica.slots));
         replica.role = NodeRole.PRIMARY;
         replica.primary = Optional.empty();
         bumpEpoch(replica);
         replication.promote(replica);
-        listener.tookOver(replica, former);
-        gossip.soon();
+        listener.onTakeover(replica, former);
+        gossip.scheduleSpread();
     }
 
     /** Runs {@code CLUSTER SETSLOT … NODE} and {@code CLUSTER BUMPEPOCH}. */
     void takeSlots(FakeNode node, SlotSet slots) {
         node.own(node.slots.union(slots));
         bumpEpoch(node);
-        gossip.soon();
+        gossip.scheduleSpread();
     }
 
     /**
      * Bumps the target's config epoch, and returns whether it is now above the source's. If not, schedules gossip so
      * that the nodes learn each other's epochs.
      */
-    public boolean outranks(FakeNode target, FakeNode source) {
+    public boolean tryRaiseEpochAbove(FakeNode target, FakeNode source) {
         boolean above = bumpEpoch(target) > source.configEpoch;
         if (!above) {
-            gossip.soon();
+            gossip.scheduleSpread();
         }
         return above;
     }
@@ -190,7 +190,7 @@ public final class FakeClusterCommands {
         if (reached) {
             to.own(to.slots.union(slots));
             from.own(from.slots.minus(slots));
-            gossip.soon();
+            gossip.scheduleSpread();
         }
         return reached;
     }

@@ -15,7 +15,7 @@ import java.util.function.BiPredicate;
  * node learns about other nodes only over working connections.
  */
 final class FakeGossip {
-    private static final long MICROS = 10_000;
+    private static final long DELAY_MICROS = 10_000;
     private static final long AFTER_START_MICROS = 25_000;
     private static final long HEARTBEAT_MICROS = 1_000_000;
 
@@ -58,23 +58,23 @@ final class FakeGossip {
      * cluster heartbeat.
      */
     long bumpEpochQuietly(FakeNode node) {
-        Optional<FakeNode.Untold> pending = untold(node);
-        FakeNode.Untold before =
-                new FakeNode.Untold(node.configEpoch, node.currentEpoch, time.nanos() + HEARTBEAT_MICROS * 1000);
+        Optional<FakeNode.Unannounced> pending = unannounced(node);
+        FakeNode.Unannounced before =
+                new FakeNode.Unannounced(node.configEpoch, node.currentEpoch, time.nanos() + HEARTBEAT_MICROS * 1000);
         if (takesNextEpoch(node)) {
-            node.untold = Optional.of(pending.orElse(before));
+            node.unannounced = Optional.of(pending.orElse(before));
             time.after(HEARTBEAT_MICROS, this::spread);
         }
         return node.configEpoch;
     }
 
     /** Returns the config epoch that the node has announced to others. */
-    private long told(FakeNode node) {
-        return untold(node).map(FakeNode.Untold::configEpoch).orElse(node.configEpoch);
+    private long announcedEpoch(FakeNode node) {
+        return unannounced(node).map(FakeNode.Unannounced::configEpoch).orElse(node.configEpoch);
     }
 
-    private Optional<FakeNode.Untold> untold(FakeNode node) {
-        return node.untold.filter(untold -> time.nanos() < untold.untilNanos());
+    private Optional<FakeNode.Unannounced> unannounced(FakeNode node) {
+        return node.unannounced.filter(unannounced -> time.nanos() < unannounced.untilNanos());
     }
 
     /**
@@ -82,10 +82,10 @@ final class FakeGossip {
      * and returns it.
      */
     long bumpEpoch(FakeNode node) {
-        boolean untold = untold(node).isPresent();
-        node.untold = Optional.empty();
-        if (takesNextEpoch(node) || untold) {
-            soon();
+        boolean unannounced = unannounced(node).isPresent();
+        node.unannounced = Optional.empty();
+        if (takesNextEpoch(node) || unannounced) {
+            scheduleSpread();
         }
         return node.configEpoch;
     }
@@ -108,23 +108,23 @@ final class FakeGossip {
                 .filter(believed -> believed.former() == node)
                 .forEach(believed ->
                         believed.present().own(believed.present().slots.minus(believed.slots())));
-        listener.raised(node);
+        listener.onEpochRaised(node);
     }
 
-    void soon() {
-        time.after(MICROS, this::spread);
+    void scheduleSpread() {
+        time.after(DELAY_MICROS, this::spread);
     }
 
     /** Spreads gossip periodically, for clusters with changes that do not trigger gossip themselves. */
-    void every(long micros) {
+    void spreadEvery(long micros) {
         time.every(micros, micros, this::spread);
     }
 
     void spread() {
-        all.forEach(this::useBuffers);
-        all.forEach(this::tellPrimary);
+        all.forEach(this::processBuffers);
+        all.forEach(this::notifyPrimary);
         for (FakeNode node : all) {
-            hearEpochs(node);
+            receiveEpochs(node);
         }
         for (FakeNode loser : all) {
             if (loser.up && !loser.hung && loser.role == NodeRole.PRIMARY && !loser.slots.isEmpty()) {
@@ -136,21 +136,21 @@ final class FakeGossip {
             }
         }
         for (FakeNode node : all) {
-            if (node.up && !node.hung && !(node.hearsPrimaryFirst && isSubReplica(node))) {
-                followTheSlots(node);
+            if (node.up && !node.hung && !(node.receivesPrimaryFirst && isSubReplica(node))) {
+                followNewOwner(node);
             }
         }
         for (FakeNode node : all) {
             if (node.up && !node.hung) {
-                hearOfPrimary(node);
+                receiveFromPrimary(node);
             }
         }
         // Bans come last, so that nodes that have just met exchange gossip before a third node's ban separates them.
         for (FakeNode sender : all) {
             if (!sender.bannedUntilNanos.isEmpty()) {
                 all.stream()
-                        .filter(node -> node.up && !node.hung && hears(node, sender))
-                        .forEach(node -> tables.hearBans(node, sender));
+                        .filter(node -> node.up && !node.hung && receivesFrom(node, sender))
+                        .forEach(node -> tables.onBans(node, sender));
             }
         }
         replication.replicate();
@@ -160,12 +160,12 @@ final class FakeGossip {
      * Buffers the claims that are sent to a hanging node. When the node resumes, it reads them before any newer
      * message.
      */
-    private void useBuffers(FakeNode node) {
-        if (!node.up || node.passesForPrimary) {
+    private void processBuffers(FakeNode node) {
+        if (!node.up || node.listedAsPrimary) {
             return;
         }
         if (node.hung && node.unread.claim.isEmpty()) {
-            node.unread.claim = claimHeard(slotsOfShard(node), epochOfShard(node), node);
+            node.unread.claim = directClaim(slotsOfShard(node), epochOfShard(node), node);
         } else if (!node.hung) {
             node.unread.claim.ifPresent(claim -> readBuffered(node, claim));
         }
@@ -188,10 +188,10 @@ final class FakeGossip {
     }
 
     private void read(FakeNode node, Claim claim) {
-        node.heardEpochs.merge(claim.owner.id, claim.configEpoch, Math::max);
+        node.seenEpochs.merge(claim.owner.id, claim.configEpoch, Math::max);
         node.currentEpoch = Math.max(node.currentEpoch, claim.configEpoch);
-        node.heardPrimaries.add(claim.owner.id);
-        tables.noteClaim(node, claim.owner.id, claim.slots);
+        node.seenPrimaries.add(claim.owner.id);
+        tables.recordClaim(node, claim.owner.id, claim.slots);
         if (node.role == NodeRole.PRIMARY) {
             demote(node, claim);
         } else {
@@ -199,31 +199,31 @@ final class FakeGossip {
         }
     }
 
-    private void tellPrimary(FakeNode replica) {
+    private void notifyPrimary(FakeNode replica) {
         FakeNode primary = replica.listedPrimary().map(nodes::get).orElse(null);
-        if (primary != null && primary.up && !primary.hung && hears(primary, replica)) {
-            tables.hearFollower(primary, replica);
+        if (primary != null && primary.up && !primary.hung && receivesFrom(primary, replica)) {
+            tables.onNewReplica(primary, replica);
         }
     }
 
-    private void hearEpochs(FakeNode node) {
+    private void receiveEpochs(FakeNode node) {
         if (!node.up || node.hung) {
             return;
         }
         for (FakeNode other : all) {
-            if (hears(node, other)) {
-                long heard = other.listedRole() == NodeRole.PRIMARY ? told(other) : NodeViews.claimedEpoch(other);
-                node.heardEpochs.merge(other.id, heard, Math::max);
-                long current = untold(other).map(FakeNode.Untold::currentEpoch).orElse(other.currentEpoch);
-                node.currentEpoch = Math.max(node.currentEpoch, Math.max(current, heard));
-                settleCollision(node, other);
-                tables.hear(node, other);
+            if (receivesFrom(node, other)) {
+                long senderEpoch = other.listedRole() == NodeRole.PRIMARY ? announcedEpoch(other) : NodeStateBuilder.claimedEpoch(other);
+                node.seenEpochs.merge(other.id, senderEpoch, Math::max);
+                long current = unannounced(other).map(FakeNode.Unannounced::currentEpoch).orElse(other.currentEpoch);
+                node.currentEpoch = Math.max(node.currentEpoch, Math.max(current, senderEpoch));
+                resolveCollision(node, other);
+                tables.onGossip(node, other);
             }
         }
     }
 
     /** Returns whether a node receives gossip from another. A node ignores nodes that it does not know. */
-    private boolean hears(FakeNode node, FakeNode other) {
+    private boolean receivesFrom(FakeNode node, FakeNode other) {
         return other != node && other.up && !other.hung && node.known.contains(other.id) && connected.test(other, node);
     }
 
@@ -232,10 +232,10 @@ final class FakeGossip {
      * new epoch (Redis Cluster specification). This needs a message from the other primary that carries its current
      * epoch.
      */
-    private void settleCollision(FakeNode node, FakeNode other) {
+    private void resolveCollision(FakeNode node, FakeNode other) {
         boolean collide = node.listedRole() == NodeRole.PRIMARY
                 && other.listedRole() == NodeRole.PRIMARY
-                && node.configEpoch == told(other)
+                && node.configEpoch == announcedEpoch(other)
                 && node.configEpoch == other.configEpoch
                 && node.configEpoch > 0;
         if (collide && node.id.compareTo(other.id) < 0) {
@@ -244,14 +244,14 @@ final class FakeGossip {
     }
 
     private Optional<Claim> strongerClaim(SlotSet slots, long configEpoch, FakeNode listener) {
-        return claimHeard(slots, configEpoch, listener).or(() -> correction(slots, configEpoch, listener));
+        return directClaim(slots, configEpoch, listener).or(() -> updateFromThirdNode(slots, configEpoch, listener));
     }
 
-    private Optional<Claim> claimHeard(SlotSet slots, long configEpoch, FakeNode listener) {
+    private Optional<Claim> directClaim(SlotSet slots, long configEpoch, FakeNode listener) {
         for (FakeNode n : all) {
-            boolean stronger = n.role == NodeRole.PRIMARY && told(n) > configEpoch;
-            if (stronger && hears(listener, n) && n.slots.intersects(slots)) {
-                return Optional.of(new Claim(n, n.slots, told(n)));
+            boolean stronger = n.role == NodeRole.PRIMARY && announcedEpoch(n) > configEpoch;
+            if (stronger && receivesFrom(listener, n) && n.slots.intersects(slots)) {
+                return Optional.of(new Claim(n, n.slots, announcedEpoch(n)));
             }
         }
         return Optional.empty();
@@ -261,19 +261,19 @@ final class FakeGossip {
      * Simulates {@code UPDATE} messages: a node that receives an outdated claim replies with the newer claim that it
      * knows. The sender accepts the update if it knows the new owner and has not seen that config epoch yet.
      */
-    private Optional<Claim> correction(SlotSet slots, long configEpoch, FakeNode listener) {
+    private Optional<Claim> updateFromThirdNode(SlotSet slots, long configEpoch, FakeNode listener) {
         for (FakeNode owner : all) {
-            if (owner == listener || hears(listener, owner) || !listener.known.contains(owner.id)) {
+            if (owner == listener || receivesFrom(listener, owner) || !listener.known.contains(owner.id)) {
                 continue;
             }
             for (FakeNode third : all) {
-                long epoch = third.heardEpoch(owner.id);
-                SlotSet claimed = third.heardSlots.getOrDefault(owner.id, SlotSet.empty());
-                boolean news = epoch > Math.max(configEpoch, listener.heardEpoch(owner.id));
-                if (news && claimed.intersects(slots) && hears(listener, third) && hears(third, listener)) {
-                    listener.heardEpochs.put(owner.id, epoch);
-                    tables.noteClaim(listener, owner.id, claimed);
-                    listener.heardPrimaries.add(owner.id);
+                long epoch = third.seenEpoch(owner.id);
+                SlotSet claimed = third.seenSlots.getOrDefault(owner.id, SlotSet.empty());
+                boolean isNew = epoch > Math.max(configEpoch, listener.seenEpoch(owner.id));
+                if (isNew && claimed.intersects(slots) && receivesFrom(listener, third) && receivesFrom(third, listener)) {
+                    listener.seenEpochs.put(owner.id, epoch);
+                    tables.recordClaim(listener, owner.id, claimed);
+                    listener.seenPrimaries.add(owner.id);
                     return Optional.of(new Claim(owner, claimed, epoch));
                 }
             }
@@ -282,7 +282,7 @@ final class FakeGossip {
     }
 
     private void demote(FakeNode loser, Claim winner) {
-        listener.lostSlots(loser, winner.owner);
+        listener.onSlotsLost(loser, winner.owner);
         boolean tookOver = winner.slots.containsAll(loser.slots) && winner.slots.size() == loser.slots.size();
         loser.own(loser.slots.minus(winner.slots));
         if (loser.slots.isEmpty() && !tookOver) {
@@ -299,7 +299,7 @@ final class FakeGossip {
     /**
      * Makes a replica follow the new owner when it learns that its primary, running or not, has lost its last slots.
      */
-    private void followTheSlots(FakeNode replica) {
+    private void followNewOwner(FakeNode replica) {
         FakeNode old = replica.listedPrimary().map(nodes::get).orElse(null);
         if (replica.role == NodeRole.REPLICA && old != null) {
             Optional<Claim> winner = strongerClaim(slotsOfPrimary(replica), old.configEpoch, replica);
@@ -329,8 +329,8 @@ final class FakeGossip {
      */
     void follow(FakeNode node, FakeNode primary) {
         node.follow(primary.id);
-        if (node.primarySlots == null && !hears(node, primary)) {
-            node.primarySlots = node.heardSlots.get(primary.id);
+        if (node.primarySlots == null && !receivesFrom(node, primary)) {
+            node.primarySlots = node.seenSlots.get(primary.id);
         }
     }
 
@@ -339,24 +339,24 @@ final class FakeGossip {
         return replica.primarySlots == null ? nodes.get(replica.primary.orElseThrow()).slots : replica.primarySlots;
     }
 
-    private void hearOfPrimary(FakeNode replica) {
+    private void receiveFromPrimary(FakeNode replica) {
         FakeNode primary = replica.listedPrimary().map(nodes::get).orElse(null);
-        boolean heard = primary != null && primary.up && !primary.hung && connected.test(primary, replica);
-        Optional<NodeId> upper = replica.upperPrimary;
+        boolean reachable = primary != null && primary.up && !primary.hung && connected.test(primary, replica);
+        Optional<NodeId> upper = replica.primaryOfPrimary;
         // Gossip never announces that a primary gave up slots, only that another node owns them or that the primary is
         // now a replica.
-        if (heard && (!primary.slots.isEmpty() || primary.listedRole() == NodeRole.REPLICA)) {
+        if (reachable && (!primary.slots.isEmpty() || primary.listedRole() == NodeRole.REPLICA)) {
             replica.primarySlots = primary.slots;
-            replica.upperPrimary = primary.listedPrimary();
-            followTheSlots(replica);
+            replica.primaryOfPrimary = primary.listedPrimary();
+            followNewOwner(replica);
         }
         // Other releases fix a sub-replica only when it receives a claim that is new to it.
-        boolean news = upper.isPresent() && !upper.equals(replica.upperPrimary) && !replica.hearsPrimaryFirst;
-        if ((release.mendsSubReplicas() || news) && isSubReplica(replica)) {
+        boolean isNew = upper.isPresent() && !upper.equals(replica.primaryOfPrimary) && !replica.receivesPrimaryFirst;
+        if ((release.fixesSubReplicas() || isNew) && isSubReplica(replica)) {
             nodes.get(replica.primary.orElseThrow())
                     .primary
                     .map(nodes::get)
-                    .filter(top -> hears(replica, top) && !top.slots.isEmpty())
+                    .filter(top -> receivesFrom(replica, top) && !top.slots.isEmpty())
                     .ifPresent(top -> replica.follow(top.id));
         }
     }
@@ -364,7 +364,7 @@ final class FakeGossip {
     /** Returns whether the node learns from its primary's gossip that the primary is itself a replica. */
     private boolean isSubReplica(FakeNode node) {
         FakeNode primary = node.listedPrimary().isPresent() ? nodes.get(node.primary.get()) : null;
-        return primary != null && primary.listedRole() == NodeRole.REPLICA && hears(node, primary);
+        return primary != null && primary.listedRole() == NodeRole.REPLICA && receivesFrom(node, primary);
     }
 
     void afterStart() {

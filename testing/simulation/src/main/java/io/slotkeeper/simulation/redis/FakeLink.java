@@ -5,7 +5,7 @@ public final class FakeLink {
     /** Whether the replica receives its primary's replication stream. */
     public boolean up;
     /** The run ID of the primary that the replica is connected to. */
-    public String to = "";
+    public String primaryRunId = "";
     /** The primary's {@link FakeNode#drops} when the replica connected. */
     int drops;
     /** Identifies the current connection; each new connection increments it. */
@@ -13,22 +13,22 @@ public final class FakeLink {
 
     long connectedNanos;
     /** When the primary last received an acknowledgement from the replica. */
-    long heardNanos = Long.MIN_VALUE / 2;
+    long lastAckNanos = Long.MIN_VALUE / 2;
     /** When the link was first seen down. */
-    private long lostNanos = Long.MIN_VALUE;
+    private long downSinceNanos = Long.MIN_VALUE;
 
     /** Whether the replica reconnects later than the demoted primary and the other replicas after a takeover. */
     public boolean connectsLate;
     /** Whether the primary rejects the replica's password. */
-    public boolean lockedOut;
+    public boolean authFails;
     /** Whether the replica is waiting for a full sync that its primary blocks. */
     boolean waiting;
     /** Whether the replica is receiving a full sync. It keeps its old data until the sync completes. */
-    public boolean copying;
+    public boolean inFullSync;
     /** Whether the replica has completed its first sync. */
     public boolean synced;
     /** Whether the replica can request a partial resync. */
-    public boolean mayGoOn;
+    public boolean canPartialResync;
     /** Whether a part of the replication stream is in flight. */
     boolean streaming;
     /** Whether the replication stream is stalled. */
@@ -38,30 +38,30 @@ public final class FakeLink {
     public void disconnect() {
         up = false;
         waiting = false;
-        copying = false;
+        inFullSync = false;
     }
 
     void established() {
         disconnect();
         up = true;
         synced = true;
-        mayGoOn = true;
+        canPartialResync = true;
     }
 
     /** Closes the connection and discards the state that a partial resync needs. */
-    void lose() {
+    void reset() {
         disconnect();
         synced = false;
-        mayGoOn = false;
+        canPartialResync = false;
     }
 
     /** Returns how long the link has been down; -1 if it is up or the node needs no link. */
-    long downNanos(boolean wanted, long nanos) {
-        if (up || !wanted) {
-            lostNanos = Long.MIN_VALUE;
+    long downNanos(boolean needed, long nanos) {
+        if (up || !needed) {
+            downSinceNanos = Long.MIN_VALUE;
             return -1;
         }
-        lostNanos = lostNanos == Long.MIN_VALUE ? nanos : lostNanos;
-        return nanos - lostNanos;
+        downSinceNanos = downSinceNanos == Long.MIN_VALUE ? nanos : downSinceNanos;
+        return nanos - downSinceNanos;
     }
 }

@@ -1,12 +1,12 @@
 package io.slotkeeper.simulation.redis;
 
 import io.slotkeeper.core.map.NodeId;
-import io.slotkeeper.core.protocol.Belongings;
-import io.slotkeeper.core.protocol.Lineage;
+import io.slotkeeper.core.protocol.NodeLocalConfig;
+import io.slotkeeper.core.protocol.ReplicationHistory;
 import io.slotkeeper.core.protocol.NodeConfig;
 import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.protocol.OpenSlotGroup;
-import io.slotkeeper.core.protocol.Resumed;
+import io.slotkeeper.core.protocol.ResumePoint;
 import io.slotkeeper.core.protocol.SyncGuard;
 import io.slotkeeper.core.slot.SlotSet;
 import java.util.Collections;
@@ -25,7 +25,7 @@ import java.util.TreeMap;
  * implements the behaviour.
  */
 public final class FakeNode {
-    private static final long REFUSES_NANOS = 5_000_000_000L;
+    private static final long REFUSAL_NANOS = 5_000_000_000L;
 
     public final NodeId id;
     public final int port;
@@ -38,38 +38,38 @@ public final class FakeNode {
 
     public boolean up = true;
     /** Whether an unrelated server has taken this node's address. Other nodes then have no address for this node. */
-    public boolean usurped;
+    public boolean addressTaken;
 
     public boolean hung;
     /** Whether the node hangs because its process was stopped, which its agent can see. */
     public boolean stopped;
 
-    public final Starvation starvation = new Starvation();
+    public final CpuWait cpuWait = new CpuWait();
 
     public long startedNanos = Long.MIN_VALUE / 2;
     int starts = 1;
     public NodeRole role = NodeRole.PRIMARY;
     public Optional<NodeId> primary = Optional.empty();
     public SlotSet slots = SlotSet.empty();
-    private SlotSet presumed = SlotSet.empty();
+    private SlotSet selfClaimed = SlotSet.empty();
     private long slotsVersion;
     /** On a replica: the slots that it believes its primary owns; null until it has learned them. */
     public SlotSet primarySlots;
 
     /** On a replica: the node that its primary replicated, according to the primary's last gossip. */
-    Optional<NodeId> upperPrimary = Optional.empty();
+    Optional<NodeId> primaryOfPrimary = Optional.empty();
 
     /**
      * On a replica: whether it lists itself as a primary without slots, although it keeps replicating. See
      * {@link FakeNodeTables}.
      */
-    boolean passesForPrimary;
+    boolean listedAsPrimary;
 
     /**
      * On a replica: whether it learns of a demotion from the demoted primary before it receives gossip from the
      * successor.
      */
-    public boolean hearsPrimaryFirst;
+    public boolean receivesPrimaryFirst;
 
     /** A change of slot ownership that this node has missed, on Redis 6.2. */
     public Optional<FormerOwner> formerOwner = Optional.empty();
@@ -85,17 +85,17 @@ public final class FakeNode {
 
     public long configEpoch;
     /** The config epoch that each other node last announced. */
-    final Map<NodeId, Long> heardEpochs = new HashMap<>();
+    final Map<NodeId, Long> seenEpochs = new HashMap<>();
     /** The nodes that this node lists as primaries. */
-    final Set<NodeId> heardPrimaries = new HashSet<>();
+    final Set<NodeId> seenPrimaries = new HashSet<>();
     /** The slots that this node believes each other node owns. */
-    final Map<NodeId, SlotSet> heardSlots = new HashMap<>();
+    final Map<NodeId, SlotSet> seenSlots = new HashMap<>();
     /** The highest config epoch that this node has seen. */
     public long currentEpoch;
     /** The epochs that other nodes still see, while this node has newer ones that it has not announced. */
-    Optional<Untold> untold = Optional.empty();
+    Optional<Unannounced> unannounced = Optional.empty();
 
-    record Untold(long configEpoch, long currentEpoch, long untilNanos) {}
+    record Unannounced(long configEpoch, long currentEpoch, long untilNanos) {}
 
     public String replicationId;
     public String formerReplicationId = "";
@@ -106,21 +106,21 @@ public final class FakeNode {
     public long backlogFrom = FakeReplication.NO_BACKLOG;
 
     /** The node's local users and settings. */
-    public Belongings belongings = new Belongings(new TreeMap<>());
+    public NodeLocalConfig localConfig = new NodeLocalConfig(new TreeMap<>());
 
     /**
      * The stats that the agent reports with the local config. Empty, as from an agent of 0.2, unless a test sets them.
      */
-    public Map<String, Long> disclosedFigures = Map.of();
+    public Map<String, Long> localConfigStats = Map.of();
 
     public long offset;
     public long keys;
     /** The data set; null if the node is empty. */
     public Write data;
     /** The replication history that agents have stored in the data. */
-    public Lineage lineage = Lineage.NONE;
+    public ReplicationHistory history = ReplicationHistory.NONE;
     /** The data set at the time when the last process exited. */
-    public Write held;
+    public Write dataAtExit;
 
     final SocketBuffers unread = new SocketBuffers();
 
@@ -132,11 +132,11 @@ public final class FakeNode {
     int drops;
 
     /** On a primary: whether its full syncs start but never complete. */
-    boolean copiesStall;
+    boolean fullSyncsStall;
     /** Since when the node's child process has been stuck in a full sync. */
     OptionalLong stuckSinceNanos = OptionalLong.empty();
     /** Whether the process started as a primary and has not synced from another node since. */
-    boolean holdsWhatItRead = true;
+    boolean holdsLoadedData = true;
 
     /** Whether the node cannot write its files, and therefore rejects writes. */
     public boolean diskFull;
@@ -197,37 +197,37 @@ public final class FakeNode {
      * be delayed; the leader starts no other such migration during that time.
      */
     boolean refuses(SlotSet offered, long nanos) {
-        return refused.intersects(offered) && nanos - refusedNanos < REFUSES_NANOS;
+        return refused.intersects(offered) && nanos - refusedNanos < REFUSAL_NANOS;
     }
 
     /** Runs {@code CLUSTER RESET SOFT}. */
-    void leave() {
+    void resetSoft() {
         role = NodeRole.PRIMARY;
         primary = Optional.empty();
         primarySlots = null;
-        passesForPrimary = false;
-        link.lose();
+        listedAsPrimary = false;
+        link.reset();
         keys = 0;
         data = null;
-        lineage = Lineage.NONE;
+        history = ReplicationHistory.NONE;
         lost.clear();
         known.retainAll(Set.of(id));
-        heardSlots.clear();
+        seenSlots.clear();
     }
 
-    long heardEpoch(NodeId other) {
-        return heardEpochs.getOrDefault(other, 0L);
+    long seenEpoch(NodeId other) {
+        return seenEpochs.getOrDefault(other, 0L);
     }
 
     /** Denies the process any CPU time from {@code nanos} until {@code untilNanos}. */
     public void starve(long nanos, long untilNanos) {
         hung = true;
-        starvation.begin(nanos, untilNanos);
+        cpuWait.begin(nanos, untilNanos);
     }
 
     /** Returns whether the node answers a request within the timeout. */
-    public boolean answersWithin(long nanos, long patienceNanos) {
-        return up && (!hung || starvation.endsWithin(nanos, patienceNanos));
+    public boolean answersWithin(long nanos, long timeoutNanos) {
+        return up && (!hung || cpuWait.endsWithin(nanos, timeoutNanos));
     }
 
     public NodeId id() {
@@ -244,12 +244,12 @@ public final class FakeNode {
 
     /** Returns the role that {@code CLUSTER NODES} and gossip show. */
     public NodeRole listedRole() {
-        return passesForPrimary ? NodeRole.PRIMARY : role;
+        return listedAsPrimary ? NodeRole.PRIMARY : role;
     }
 
     /** Returns the primary that {@code CLUSTER NODES} and gossip show. */
     public Optional<NodeId> listedPrimary() {
-        return passesForPrimary ? Optional.empty() : primary;
+        return listedAsPrimary ? Optional.empty() : primary;
     }
 
     public boolean isPrimary() {
@@ -297,12 +297,12 @@ public final class FakeNode {
 
     /** Returns whether this is a replica that has completed its first sync and is not in a full sync now. */
     public boolean isSynced() {
-        return role == NodeRole.REPLICA && link.synced && !link.copying;
+        return role == NodeRole.REPLICA && link.synced && !link.inFullSync;
     }
 
     /** Stalls the node's full syncs, or lets them complete again. */
-    public void stallCopies(boolean stall) {
-        copiesStall = stall;
+    public void stallFullSyncs(boolean stall) {
+        fullSyncsStall = stall;
         if (!stall) {
             stuckSinceNanos = OptionalLong.empty();
         }
@@ -333,21 +333,21 @@ public final class FakeNode {
     /** Sets the slots that this node believes it owns. */
     public void own(SlotSet owned) {
         slots = owned;
-        presumed = presumed.isEmpty() ? presumed : presumed.intersect(owned);
+        selfClaimed = selfClaimed.isEmpty() ? selfClaimed : selfClaimed.intersect(owned);
         slotsVersion++;
     }
 
     /** Claims slots on the node's own initiative, because it knows no other owner. */
-    void presume(SlotSet nobodys) {
-        if (role == NodeRole.PRIMARY && !slots.containsAll(nobodys)) {
-            presumed = presumed.union(nobodys.minus(slots));
-            own(slots.union(nobodys));
+    void selfClaim(SlotSet unowned) {
+        if (role == NodeRole.PRIMARY && !slots.containsAll(unowned)) {
+            selfClaimed = selfClaimed.union(unowned.minus(slots));
+            own(slots.union(unowned));
         }
     }
 
     /** Returns the node's slots, except those that it claimed on its own initiative. */
-    public SlotSet givenSlots() {
-        return presumed.isEmpty() ? slots : slots.minus(presumed);
+    public SlotSet assignedSlots() {
+        return selfClaimed.isEmpty() ? slots : slots.minus(selfClaimed);
     }
 
     /** Returns a number that changes whenever {@link #slots} changes. */
@@ -359,23 +359,23 @@ public final class FakeNode {
     public void empty() {
         keys = 0;
         data = null;
-        lineage = Lineage.NONE;
+        history = ReplicationHistory.NONE;
         emptied++;
         replicationId = FakeReplication.history(port, "emptied-" + emptied);
         formerReplicationId = "";
         backlogFrom = FakeReplication.NO_BACKLOG;
-        link.lose();
+        link.reset();
     }
 
     /** Loads the data set from a file. */
     void load(DataFile file) {
         data = file.data();
         keys = file.keys();
-        lineage = file.lineage();
+        history = file.history();
     }
 
     /** Returns whether the node blocks full syncs. The agent ensures that a fenced node does. */
-    boolean holdsCopiesBack() {
+    boolean blocksFullSyncs() {
         return syncHeld || fenced;
     }
 
@@ -383,10 +383,10 @@ public final class FakeNode {
      * Sets the state that a new agent leaves on a recently started primary, when the agent cannot tell whether that
      * primary was promoted.
      */
-    public void seemJustStarted() {
+    public void markAsJustStarted() {
         syncHeld = true;
         elected = false;
-        holdsWhatItRead = true;
+        holdsLoadedData = true;
     }
 
     boolean hasBacklog() {
@@ -399,10 +399,10 @@ public final class FakeNode {
     }
 
     /** Returns the replication position of the data that the process loaded, if the file contained one. */
-    Resumed resumed() {
-        return holdsWhatItRead && !formerReplicationId.isEmpty()
-                ? new Resumed(formerReplicationId, formerEnd + 1)
-                : Resumed.UNKNOWN;
+    ResumePoint resumed() {
+        return holdsLoadedData && !formerReplicationId.isEmpty()
+                ? new ResumePoint(formerReplicationId, formerEnd + 1)
+                : ResumePoint.UNKNOWN;
     }
 
     /** Returns how long the link to the primary has been down; -1 if it is up. */
@@ -411,9 +411,9 @@ public final class FakeNode {
     }
 
     /** Marks the replica as in sync with its primary and receiving the replication stream. */
-    void linked() {
+    void onLinkUp() {
         link.established();
-        holdsWhatItRead = false;
+        holdsLoadedData = false;
     }
 
     public boolean follows(FakeNode other) {
@@ -424,21 +424,21 @@ public final class FakeNode {
         link.disconnect();
         if (!primary.equals(Optional.of(other))) {
             primarySlots = null;
-            upperPrimary = Optional.empty();
+            primaryOfPrimary = Optional.empty();
         }
         if (role == NodeRole.PRIMARY) {
             // A demoted primary requests a partial resync from the end of its own history.
-            link.mayGoOn = true;
+            link.canPartialResync = true;
             link.synced = false;
         }
         role = NodeRole.REPLICA;
-        passesForPrimary = false;
+        listedAsPrimary = false;
         primary = Optional.of(other);
         own(SlotSet.empty());
     }
 
     /** Returns the settings as the node reports them. */
-    NodeConfig toldConfig() {
+    NodeConfig reportedConfig() {
         return syncHeld && elected ? config.withSyncGuard(SyncGuard.ELECTED) : config;
     }
 }

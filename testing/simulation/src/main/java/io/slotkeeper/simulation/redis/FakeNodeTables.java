@@ -63,8 +63,8 @@ final class FakeNodeTables {
                 !node.id.equals(other) && !node.primary.equals(Optional.of(other)) && node.known.remove(other);
         if (forgets) {
             node.bannedUntilNanos.put(other, untilNanos);
-            node.heardSlots.remove(other);
-            node.heardPrimaries.remove(other);
+            node.seenSlots.remove(other);
+            node.seenPrimaries.remove(other);
         }
         return forgets;
     }
@@ -101,27 +101,27 @@ final class FakeNodeTables {
     }
 
     /** Processes a gossip message. The receiver has already recorded the sender's config epoch. */
-    void hear(FakeNode node, FakeNode sender) {
+    void onGossip(FakeNode node, FakeNode sender) {
         if (sender.listedRole() == NodeRole.REPLICA) {
-            node.heardPrimaries.remove(sender.id);
+            node.seenPrimaries.remove(sender.id);
             dropClaim(node, sender);
         } else {
-            node.heardPrimaries.add(sender.id);
+            node.seenPrimaries.add(sender.id);
             if (!sender.slots.isEmpty() || release.isAtLeast(Release.REDIS_7_2)) {
-                noteClaim(node, sender.id, sender.slots);
+                recordClaim(node, sender.id, sender.slots);
             }
         }
         if (node.known.size() < all.size()) {
             all.stream()
-                    .filter(other -> sender.known.contains(other.id) && !other.usurped && !isBanned(node, other.id))
+                    .filter(other -> sender.known.contains(other.id) && !other.addressTaken && !isBanned(node, other.id))
                     .forEach(other -> node.known.add(other.id));
         }
     }
 
     /** Processes the rest of a gossip message: the nodes that the sender has forgotten. */
-    void hearBans(FakeNode node, FakeNode sender) {
-        boolean tells = release == Release.VALKEY || sender.known.contains(node.id);
-        if (tells && release.isAtLeast(Release.REDIS_7_2)) {
+    void onBans(FakeNode node, FakeNode sender) {
+        boolean sendsBans = release == Release.VALKEY || sender.known.contains(node.id);
+        if (sendsBans && release.isAtLeast(Release.REDIS_7_2)) {
             sender.bannedUntilNanos.values().removeIf(until -> until <= time.nanos());
             sender.bannedUntilNanos.forEach((other, until) -> forget(node, other, until));
         }
@@ -131,62 +131,62 @@ final class FakeNodeTables {
      * Processes the first message from a new replica of this node, which the replica sent before it received any
      * gossip.
      */
-    void hearFollower(FakeNode node, FakeNode sender) {
+    void onNewReplica(FakeNode node, FakeNode sender) {
         boolean misled =
-                node.role == NodeRole.REPLICA && node.heardPrimaries.contains(sender.id) && !node.follows(sender);
-        if (misled && release.promotesByHearsay() && node.heardEpoch(sender.id) <= NodeViews.claimedEpoch(sender)) {
-            node.passesForPrimary = true;
-            node.configEpoch = NodeViews.claimedEpoch(sender);
+                node.role == NodeRole.REPLICA && node.seenPrimaries.contains(sender.id) && !node.follows(sender);
+        if (misled && release.promotesOnGossip() && node.seenEpoch(sender.id) <= NodeStateBuilder.claimedEpoch(sender)) {
+            node.listedAsPrimary = true;
+            node.configEpoch = NodeStateBuilder.claimedEpoch(sender);
         }
     }
 
     private void dropClaim(FakeNode node, FakeNode replica) {
-        SlotSet claimed = node.heardSlots.remove(replica.id);
+        SlotSet claimed = node.seenSlots.remove(replica.id);
         if (claimed == null || !release.isAtLeast(Release.REDIS_7_2)) {
             return;
         }
         if (replica.primary.equals(Optional.of(node.id))) {
-            if (release.promotesByHearsay()) {
-                node.presume(claimed);
+            if (release.promotesOnGossip()) {
+                node.selfClaim(claimed);
             }
         } else {
             replica.primary
                     .filter(node.known::contains)
-                    .ifPresent(primary -> node.heardSlots.merge(primary, claimed, SlotSet::union));
+                    .ifPresent(primary -> node.seenSlots.merge(primary, claimed, SlotSet::union));
         }
     }
 
     /** Records a claim, with the owner's config epoch as this node last saw it. */
-    void noteClaim(FakeNode node, NodeId owner, SlotSet slots) {
-        if (slots.equals(node.heardSlots.get(owner))) {
+    void recordClaim(FakeNode node, NodeId owner, SlotSet slots) {
+        if (slots.equals(node.seenSlots.get(owner))) {
             return;
         }
-        long epoch = node.heardEpoch(owner);
+        long epoch = node.seenEpoch(owner);
         SlotSet won = node.configEpoch >= epoch && slots.intersects(node.slots) ? slots.minus(node.slots) : slots;
-        node.heardSlots.remove(owner);
-        for (Map.Entry<NodeId, SlotSet> claim : node.heardSlots.entrySet()) {
+        node.seenSlots.remove(owner);
+        for (Map.Entry<NodeId, SlotSet> claim : node.seenSlots.entrySet()) {
             if (!claim.getValue().intersects(slots)) {
                 continue;
             }
-            if (node.heardEpoch(claim.getKey()) < epoch) {
+            if (node.seenEpoch(claim.getKey()) < epoch) {
                 claim.setValue(claim.getValue().minus(slots));
             } else {
                 won = won.minus(claim.getValue());
             }
         }
-        node.heardSlots.put(owner, won);
+        node.seenSlots.put(owner, won);
     }
 
     /** Makes a starting primary claim the slots for which it has keys but knows no owner. */
-    static void claimWhatIsNobodys(FakeNode node, SlotSet withKeys) {
-        node.presume(node.heardSlots.values().stream().reduce(withKeys.minus(node.slots), SlotSet::minus));
+    static void claimUnownedSlots(FakeNode node, SlotSet withKeys) {
+        node.selfClaim(node.seenSlots.values().stream().reduce(withKeys.minus(node.slots), SlotSet::minus));
     }
 
     /** Returns the owner of a slot according to one node. */
     static Optional<NodeId> ownerOf(int slot, FakeNode viewer) {
         return viewer.slots.contains(slot)
                 ? Optional.of(viewer.id)
-                : viewer.heardSlots.entrySet().stream()
+                : viewer.seenSlots.entrySet().stream()
                         .filter(claim -> claim.getValue().contains(slot))
                         .map(Map.Entry::getKey)
                         .findFirst();

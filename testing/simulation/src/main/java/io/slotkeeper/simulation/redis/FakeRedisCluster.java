@@ -2,7 +2,7 @@ package io.slotkeeper.simulation.redis;
 
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.protocol.NodeRole;
-import io.slotkeeper.core.protocol.NodeView;
+import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.slotkeeper.core.slot.SlotSet;
 import io.slotkeeper.simulation.machine.VirtualTime;
 import java.util.ArrayList;
@@ -28,7 +28,7 @@ public final class FakeRedisCluster {
     public static final long BYTES_PER_KEY = 10;
 
     /** A silent replica stops counting after this time, as with {@code min-replicas-max-lag 1}. */
-    private static final long IN_TIME_NANOS = 1_600_000_000L;
+    private static final long MAX_REPLICA_LAG_NANOS = 1_600_000_000L;
 
     private static final long NO_WRITES_AFTER_START_NANOS = 2_000_000_000L;
 
@@ -43,7 +43,7 @@ public final class FakeRedisCluster {
     private final FakeReplication replication;
     private final FakeNodeTables tables;
     private final FakeGossip gossip;
-    private final NodeViews views;
+    private final NodeStateBuilder views;
     private final FakeClusterCommands commands;
     private Listener listener = new Listener() {};
     private boolean holdsSync = true;
@@ -58,27 +58,27 @@ public final class FakeRedisCluster {
     /** Receives the events that affect a shard's data. */
     public interface Listener {
         /** A write was acknowledged. */
-        default void acknowledged(FakeNode node, Write write) {}
+        default void onAcknowledged(FakeNode node, Write write) {}
 
         /** A replica has become primary. */
-        default void tookOver(FakeNode node, FakeNode former) {}
+        default void onTakeover(FakeNode node, FakeNode former) {}
 
         /** A node has lost slots through gossip. */
-        default void lostSlots(FakeNode node, FakeNode winner) {}
+        default void onSlotsLost(FakeNode node, FakeNode winner) {}
 
         /** A node has a new config epoch, and therefore a stronger claim. */
-        default void raised(FakeNode node) {}
+        default void onEpochRaised(FakeNode node) {}
 
         /**
          * A node has started from its files.
          *
-         * @param withLess whether it lacks writes that its previous process held
+         * @param lostWrites whether it lacks writes that its previous process held
          * @param duringOtherFault see {@link FakeRedisCluster#startsDuringOtherFault}
          */
-        default void started(FakeNode node, boolean withLess, boolean duringOtherFault) {}
+        default void onStarted(FakeNode node, boolean lostWrites, boolean duringOtherFault) {}
 
         /** A full sync is about to overwrite a replica's data. */
-        default void overwrites(FakeNode primary, FakeNode replica) {}
+        default void onOverwrite(FakeNode primary, FakeNode replica) {}
     }
 
     public FakeRedisCluster(VirtualTime time, BiPredicate<FakeNode, FakeNode> connected) {
@@ -88,7 +88,7 @@ public final class FakeRedisCluster {
         this.tables = new FakeNodeTables(time, all);
         this.gossip = new FakeGossip(time, connected, nodes, all, replication, tables);
         this.commands = new FakeClusterCommands(connected, nodes, replication, tables, gossip);
-        this.views = new NodeViews(connected, all);
+        this.views = new NodeStateBuilder(connected, all);
     }
 
     public void add(FakeNode node) {
@@ -110,7 +110,7 @@ public final class FakeRedisCluster {
     }
 
     /** Injects a bug: a starting node allows full syncs at once. */
-    public void feedAtOnce() {
+    public void allowFullSyncsAtStart() {
         holdsSync = false;
     }
 
@@ -159,12 +159,12 @@ public final class FakeRedisCluster {
                 && !node.slots.isEmpty()
                 && (!node.fenced || fencesLeak)
                 && !node.diskFull
-                && (node.required == 0 || inTime(node) >= node.required)
+                && (node.required == 0 || countGoodReplicas(node) >= node.required)
                 && !node.isPaused(time.nanos())
-                && !isYoung(node);
+                && !hasJustStarted(node);
     }
 
-    private boolean isYoung(FakeNode node) {
+    private boolean hasJustStarted(FakeNode node) {
         return time.nanos() - node.startedNanos < NO_WRITES_AFTER_START_NANOS;
     }
 
@@ -172,10 +172,10 @@ public final class FakeRedisCluster {
      * Returns the number of replicas that the primary counts as up to date. A replica whose process is down stops
      * counting at once.
      */
-    private int inTime(FakeNode primary) {
+    private int countGoodReplicas(FakeNode primary) {
         int count = 0;
         for (FakeNode n : all) {
-            if (n.up && FakeReplication.isLinked(n, primary) && time.nanos() - n.link.heardNanos <= IN_TIME_NANOS) {
+            if (n.up && FakeReplication.isLinked(n, primary) && time.nanos() - n.link.lastAckNanos <= MAX_REPLICA_LAG_NANOS) {
                 count++;
             }
         }
@@ -188,9 +188,9 @@ public final class FakeRedisCluster {
             return false;
         }
         node.keys += keys;
-        replication.wrote(node, keys * BYTES_PER_KEY);
+        replication.onWrite(node, keys * BYTES_PER_KEY);
         node.data = new Write(node.data);
-        listener.acknowledged(node, node.data);
+        listener.onAcknowledged(node, node.data);
         replication.replicate();
         return true;
     }
@@ -205,13 +205,13 @@ public final class FakeRedisCluster {
     }
 
     /** Returns whether the servers support functions (7.0 and later), in which agents store the replication history. */
-    public boolean keepsNotes() {
+    public boolean storesHistory() {
         return release.isAtLeast(Release.REDIS_7_0);
     }
 
     /** Replicates an agent's own write, such as an update of the stored replication history. */
-    public void note(FakeNode node, long bytes) {
-        replication.wrote(node, bytes);
+    public void replicateAgentWrite(FakeNode node, long bytes) {
+        replication.onWrite(node, bytes);
         replication.replicate();
     }
 
@@ -260,9 +260,9 @@ public final class FakeRedisCluster {
     }
 
     public void crash(FakeNode node) {
-        node.held = node.up ? node.data : node.held;
+        node.dataAtExit = node.up ? node.data : node.dataAtExit;
         node.up = false;
-        node.starvation.forget();
+        node.cpuWait.cancel();
         node.link.disconnect();
         node.unread.clear();
         replication.replicate();
@@ -277,41 +277,41 @@ public final class FakeRedisCluster {
         node.syncHeld = holdsSync;
         node.elected = false;
         node.pausedUntilNanos = Long.MIN_VALUE;
-        node.untold = Optional.empty();
+        node.unannounced = Optional.empty();
         node.bannedUntilNanos.clear();
         node.startedNanos = time.nanos();
         node.starts++;
         node.runId = "run-" + node.port + "-" + node.starts;
-        Write held = node.held;
+        Write held = node.dataAtExit;
         if (empty) {
             node.disk.clear(node);
         }
-        if (node.passesForPrimary) {
-            node.passesForPrimary = false;
+        if (node.listedAsPrimary) {
+            node.listedAsPrimary = false;
             node.role = NodeRole.PRIMARY;
             node.primary = Optional.empty();
         }
         if (node.role == NodeRole.REPLICA) {
             // The replica's cluster config file contains its primary's epoch, which releases after 6.2 ignore.
-            node.configEpoch = release == Release.REDIS_6_2 ? NodeViews.claimedEpoch(node) : 0;
+            node.configEpoch = release == Release.REDIS_6_2 ? NodeStateBuilder.claimedEpoch(node) : 0;
         }
-        FakeNodeTables.claimWhatIsNobodys(node, node.disk.slots(node));
+        FakeNodeTables.claimUnownedSlots(node, node.disk.slots(node));
         replication.load(node);
-        listener.started(node, empty || !Write.holds(node.data, held), startsDuringOtherFault);
+        listener.onStarted(node, empty || !Write.holds(node.data, held), startsDuringOtherFault);
         gossip.afterStart();
     }
 
-    boolean isStuckInCopy(FakeNode primary) {
+    boolean isStuckInFullSync(FakeNode primary) {
         return replication.isStuck(primary);
     }
 
     /** Returns whether any replica receives the node's replication stream. */
-    boolean isFollowed(FakeNode node) {
+    boolean hasOnlineReplica(FakeNode node) {
         return all.stream().anyMatch(n -> n.up && FakeReplication.isLinked(n, node));
     }
 
     /** Returns the replicas that a write to the node would reach now. */
-    public Stream<FakeNode> fedBy(FakeNode node) {
+    public Stream<FakeNode> reachableReplicas(FakeNode node) {
         return all.stream()
                 .filter(n -> n.up && node.up && FakeReplication.isLinked(n, node) && connected.test(n, node));
     }
@@ -322,16 +322,16 @@ public final class FakeRedisCluster {
 
     public void holdSync(FakeNode replica) {
         replica.primary.map(nodes::get).ifPresent(primary -> primary.syncHeld = true);
-        replica.link.lose();
+        replica.link.reset();
     }
 
     public void gossipSoon() {
-        gossip.soon();
+        gossip.scheduleSpread();
     }
 
     /** Spreads gossip periodically, for clusters with changes that do not trigger gossip themselves. */
     public void gossipEvery(long micros) {
-        gossip.every(micros);
+        gossip.spreadEvery(micros);
     }
 
     /** Returns the slots that a replica believes its primary owns. */
@@ -343,8 +343,8 @@ public final class FakeRedisCluster {
         replication.replicate();
     }
 
-    public NodeView view(FakeNode node) {
+    public ReportedNodeState view(FakeNode node) {
         replication.replicate();
-        return views.of(node, inTime(node), isYoung(node));
+        return views.of(node, countGoodReplicas(node), hasJustStarted(node));
     }
 }

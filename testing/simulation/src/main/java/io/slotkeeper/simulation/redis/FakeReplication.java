@@ -1,7 +1,7 @@
 package io.slotkeeper.simulation.redis;
 
 import io.slotkeeper.core.map.NodeId;
-import io.slotkeeper.core.protocol.Lineage;
+import io.slotkeeper.core.protocol.ReplicationHistory;
 import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.simulation.machine.VirtualTime;
 import java.util.List;
@@ -71,9 +71,9 @@ final class FakeReplication {
     void load(FakeNode node) {
         DataFile file = node.disk.read(node);
         node.load(file);
-        node.link.lose();
+        node.link.reset();
         node.stuckSinceNanos = OptionalLong.empty();
-        node.holdsWhatItRead = node.role == NodeRole.PRIMARY;
+        node.holdsLoadedData = node.role == NodeRole.PRIMARY;
         beginHistory(node, "");
         node.offset = 0;
         node.backlogFrom = NO_BACKLOG;
@@ -82,7 +82,7 @@ final class FakeReplication {
         }
         if (node.role == NodeRole.REPLICA) {
             node.offset = file.offset();
-            node.link.mayGoOn = true;
+            node.link.canPartialResync = true;
             node.replicationId = file.replicationId();
         } else if (release.isAtLeast(Release.REDIS_7_0)) {
             node.offset = file.offset();
@@ -109,7 +109,7 @@ final class FakeReplication {
     /** Turns a replica into a primary. */
     void promote(FakeNode node) {
         beginHistory(node, node.replicationId);
-        node.link.lose();
+        node.link.reset();
         node.drops++;
     }
 
@@ -120,7 +120,7 @@ final class FakeReplication {
     void demote(FakeNode primary) {
         all.stream()
                 .filter(replica -> replica.link.connectsLate && replica.link.waiting && isConnected(replica, primary))
-                .forEach(this::giveUpBacklog);
+                .forEach(this::discardBacklog);
     }
 
     /** Prepares a replica for replicating the primary of another shard. */
@@ -128,12 +128,12 @@ final class FakeReplication {
         if (release == Release.REDIS_8) {
             replica.load(DataFile.NOTHING);
         } else if (release == Release.VALKEY) {
-            replica.link.mayGoOn = false;
+            replica.link.canPartialResync = false;
             replica.offset = 0;
         }
     }
 
-    void wrote(FakeNode node, long bytes) {
+    void onWrite(FakeNode node, long bytes) {
         if (node.backlogFrom != NO_BACKLOG) {
             node.offset += bytes;
         }
@@ -143,12 +143,12 @@ final class FakeReplication {
         for (FakeNode replica : all) {
             if (replica.up && replica.role == NodeRole.REPLICA) {
                 FakeNode primary = replica.primary.isPresent() ? nodes.get(replica.primary.get()) : null;
-                boolean gone = primary == null || !primary.up;
+                boolean primaryDown = primary == null || !primary.up;
                 // A link that is cut, or whose other end hangs, still appears to be up for a long time.
-                boolean sends = !gone && !primary.hung && connected.test(replica, primary);
-                if (!replica.hung && (gone || sends)) {
+                boolean sends = !primaryDown && !primary.hung && connected.test(replica, primary);
+                if (!replica.hung && (primaryDown || sends)) {
                     replicate(replica, primary);
-                } else if (sends && isConnected(replica, primary) && (replica.link.up || hasCopied(replica, primary))) {
+                } else if (sends && isConnected(replica, primary) && (replica.link.up || tryFullSync(replica, primary))) {
                     send(replica, primary);
                 }
             }
@@ -166,14 +166,14 @@ final class FakeReplication {
 
     private void dropLink(FakeNode replica) {
         if (replica.link.waiting) {
-            giveUpBacklog(replica);
+            discardBacklog(replica);
         }
         replica.link.disconnect();
     }
 
-    private void giveUpBacklog(FakeNode replica) {
+    private void discardBacklog(FakeNode replica) {
         if (release == Release.REDIS_6_2) {
-            replica.link.mayGoOn = false;
+            replica.link.canPartialResync = false;
             replica.backlogFrom = NO_BACKLOG;
             replica.drops++;
         }
@@ -186,13 +186,13 @@ final class FakeReplication {
         }
         if (!isConnected(replica, primary)) {
             dropLink(replica);
-            if (replica.link.lockedOut || (primary.role == NodeRole.REPLICA && !primary.link.up)) {
+            if (replica.link.authFails || (primary.role == NodeRole.REPLICA && !primary.link.up)) {
                 return;
             }
             connect(replica, primary);
         }
-        if (replica.link.up || hasCopied(replica, primary)) {
-            replica.link.heardNanos = time.nanos();
+        if (replica.link.up || tryFullSync(replica, primary)) {
+            replica.link.lastAckNanos = time.nanos();
             send(replica, primary);
         }
     }
@@ -221,14 +221,14 @@ final class FakeReplication {
     }
 
     static boolean isConnected(FakeNode replica, FakeNode primary) {
-        return (replica.link.up || replica.link.waiting || replica.link.copying)
+        return (replica.link.up || replica.link.waiting || replica.link.inFullSync)
                 && replica.follows(primary)
-                && replica.link.to.equals(primary.runId)
+                && replica.link.primaryRunId.equals(primary.runId)
                 && replica.link.drops == primary.drops;
     }
 
     private void connect(FakeNode replica, FakeNode primary) {
-        replica.link.to = primary.runId;
+        replica.link.primaryRunId = primary.runId;
         replica.link.drops = primary.drops;
         replica.link.number++;
         replica.link.connectedNanos = time.nanos();
@@ -237,9 +237,9 @@ final class FakeReplication {
             beginHistory(primary, "");
             primary.backlogFrom = primary.offset;
         }
-        if (mayGoOn(replica, primary)) {
-            goOn(replica, primary);
-            replica.linked();
+        if (canPartialResync(replica, primary)) {
+            partialResync(replica, primary);
+            replica.onLinkUp();
         } else {
             replica.link.waiting = true;
         }
@@ -249,25 +249,25 @@ final class FakeReplication {
      * Starts or completes the full sync that a replica is waiting for, unless full syncs are blocked. Returns whether
      * the sync has completed.
      */
-    private boolean hasCopied(FakeNode replica, FakeNode primary) {
-        if (primary.copiesStall && primary.data != null) {
+    private boolean tryFullSync(FakeNode replica, FakeNode primary) {
+        if (primary.fullSyncsStall && primary.data != null) {
             boolean late = replica.link.connectsLate && replica.link.connectedNanos == time.nanos();
-            if (replica.link.waiting && !late && !primary.holdsCopiesBack() && !isStuck(primary)) {
+            if (replica.link.waiting && !late && !primary.blocksFullSyncs() && !isStuck(primary)) {
                 // The replica loses its partial resync state, but keeps its data until the full sync completes.
                 replica.link.waiting = false;
-                replica.link.copying = true;
-                replica.holdsWhatItRead = false;
+                replica.link.inFullSync = true;
+                replica.holdsLoadedData = false;
                 primary.stuckSinceNanos = OptionalLong.of(time.nanos());
-                replica.link.mayGoOn = false;
-                giveUpBacklog(replica);
+                replica.link.canPartialResync = false;
+                discardBacklog(replica);
             }
             return false;
         }
-        if (replica.link.waiting && primary.holdsCopiesBack()) {
+        if (replica.link.waiting && primary.blocksFullSyncs()) {
             return false;
         }
-        copy(replica, primary);
-        replica.linked();
+        fullSync(replica, primary);
+        replica.onLinkUp();
         replica.disk.save(replica);
         return true;
     }
@@ -280,19 +280,19 @@ final class FakeReplication {
         return primary.stuckSinceNanos.orElse(Long.MAX_VALUE) < time.nanos()
                 && (release != Release.VALKEY
                         || all.stream()
-                                .anyMatch(other -> other.up && other.link.copying && isConnected(other, primary)));
+                                .anyMatch(other -> other.up && other.link.inFullSync && isConnected(other, primary)));
     }
 
-    private static boolean mayGoOn(FakeNode replica, FakeNode primary) {
+    private static boolean canPartialResync(FakeNode replica, FakeNode primary) {
         boolean same = replica.replicationId.equals(primary.replicationId)
                 || (replica.replicationId.equals(primary.formerReplicationId) && replica.offset <= primary.formerEnd);
-        return replica.link.mayGoOn
+        return replica.link.canPartialResync
                 && same
                 && replica.offset >= primary.backlogFrom
                 && replica.offset <= primary.offset;
     }
 
-    private static void goOn(FakeNode replica, FakeNode primary) {
+    private static void partialResync(FakeNode replica, FakeNode primary) {
         if (!replica.replicationId.equals(primary.replicationId)) {
             replica.formerReplicationId = replica.replicationId;
             replica.formerEnd = replica.offset;
@@ -304,24 +304,24 @@ final class FakeReplication {
         }
     }
 
-    private void copy(FakeNode replica, FakeNode primary) {
+    private void fullSync(FakeNode replica, FakeNode primary) {
         if (!Write.holds(primary.data, replica.data)) {
-            listener.overwrites(primary, replica);
+            listener.onOverwrite(primary, replica);
         }
         replica.replicationId = primary.replicationId;
         replica.formerReplicationId = "";
         replica.drops++;
         replica.data = primary.data;
         replica.keys = primary.keys;
-        replica.lineage = primary.lineage;
+        replica.history = primary.history;
         replica.offset = primary.offset;
         replica.backlogFrom = primary.offset;
     }
 
     /** The state that a primary had sent at one moment, over one connection of the replica. */
-    record Stream(String runId, int link, Write data, long keys, Lineage lineage, long offset) {
+    record Stream(String runId, int link, Write data, long keys, ReplicationHistory history, long offset) {
         Stream(FakeNode primary, int link) {
-            this(primary.runId, link, primary.data, primary.keys, primary.lineage, primary.offset);
+            this(primary.runId, link, primary.data, primary.keys, primary.history, primary.offset);
         }
     }
 
@@ -355,7 +355,7 @@ final class FakeReplication {
     private static void apply(FakeNode replica, Stream stream) {
         replica.data = stream.data();
         replica.keys = stream.keys();
-        replica.lineage = stream.lineage();
+        replica.history = stream.history();
         replica.offset = stream.offset();
     }
 }

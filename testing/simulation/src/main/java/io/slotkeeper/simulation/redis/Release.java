@@ -33,12 +33,12 @@ public enum Release {
      * Returns whether a replica whose primary has become a replica switches to the top-level primary as soon as it
      * receives gossip from it.
      */
-    boolean mendsSubReplicas() {
+    boolean fixesSubReplicas() {
         return this == REDIS_7_0 || this == VALKEY;
     }
 
     /** Returns whether a node lists itself as a primary when it learns that a former primary replicates it. */
-    boolean promotesByHearsay() {
+    boolean promotesOnGossip() {
         return this == REDIS_7_2 || this == REDIS_8;
     }
 

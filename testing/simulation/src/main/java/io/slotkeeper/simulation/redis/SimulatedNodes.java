@@ -95,7 +95,7 @@ public final class SimulatedNodes {
 
     /** Runs {@code SAVE}, and returns whether the node accepts it. A node refuses while it is sending a full sync. */
     public boolean save(int node) {
-        boolean free = !redis.isStuckInCopy(nodes.get(node));
+        boolean free = !redis.isStuckInFullSync(nodes.get(node));
         if (free) {
             nodes.get(node).disk.save(nodes.get(node));
         }
@@ -117,8 +117,8 @@ public final class SimulatedNodes {
     }
 
     public void start(int node, boolean empty) {
-        nodes.get(node).link.lockedOut = false;
-        nodes.get(node).stallCopies(false);
+        nodes.get(node).link.authFails = false;
+        nodes.get(node).stallFullSyncs(false);
         redis.start(nodes.get(node), empty);
     }
 
@@ -161,41 +161,41 @@ public final class SimulatedNodes {
      * @param held whether full syncs never start
      * @param stalled whether full syncs never complete
      */
-    public void copies(int node, boolean held, boolean stalled) {
+    public void configureFullSyncs(int node, boolean held, boolean stalled) {
         if (!stalled) {
             // Abort the full syncs that have already started.
             nodes.stream()
-                    .filter(other -> other.link.copying && other.follows(nodes.get(node)))
+                    .filter(other -> other.link.inFullSync && other.follows(nodes.get(node)))
                     .forEach(each -> each.link.disconnect());
         }
         nodes.get(node).syncHeld = held;
-        nodes.get(node).stallCopies(stalled);
+        nodes.get(node).stallFullSyncs(stalled);
     }
 
     /** Sets whether the primary rejects the replica's password. */
-    public void lockOut(int node, boolean out) {
+    public void setAuthFails(int node, boolean fails) {
         if (nodes.get(node).link.up) {
             nodes.get(node).link.disconnect();
         }
-        nodes.get(node).link.lockedOut = out;
+        nodes.get(node).link.authFails = fails;
     }
 
     /**
      * Sets whether a replica receives gossip from its primary before gossip from the successor, and whether it connects
      * after the other replicas.
      */
-    public void race(int node, boolean hearsPrimaryFirst, boolean connectsLate) {
-        nodes.get(node).hearsPrimaryFirst = hearsPrimaryFirst;
+    public void race(int node, boolean receivesPrimaryFirst, boolean connectsLate) {
+        nodes.get(node).receivesPrimaryFirst = receivesPrimaryFirst;
         nodes.get(node).link.connectsLate = connectsLate;
     }
 
     /** Returns the number of a primary's online replicas. */
-    public long linkedTo(int primary) {
+    public long countOnlineReplicas(int primary) {
         return count(node -> FakeReplication.isLinked(node, nodes.get(primary)));
     }
 
     /** Returns the number of replicas that wait for or receive a full sync from a primary. */
-    public long waitingFor(int primary) {
+    public long countSyncingReplicas(int primary) {
         return count(node -> !node.link.up && FakeReplication.isConnected(node, nodes.get(primary)));
     }
 

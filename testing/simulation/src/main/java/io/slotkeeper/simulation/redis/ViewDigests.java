@@ -14,27 +14,27 @@ import java.util.Map;
  * something changes.
  */
 final class ViewDigests {
-    private final Map<NodeId, Belief> beliefs = new HashMap<>();
+    private final Map<NodeId, CachedView> cache = new HashMap<>();
 
-    private record Belief(long signature, long digest, boolean ok) {}
+    private record CachedView(long signature, long digest, boolean ok) {}
 
     long of(FakeNode viewer, Collection<FakeNode> nodes) {
-        return belief(viewer, nodes).digest;
+        return cachedView(viewer, nodes).digest;
     }
 
     /** Returns whether the node knows the owner of at least one slot. */
     boolean isOk(FakeNode viewer, Collection<FakeNode> nodes) {
-        return belief(viewer, nodes).ok;
+        return cachedView(viewer, nodes).ok;
     }
 
-    private Belief belief(FakeNode viewer, Collection<FakeNode> nodes) {
+    private CachedView cachedView(FakeNode viewer, Collection<FakeNode> nodes) {
         long signature = signature(viewer, nodes);
-        Belief known = beliefs.get(viewer.id);
+        CachedView known = cache.get(viewer.id);
         if (known == null || known.signature != signature) {
             Map<NodeId, SlotSet> ownership = ownership(viewer, nodes);
             boolean ok = ownership.values().stream().anyMatch(slots -> !slots.isEmpty());
-            known = new Belief(signature, ViewDigest.of(ownership), ok);
-            beliefs.put(viewer.id, known);
+            known = new CachedView(signature, ViewDigest.of(ownership), ok);
+            cache.put(viewer.id, known);
         }
         return known;
     }

@@ -16,7 +16,7 @@ final class DataFaults {
      * Turns off the AOF, so that every restart loads the last RDB. Replicas block full syncs, as they have since their
      * start.
      */
-    static String keepDumpsOnly(Storm storm, Fault fault) {
+    static String useRdbOnly(Storm storm, Fault fault) {
         for (FakeNode node : storm.cluster().redis().nodes()) {
             node.disk.appendOnly(false);
             node.disk.save(node);
@@ -57,27 +57,27 @@ final class DataFaults {
     static String breakLink(Storm storm, Fault fault) {
         FakeAgent agent = storm.agent(fault.first());
         FakeNode node = agent.node();
-        if (!locksOut(node)) {
+        if (!tryBreakAuth(node)) {
             return "";
         }
-        storm.later(
-                fault.lastsMillis(),
+        storm.scheduleEnd(
+                fault.durationMillis(),
                 "the node of " + agent.name() + " can log in again",
-                () -> node.link.lockedOut = false);
+                () -> node.link.authFails = false);
         return "the node of " + agent.name() + " cannot log in to its primary";
     }
 
-    /** Gives a replica a wrong password until the operator reads about it in the status; see {@link Aftermath}. */
-    static String lockOut(Storm storm, Fault fault) {
+    /** Gives a replica a wrong password until the operator reads about it in the status; see {@link RecoveryPhase}. */
+    static String setWrongPassword(Storm storm, Fault fault) {
         FakeAgent agent = storm.agent(fault.first());
-        return locksOut(agent.node())
+        return tryBreakAuth(agent.node())
                 ? "the node of " + agent.name() + " has a wrong password for its primary from now on"
                 : "";
     }
 
-    private static boolean locksOut(FakeNode node) {
+    private static boolean tryBreakAuth(FakeNode node) {
         if (node.role == NodeRole.REPLICA) {
-            node.link.lockedOut = true;
+            node.link.authFails = true;
             node.link.disconnect();
         }
         return node.role == NodeRole.REPLICA;
@@ -87,18 +87,18 @@ final class DataFaults {
         FakeAgent agent = storm.primary(fault.first());
         FakeNode node = agent.node();
         node.memoryFull = true;
-        storm.later(
-                MEMORY_FULL_MILLIS + fault.lastsMillis(),
+        storm.scheduleEnd(
+                MEMORY_FULL_MILLIS + fault.durationMillis(),
                 "the node of " + agent.name() + " has free memory again",
                 () -> node.memoryFull = false);
         return "the node of " + agent.name() + " is out of memory";
     }
 
-    static String stallCopies(Storm storm, Fault fault) {
+    static String stallFullSyncs(Storm storm, Fault fault) {
         FakeAgent agent = storm.primary(fault.first());
         FakeNode node = agent.node();
-        node.stallCopies(true);
-        storm.later(fault.lastsMillis(), "full syncs from " + agent.name() + " resume", () -> node.stallCopies(false));
+        node.stallFullSyncs(true);
+        storm.scheduleEnd(fault.durationMillis(), "full syncs from " + agent.name() + " resume", () -> node.stallFullSyncs(false));
         return "full syncs from " + agent.name() + " stall";
     }
 
@@ -106,7 +106,7 @@ final class DataFaults {
         FakeAgent agent = storm.primary(fault.first());
         FakeNode node = agent.node();
         node.diskFull = true;
-        storm.later(fault.lastsMillis(), "the disk of " + agent.name() + " has free space again", () -> node.diskFull = false);
+        storm.scheduleEnd(fault.durationMillis(), "the disk of " + agent.name() + " has free space again", () -> node.diskFull = false);
         return "the disk of " + agent.name() + " is full";
     }
 }

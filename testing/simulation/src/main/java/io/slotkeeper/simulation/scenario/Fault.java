@@ -5,15 +5,15 @@ package io.slotkeeper.simulation.scenario;
  * {@code second} are taken modulo the number of possible targets.
  *
  * @param atMillis the start, measured from when the cluster was ready
- * @param lastsMillis the duration, for faults that have one
+ * @param durationMillis the duration, for faults that have one
  */
-record Fault(long atMillis, FaultKind kind, int first, int second, long lastsMillis) {
-    Fault lasting(long millis) {
+record Fault(long atMillis, FaultKind kind, int first, int second, long durationMillis) {
+    Fault withDuration(long millis) {
         return new Fault(atMillis, kind, first, second, millis);
     }
 
     @Override
     public String toString() {
-        return "at " + atMillis + " ms: " + kind + " (" + first + ", " + second + ") for " + lastsMillis + " ms";
+        return "at " + atMillis + " ms: " + kind + " (" + first + ", " + second + ") for " + durationMillis + " ms";
     }
 }

@@ -22,7 +22,7 @@ enum FaultKind {
     LEADER_ISOLATED(NetworkFaults::isolateLeader),
     LEADER_AND_PRIMARY_APART(NetworkFaults::cutLeaderAndPrimary),
     MESSAGES_LATE(NetworkFaults::delay),
-    ORDER_LATE(NetworkFaults::delayOrder),
+    ORDER_LATE(NetworkFaults::delayCommand),
     PROMOTION_LATE(NetworkFaults::delayPromotion),
     NODE_CRASH(NodeFaults::crash),
     PRIMARY_CRASH(NodeFaults::crashPrimary),
@@ -46,31 +46,31 @@ enum FaultKind {
     AGENT_STARVED(ProcessFaults::starveAgent),
     COORDINATOR_STARVED(ProcessFaults::starveCoordinator),
     NODE_STARVED(ProcessFaults::starveNode),
-    PROMISER_RESTART(AmbushFaults::restartWhoPromises),
-    PAUSED_UNHEARD(AmbushFaults::freezeWhoFollows),
-    PROMOTED_ISOLATED(AmbushFaults::isolateWhoIsPromoted),
-    PROMOTED_CRASH(AmbushFaults::crashWhoIsPromoted),
+    PROMISER_RESTART(TriggeredFaults::restartAfterPeerLease),
+    PAUSED_UNHEARD(TriggeredFaults::freezeReplicasAfterPause),
+    PROMOTED_ISOLATED(TriggeredFaults::isolateAfterPromotion),
+    PROMOTED_CRASH(TriggeredFaults::crashAfterPromotion),
     SWITCHOVER(ProcessFaults::requestSwitchover),
     FAILOVER(ProcessFaults::requestFailover),
     MAINTENANCE(ProcessFaults::pauseForMaintenance),
     DRAIN(ProcessFaults::drain),
     MOVE(SlotFaults::move),
     REBALANCE(SlotFaults::rebalance),
-    STEER(SlotFaults::steer),
-    MOVE_BY_HAND(SlotFaults::moveByHand),
-    DUMPS_ONLY(DataFaults::keepDumpsOnly),
+    STEER(SlotFaults::controlOperation),
+    MOVE_BY_HAND(SlotFaults::moveExternally),
+    DUMPS_ONLY(DataFaults::useRdbOnly),
     SAVE(DataFaults::save),
     FLUSH(DataFaults::flush),
     BACKUP(DataFaults::backUp),
     PRIMARY_RESTORED(DataFaults::restorePrimary),
     LINK_BROKEN(DataFaults::breakLink),
-    COPIES_STALLED(DataFaults::stallCopies),
+    COPIES_STALLED(DataFaults::stallFullSyncs),
     DISK_FULL(DataFaults::fillDisk),
-    PASSWORD_WRONG(DataFaults::lockOut),
+    PASSWORD_WRONG(DataFaults::setWrongPassword),
     MEMORY_FULL(DataFaults::fillMemory),
     ADDRESS_TAKEN(NodeFaults::loseHost);
 
-    private static final Set<FaultKind> AMBUSHES =
+    private static final Set<FaultKind> SET_UP_AT_START =
             EnumSet.of(PROMISER_RESTART, PAUSED_UNHEARD, PROMOTED_ISOLATED, PROMOTED_CRASH, DUMPS_ONLY);
 
     private final BiFunction<Storm, Fault, String> effect;
@@ -80,7 +80,7 @@ enum FaultKind {
     }
 
     /** Returns the general faults: all kinds except maintenance, resharding and data faults. */
-    static List<FaultKind> accidents() {
+    static List<FaultKind> general() {
         return Arrays.stream(values())
                 .filter(kind -> !maintenance().contains(kind) && !resharding().contains(kind) && !data().contains(kind))
                 .toList();
@@ -104,12 +104,12 @@ enum FaultKind {
      * Returns whether this fault is set up at the start of the run, because it applies throughout or waits for an
      * event.
      */
-    boolean waits() {
-        return AMBUSHES.contains(this);
+    boolean isSetUpAtStart() {
+        return SET_UP_AT_START.contains(this);
     }
 
     /** Injects the fault. Returns a description of what happened; empty if nothing did. */
-    String strike(Storm storm, Fault fault) {
+    String inject(Storm storm, Fault fault) {
         return effect.apply(storm, fault);
     }
 }

@@ -6,15 +6,15 @@ import java.util.function.UnaryOperator;
 
 /**
  * Shrinks a failing scenario for as long as it keeps failing. It first removes faults by delta debugging (Zeller and
- * Hildebrandt, 2002), and then removes the background impairments. It gives up after {@link #MOST_RUNS} runs or 30
+ * Hildebrandt, 2002), and then removes the background impairments. It gives up after {@link #MAX_RUNS} runs or 30
  * seconds.
  */
 final class Minimiser {
-    static final int MOST_RUNS = 400;
-    private static final long LONGEST_NANOS = 30_000_000_000L;
+    static final int MAX_RUNS = 400;
+    private static final long TIMEOUT_NANOS = 30_000_000_000L;
 
-    private static final List<UnaryOperator<Weather>> CALMER =
-            List.of(weather -> Weather.FAIR, Weather::withoutLoss, Weather::withoutDuplicates, Weather::withoutDelays);
+    private static final List<UnaryOperator<Impairments>> SIMPLIFICATIONS =
+            List.of(impairments -> Impairments.NONE, Impairments::withoutLoss, Impairments::withoutDuplicates, Impairments::withoutDelays);
 
     private final Predicate<Scenario> fails;
     private final long beganNanos = System.nanoTime();
@@ -22,10 +22,10 @@ final class Minimiser {
 
     Minimiser(Predicate<Scenario> fails) {
         this.fails = scenario ->
-                runs < MOST_RUNS && System.nanoTime() - beganNanos < LONGEST_NANOS && tried(fails, scenario);
+                runs < MAX_RUNS && System.nanoTime() - beganNanos < TIMEOUT_NANOS && countAndTest(fails, scenario);
     }
 
-    private boolean tried(Predicate<Scenario> predicate, Scenario scenario) {
+    private boolean countAndTest(Predicate<Scenario> predicate, Scenario scenario) {
         runs++;
         return predicate.test(scenario);
     }
@@ -33,9 +33,9 @@ final class Minimiser {
     /** Returns the smallest failing scenario that was found. The given scenario must fail. */
     Scenario minimise(Scenario failing) {
         Scenario smallest = withFewerFaults(failing);
-        for (UnaryOperator<Weather> calmer : CALMER) {
+        for (UnaryOperator<Impairments> simplification : SIMPLIFICATIONS) {
             Setup setup = smallest.setup();
-            Scenario candidate = smallest.with(setup.with(calmer.apply(setup.weather())));
+            Scenario candidate = smallest.with(setup.with(simplification.apply(setup.impairments())));
             if (!candidate.equals(smallest) && fails.test(candidate)) {
                 smallest = withFewerFaults(candidate);
             }

@@ -1,6 +1,6 @@
 package io.slotkeeper.simulation.scenario;
 
-import io.slotkeeper.core.protocol.OrderType;
+import io.slotkeeper.core.protocol.CommandType;
 import io.slotkeeper.simulation.machine.FakeNetwork;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -11,7 +11,7 @@ import java.util.List;
  */
 final class NetworkFaults {
     private static final double LATE_SHARE = 0.3;
-    private static final int LATEST_MILLIS = 2000;
+    private static final int MAX_DELAY_MILLIS = 2000;
     private static final long LONG_MILLIS = 2000;
 
     private NetworkFaults() {}
@@ -74,28 +74,28 @@ final class NetworkFaults {
                 storm.cluster().leader().name(), storm.primary(fault.first()).name());
         List<String> outside = new ArrayList<>(storm.hosts());
         outside.removeAll(inside);
-        return cut(storm, inside, outside, true, fault.lasting(LONG_MILLIS + fault.second() % LATEST_MILLIS));
+        return cut(storm, inside, outside, true, fault.withDuration(LONG_MILLIS + fault.second() % MAX_DELAY_MILLIS));
     }
 
     private static String cut(Storm storm, List<String> from, List<String> to, boolean bothWays, Fault fault) {
-        if (!storm.admitsDisturbance()) {
+        if (!storm.tryAdmitDisruption()) {
             return "";
         }
         FakeNetwork network = storm.cluster().network();
-        List<String[]> ways = new ArrayList<>();
+        List<String[]> directions = new ArrayList<>();
         for (String one : from) {
             for (String other : to) {
                 if (!one.equals(other)) {
-                    ways.add(new String[] {one, other});
+                    directions.add(new String[] {one, other});
                     if (bothWays) {
-                        ways.add(new String[] {other, one});
+                        directions.add(new String[] {other, one});
                     }
                 }
             }
         }
-        ways.forEach(way -> network.cut(way[0], way[1]));
-        storm.later(fault.lastsMillis(), "network restored from " + from + " to " + to, () -> {
-            ways.forEach(way -> network.mend(way[0], way[1]));
+        directions.forEach(direction -> network.cut(direction[0], direction[1]));
+        storm.scheduleEnd(fault.durationMillis(), "network restored from " + from + " to " + to, () -> {
+            directions.forEach(direction -> network.uncut(direction[0], direction[1]));
             storm.cluster().redis().gossipSoon();
         });
         return "network cut from " + from + " to " + to + (bothWays ? ", in both directions" : "");
@@ -105,24 +105,24 @@ final class NetworkFaults {
         FakeNetwork network = storm.cluster().network();
         long micros = 1000L + fault.first() % 2_000_000;
         network.delay(LATE_SHARE, micros);
-        storm.later(fault.lastsMillis(), "message delays are back to normal", storm::usualDelays);
+        storm.scheduleEnd(fault.durationMillis(), "message delays are back to normal", storm::restoreDefaultDelays);
         return "a third of all messages is up to " + micros / 1000 + " ms late";
     }
 
-    static String delayOrder(Storm storm, Fault fault) {
+    static String delayCommand(Storm storm, Fault fault) {
         // A storm has no managed users, settings or functions.
-        List<OrderType> types = Arrays.stream(OrderType.values())
-                .filter(type -> type != OrderType.DECLARE && type != OrderType.DISCLOSE)
+        List<CommandType> types = Arrays.stream(CommandType.values())
+                .filter(type -> type != CommandType.DECLARE && type != CommandType.DISCLOSE)
                 .toList();
         return delay(storm, types.get(fault.first() % types.size()), fault);
     }
 
     static String delayPromotion(Storm storm, Fault fault) {
-        return delay(storm, OrderType.PROMOTE, fault);
+        return delay(storm, CommandType.PROMOTE, fault);
     }
 
-    private static String delay(Storm storm, OrderType type, Fault fault) {
-        long millis = fault.second() % LATEST_MILLIS;
+    private static String delay(Storm storm, CommandType type, Fault fault) {
+        long millis = fault.second() % MAX_DELAY_MILLIS;
         storm.cluster().bus().delayNext(type, millis);
         return "the next " + type + " command is " + millis + " ms late";
     }

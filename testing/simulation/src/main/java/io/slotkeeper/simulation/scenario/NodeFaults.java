@@ -27,16 +27,16 @@ final class NodeFaults {
 
     /**
      * Loses a host. No agent reports the node as down, and an unrelated server answers at its address. This lasts until
-     * the shard accepts writes again; see {@link Aftermath}.
+     * the shard accepts writes again; see {@link RecoveryPhase}.
      */
     static String loseHost(Storm storm, Fault fault) {
         FakeAgent agent = fault.second() % 2 == 0 ? storm.primary(fault.first()) : storm.agent(fault.first());
-        if (!agent.isRunning() || !storm.admitsDisturbance()) {
+        if (!agent.isRunning() || !storm.tryAdmitDisruption()) {
             return "";
         }
         agent.stop();
         storm.cluster().redis().crash(agent.node());
-        agent.node().usurped = true;
+        agent.node().addressTaken = true;
         return "the host of " + agent.name() + " is lost, and another server gets its address";
     }
 
@@ -47,7 +47,7 @@ final class NodeFaults {
             return "";
         }
         FakeAgent agent = down.get(fault.first() % down.size());
-        if (agent.node().usurped) {
+        if (agent.node().addressTaken) {
             return "";
         }
         storm.cluster().redis().startsDuringOtherFault(!isSafeToEmpty(storm, agent, fault));
@@ -75,7 +75,7 @@ final class NodeFaults {
     private static boolean isSafeToEmpty(Storm storm, FakeAgent agent, Fault fault) {
         Shard shard = storm.cluster().map().shardOf(agent.node().id()).orElse(null);
         return shard != null
-                && storm.isQuietFor(fault)
+                && storm.isOnlyFault(fault)
                 && shard.nodes().allMatch(n -> storm.cluster().redis().node(n.id()).up)
                 && shard.replicas().stream()
                         .map(n -> storm.cluster().redis().node(n.id()))
@@ -84,20 +84,20 @@ final class NodeFaults {
 
     /** Restarts a node from the backup of its data files. */
     static String restore(Storm storm, FakeAgent agent, Fault fault) {
-        if (agent.node().usurped) {
+        if (agent.node().addressTaken) {
             return "";
         }
         storm.cluster().redis().startsDuringOtherFault(!isSafeToEmpty(storm, agent, fault));
-        storm.cluster().restoreUnseen(agent);
+        storm.cluster().restoreUnnoticed(agent);
         return "the node of " + agent.name() + " restarts from an older backup";
     }
 
     private static String restart(Storm storm, FakeAgent agent, boolean empty, Fault fault) {
-        if (agent.node().usurped) {
+        if (agent.node().addressTaken) {
             return "";
         }
         storm.cluster().redis().startsDuringOtherFault(!isSafeToEmpty(storm, agent, fault));
-        storm.cluster().restartUnseen(agent, empty);
+        storm.cluster().restartUnnoticed(agent, empty);
         return "the node of " + agent.name() + " restarts" + (empty ? " without its data" : "");
     }
 
@@ -111,7 +111,7 @@ final class NodeFaults {
 
     private static String hang(Storm storm, FakeAgent agent, boolean visibly, Fault fault) {
         FakeNode node = agent.node();
-        if (!node.up || node.hung || !storm.admitsDisturbance()) {
+        if (!node.up || node.hung || !storm.tryAdmitDisruption()) {
             return "";
         }
         if (visibly) {
@@ -120,7 +120,7 @@ final class NodeFaults {
             storm.cluster().hang(agent, true);
         }
         String run = node.runId;
-        storm.later(fault.lastsMillis(), "the node of " + agent.name() + " resumes", () -> {
+        storm.scheduleEnd(fault.durationMillis(), "the node of " + agent.name() + " resumes", () -> {
             if (node.up && node.runId.equals(run)) {
                 storm.cluster().hang(agent, false);
             }
@@ -134,7 +134,7 @@ final class NodeFaults {
 
     static String freeze(Storm storm, FakeAgent agent, Fault fault) {
         agent.node().link.frozen = true;
-        storm.later(fault.lastsMillis(), "replication to " + agent.name() + " resumes", () -> agent.node().link.frozen = false);
+        storm.scheduleEnd(fault.durationMillis(), "replication to " + agent.name() + " resumes", () -> agent.node().link.frozen = false);
         return "the node of " + agent.name() + " receives no replication stream";
     }
 }

@@ -16,18 +16,18 @@ final class ProcessFaults {
     /** How long a primary's agent may pause without breaking assumption A4: less than {@code fence-within}. */
     private static final long SHORT_PAUSE_MILLIS = 200;
 
-    private static final long LONGEST_AGENT_WAIT_MILLIS = 150;
-    private static final long LONGEST_NODE_WAIT_MILLIS = 30;
+    private static final long MAX_AGENT_WAIT_MILLIS = 150;
+    private static final long MAX_NODE_WAIT_MILLIS = 30;
     private static final long SETTLE_MILLIS = 1500;
-    private static final long SHORTEST_MAINTENANCE_MILLIS = 1000;
+    private static final long MIN_MAINTENANCE_MILLIS = 1000;
     private static final long SLOWEST_DISK_MICROS = 400_000;
 
     private ProcessFaults() {}
 
     static String pauseAgent(Storm storm, Fault fault) {
         FakeAgent agent = storm.agent(fault.first());
-        long millis = fault.lastsMillis();
-        if (agent.node().role == NodeRole.PRIMARY && !storm.admitsAbsentAgent(millis + SETTLE_MILLIS)) {
+        long millis = fault.durationMillis();
+        if (agent.node().role == NodeRole.PRIMARY && !storm.tryAdmitAbsentAgent(millis + SETTLE_MILLIS)) {
             millis = millis % SHORT_PAUSE_MILLIS;
         }
         agent.process().pause(millis);
@@ -39,21 +39,21 @@ final class ProcessFaults {
      */
     static String starveAgent(Storm storm, Fault fault) {
         FakeAgent agent = storm.agent(fault.first());
-        storm.starve(LONGEST_AGENT_WAIT_MILLIS, fault).hit(agent.process());
-        return agent.name() + " is starved of CPU for " + fault.lastsMillis() + " ms";
+        storm.starve(MAX_AGENT_WAIT_MILLIS, fault).applyTo(agent.process());
+        return agent.name() + " is starved of CPU for " + fault.durationMillis() + " ms";
     }
 
     static String starveCoordinator(Storm storm, Fault fault) {
         FakeCoordinator coordinator =
                 fault.second() % 2 == 0 ? storm.cluster().leader() : storm.coordinator(fault.first());
-        storm.starve(fault.lastsMillis(), fault).hit(coordinator.process());
-        return coordinator.name() + " is starved of CPU for " + fault.lastsMillis() + " ms";
+        storm.starve(fault.durationMillis(), fault).applyTo(coordinator.process());
+        return coordinator.name() + " is starved of CPU for " + fault.durationMillis() + " ms";
     }
 
     static String starveNode(Storm storm, Fault fault) {
         FakeAgent agent = storm.agent(fault.first());
-        storm.starve(LONGEST_NODE_WAIT_MILLIS, fault).hit(agent.node());
-        return "the node of " + agent.name() + " is starved of CPU for " + fault.lastsMillis() + " ms";
+        storm.starve(MAX_NODE_WAIT_MILLIS, fault).applyTo(agent.node());
+        return "the node of " + agent.name() + " is starved of CPU for " + fault.durationMillis() + " ms";
     }
 
     /**
@@ -63,11 +63,11 @@ final class ProcessFaults {
     static String killAgent(Storm storm, Fault fault) {
         FakeAgent agent = storm.agent(fault.first());
         boolean primary = agent.node().role == NodeRole.PRIMARY;
-        if (!agent.isRunning() || (primary && !storm.admitsAbsentAgent(fault.lastsMillis() + SETTLE_MILLIS))) {
+        if (!agent.isRunning() || (primary && !storm.tryAdmitAbsentAgent(fault.durationMillis() + SETTLE_MILLIS))) {
             return "";
         }
         agent.stop();
-        storm.later(fault.lastsMillis(), agent.name() + " starts", () -> {
+        storm.scheduleEnd(fault.durationMillis(), agent.name() + " starts", () -> {
             if (!agent.isRunning()) {
                 agent.restart();
             }
@@ -84,8 +84,8 @@ final class ProcessFaults {
     }
 
     private static String pause(FakeCoordinator coordinator, Fault fault) {
-        coordinator.process().pause(fault.lastsMillis());
-        return coordinator.name() + " is paused for " + fault.lastsMillis() + " ms";
+        coordinator.process().pause(fault.durationMillis());
+        return coordinator.name() + " is paused for " + fault.durationMillis() + " ms";
     }
 
     static String killCoordinator(Storm storm, Fault fault) {
@@ -101,7 +101,7 @@ final class ProcessFaults {
             return "";
         }
         storm.raft().crash(coordinator);
-        storm.later(fault.lastsMillis(), coordinator.name() + " starts", () -> start(storm, coordinator));
+        storm.scheduleEnd(fault.durationMillis(), coordinator.name() + " starts", () -> start(storm, coordinator));
         return coordinator.name() + " dies";
     }
 
@@ -130,9 +130,9 @@ final class ProcessFaults {
     static String slowDisk(Storm storm, Fault fault) {
         FakeCoordinator coordinator = storm.coordinator(fault.first());
         long micros = 1000 + fault.second() % SLOWEST_DISK_MICROS;
-        storm.raft().disk(coordinator, micros);
-        storm.later(fault.lastsMillis(), "the disk of " + coordinator.name() + " is fast again", () -> storm.raft()
-                .disk(coordinator, FakeRaft.DISK_MICROS));
+        storm.raft().setDiskLatency(coordinator, micros);
+        storm.scheduleEnd(fault.durationMillis(), "the disk of " + coordinator.name() + " is fast again", () -> storm.raft()
+                .setDiskLatency(coordinator, FakeRaft.DISK_MICROS));
         return "the disk of " + coordinator.name() + " takes " + micros / 1000 + " ms for a write";
     }
 
@@ -146,12 +146,12 @@ final class ProcessFaults {
 
     static String pauseForMaintenance(Storm storm, Fault fault) {
         String shard = fault.second() % 2 == 0 ? Maintenance.CLUSTER : storm.shard(fault.first());
-        long millis = SHORTEST_MAINTENANCE_MILLIS + fault.lastsMillis() / 2;
+        long millis = MIN_MAINTENANCE_MILLIS + fault.durationMillis() / 2;
         storm.cluster().request(new MaintenanceRequest.Pause(shard, millis, ""));
         return "the operator pauses failovers of " + (shard.isEmpty() ? "all shards" : shard) + " for " + millis + " ms";
     }
 
-    /** Drains a node. {@link Aftermath} undoes the drain at the end. */
+    /** Drains a node. {@link RecoveryPhase} undoes the drain at the end. */
     static String drain(Storm storm, Fault fault) {
         String agent = storm.agent(fault.first()).name();
         storm.cluster().request(new MaintenanceRequest.Drain(agent, 100 + fault.second() % 2000, false));

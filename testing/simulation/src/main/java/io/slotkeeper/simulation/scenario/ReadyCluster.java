@@ -24,7 +24,7 @@ import io.slotkeeper.simulation.cluster.FakeCluster;
 import io.slotkeeper.simulation.cluster.FakeRaft;
 import io.slotkeeper.simulation.cluster.Flaw;
 import io.slotkeeper.simulation.redis.FakeNode;
-import io.slotkeeper.simulation.redis.FakeOrders;
+import io.slotkeeper.simulation.redis.FakeAgentCommands;
 import io.slotkeeper.simulation.redis.Release;
 import io.slotkeeper.simulation.redis.Write;
 import java.util.ArrayList;
@@ -46,7 +46,7 @@ final class ReadyCluster {
      * Returns options that let several sources send to one target at a time, which exposes more races than the
      * defaults.
      */
-    private static MigrationOptions crowded(boolean atomic) {
+    private static MigrationOptions concurrentMigrations(boolean atomic) {
         return new MigrationOptions(1024, 3, 4, 16, 20, atomic);
     }
 
@@ -60,10 +60,10 @@ final class ReadyCluster {
         this.random = random;
         ControlOptions options = ControlOptions.of(new ClusterSettings(setup.shards(), setup.replicas()))
                 .withWarmUpRounds(WARM_UP_ROUNDS)
-                .withMigration(crowded(setup.atomic()))
+                .withMigration(concurrentMigrations(setup.atomic()))
                 .withPolicies(Policies.DEFAULTS.with(setup.strict() ? WriteSafety.STRICT : WriteSafety.LEASE))
                 .withFailover(FailoverSettings.defaults().withPromotePartitioned(setup.promotePartitioned()));
-        cluster = FakeCluster.electing(options, setup.coordinators(), random, flaws, traced);
+        cluster = FakeCluster.withRaft(options, setup.coordinators(), random, flaws, traced);
     }
 
     static FakeCluster of(Setup setup, Random random, Set<Flaw> flaws, boolean traced) {
@@ -78,9 +78,9 @@ final class ReadyCluster {
         for (FakeNode node : nodes) {
             nodes.forEach(other -> node.known.add(other.id()));
             node.currentEpoch = setup.shards();
-            FakeOrders.configure(node);
+            FakeAgentCommands.configure(node);
             node.syncHeld = false;
-            node.hearsPrimaryFirst = setup.release() == Release.REDIS_7_2 && random.nextBoolean();
+            node.receivesPrimaryFirst = setup.release() == Release.REDIS_7_2 && random.nextBoolean();
             node.link.connectsLate = node.port % 2 == 0;
         }
         cluster.redis().release(setup.release());
@@ -88,7 +88,7 @@ final class ReadyCluster {
         raft.stepDownMicros(setup.stepDownMicros());
         raft.begin(records());
         cluster.dataInvariants().begin();
-        cluster.redis().lag(setup.weather().lagMicros());
+        cluster.redis().lag(setup.impairments().lagMicros());
         cluster.redis().gossipSoon();
         return cluster;
     }
@@ -111,8 +111,8 @@ final class ReadyCluster {
                 node.primarySlots = slots;
                 node.replicationId = primary.replicationId;
                 node.link.up = true;
-                node.link.to = primary.runId;
-                node.link.mayGoOn = true;
+                node.link.primaryRunId = primary.runId;
+                node.link.canPartialResync = true;
             }
             node.link.synced = true;
             node.backlogFrom = 0;

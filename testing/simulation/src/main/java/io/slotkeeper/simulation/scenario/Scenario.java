@@ -17,12 +17,12 @@ import java.util.stream.Collectors;
  */
 record Scenario(long seed, Setup setup, List<Fault> faults) {
     private static final int SPREAD = 1 << 20;
-    private static final int LONGEST_MILLIS = 2500;
+    private static final int MAX_DURATION_MILLIS = 2500;
     private static final int STRICT_ONE_IN = 4;
     private static final int MAINTENANCE_ONE_IN = 5;
     private static final int RESHARDING_ONE_IN = 2;
-    private static final int MOST_MOVES = 5;
-    private static final int MOST_DATA_FAULTS = 6;
+    private static final int MAX_MOVES = 5;
+    private static final int MAX_DATA_FAULTS = 6;
     private static final List<Release> RELEASES = List.of(Release.REDIS_7_0, Release.REDIS_7_2, Release.VALKEY);
 
     Scenario {
@@ -40,13 +40,13 @@ record Scenario(long seed, Setup setup, List<Fault> faults) {
     /**
      * Generates the scenario of a seed.
      *
-     * @param data whether to add data faults
+     * @param withDataFaults whether to add data faults
      */
-    static Scenario of(long seed, boolean data) {
+    static Scenario of(long seed, boolean withDataFaults) {
         // The first value from Random is the same for thousands of consecutive seeds.
         Random random = new Random(new SplittableRandom(seed).nextLong());
         Setup setup = Setup.draw(random);
-        List<FaultKind> all = FaultKind.accidents();
+        List<FaultKind> all = FaultKind.general();
         List<FaultKind> kinds =
                 all.stream().filter(kind -> random.nextBoolean()).collect(Collectors.toCollection(ArrayList::new));
         kinds.add(all.get(random.nextInt(all.size())));
@@ -58,17 +58,17 @@ record Scenario(long seed, Setup setup, List<Fault> faults) {
             at += random.nextInt(4) == 0 ? random.nextInt(4 * spacing) : random.nextInt(spacing);
             FaultKind kind = kinds.get(random.nextInt(kinds.size()));
             faults.add(new Fault(
-                    kind.waits() ? 0 : at, kind, random.nextInt(SPREAD), random.nextInt(SPREAD), duration(random)));
+                    kind.isSetUpAtStart() ? 0 : at, kind, random.nextInt(SPREAD), random.nextInt(SPREAD), duration(random)));
         }
         // These values are drawn last, so that they do not change the earlier draws of any seed.
         boolean strict = random.nextInt(STRICT_ONE_IN) == 0;
         faults.addAll(maintenance(random, at));
         boolean atomic = random.nextBoolean();
         if (setup.shards() > 1 && random.nextInt(RESHARDING_ONE_IN) == 0) {
-            faults.addAll(some(FaultKind.resharding(), MOST_MOVES, random, at));
+            faults.addAll(randomFaults(FaultKind.resharding(), MAX_MOVES, random, at));
         }
-        if (data) {
-            faults.addAll(some(FaultKind.data(), MOST_DATA_FAULTS, random, at));
+        if (withDataFaults) {
+            faults.addAll(randomFaults(FaultKind.data(), MAX_DATA_FAULTS, random, at));
         }
         Release release = RELEASES.get(random.nextInt(RELEASES.size()));
         faults.sort(Comparator.comparingLong(Fault::atMillis));
@@ -87,20 +87,20 @@ record Scenario(long seed, Setup setup, List<Fault> faults) {
         return faults;
     }
 
-    private static List<Fault> some(List<FaultKind> kinds, int most, Random random, long endMillis) {
+    private static List<Fault> randomFaults(List<FaultKind> kinds, int maxCount, Random random, long endMillis) {
         List<Fault> faults = new ArrayList<>();
-        int count = 1 + random.nextInt(most);
+        int count = 1 + random.nextInt(maxCount);
         for (int i = 0; i < count; i++) {
             long at = random.nextInt((int) endMillis + 1);
             FaultKind kind = kinds.get(random.nextInt(kinds.size()));
             faults.add(new Fault(
-                    kind.waits() ? 0 : at, kind, random.nextInt(SPREAD), random.nextInt(SPREAD), duration(random)));
+                    kind.isSetUpAtStart() ? 0 : at, kind, random.nextInt(SPREAD), random.nextInt(SPREAD), duration(random)));
         }
         return faults;
     }
 
     private static long duration(Random random) {
-        return random.nextInt(3) == 0 ? random.nextInt(LONGEST_MILLIS) : random.nextInt(300);
+        return random.nextInt(3) == 0 ? random.nextInt(MAX_DURATION_MILLIS) : random.nextInt(300);
     }
 
     Scenario with(List<Fault> others) {
@@ -113,7 +113,7 @@ record Scenario(long seed, Setup setup, List<Fault> faults) {
 
     long endMillis() {
         return faults.stream()
-                .mapToLong(f -> f.atMillis() + f.lastsMillis())
+                .mapToLong(f -> f.atMillis() + f.durationMillis())
                 .max()
                 .orElse(0);
     }

@@ -21,7 +21,7 @@ record Setup(
         int coordinators,
         int zones,
         boolean promotePartitioned,
-        Weather weather,
+        Impairments impairments,
         long stepDownMicros,
         boolean strict,
         boolean atomic,
@@ -35,7 +35,7 @@ record Setup(
                 1 + 2 * random.nextInt(3),
                 1 + random.nextInt(3),
                 random.nextBoolean(),
-                Weather.draw(random),
+                Impairments.draw(random),
                 random.nextBoolean() ? 500_000 : 3_000_000,
                 false,
                 false,
@@ -49,7 +49,7 @@ record Setup(
                 coordinators,
                 zones,
                 promotePartitioned,
-                weather,
+                impairments,
                 stepDownMicros,
                 other,
                 atomic,
@@ -63,7 +63,7 @@ record Setup(
                 coordinators,
                 zones,
                 promotePartitioned,
-                weather,
+                impairments,
                 stepDownMicros,
                 strict,
                 other,
@@ -77,14 +77,14 @@ record Setup(
                 coordinators,
                 zones,
                 promotePartitioned,
-                weather,
+                impairments,
                 stepDownMicros,
                 strict,
                 atomic,
                 other);
     }
 
-    Setup with(Weather other) {
+    Setup with(Impairments other) {
         return new Setup(
                 shards,
                 replicas,
@@ -111,7 +111,7 @@ record Setup(
                 promotePartitioned ? "replaced" : "kept",
                 strict ? "strict" : "lease",
                 atomic ? "moved by the servers" : "copied",
-                weather,
+                impairments,
                 stepDownMicros / 1000);
     }
 }

@@ -20,7 +20,7 @@ import java.util.Set;
  */
 public final class Simulator {
     private final Set<Flaw> flaws;
-    private final boolean data;
+    private final boolean withDataFaults;
 
     /**
      * The result of one run.
@@ -54,17 +54,17 @@ public final class Simulator {
     /**
      * Creates a simulator with injected bugs, and optionally with data faults.
      *
-     * @param data whether to add data faults: restarts with outdated data, broken replication links, stalled full syncs
+     * @param withDataFaults whether to add data faults: restarts with outdated data, broken replication links, stalled full syncs
      *     and full disks
      */
-    public Simulator(Set<Flaw> flaws, boolean data) {
+    public Simulator(Set<Flaw> flaws, boolean withDataFaults) {
         this.flaws = Set.copyOf(flaws);
-        this.data = data;
+        this.withDataFaults = withDataFaults;
     }
 
     /** Runs the scenario of a seed. */
     public Outcome run(long seed) {
-        return run(Scenario.of(seed, data));
+        return run(Scenario.of(seed, withDataFaults));
     }
 
     Outcome run(Scenario scenario) {
@@ -85,12 +85,12 @@ public final class Simulator {
 
     /** Returns the trace of a seed's run, and its result. */
     public String trace(long seed) {
-        return trace(Scenario.of(seed, data));
+        return trace(Scenario.of(seed, withDataFaults));
     }
 
     /** Explains a failing seed with the smallest scenario that was found to fail in the same way, and its trace. */
     public String explain(long seed) {
-        Scenario whole = Scenario.of(seed, data);
+        Scenario whole = Scenario.of(seed, withDataFaults);
         Optional<String> violation = run(whole).violation();
         if (violation.isEmpty()) {
             return "seed " + seed + " violates nothing";

@@ -19,7 +19,7 @@ import java.util.Map;
 
 /** Slot migrations that the operator starts, through Slotkeeper or with an external tool. */
 final class SlotFaults {
-    private static final int MOST_SLOTS = 4000;
+    private static final int MAX_SLOTS = 4000;
 
     private SlotFaults() {}
 
@@ -55,13 +55,13 @@ final class SlotFaults {
     }
 
     /** Pauses, resumes or aborts the current operation. */
-    static String steer(Storm storm, Fault fault) {
+    static String controlOperation(Storm storm, Fault fault) {
         return storm.cluster().consensus().state().operations().current().stream()
                 .map(operation -> {
                     Action action = operation.state() == OperationState.PAUSED
                             ? Action.RESUME
                             : fault.first() % 2 == 0 ? Action.PAUSE : Action.ABORT;
-                    storm.cluster().request(new OperationRequest.Steer(operation.id(), action, 0));
+                    storm.cluster().request(new OperationRequest.Control(operation.id(), action, 0));
                     return "the operator asks to " + action.name().toLowerCase(Locale.ROOT) + " operation " + operation.id();
                 })
                 .findFirst()
@@ -72,14 +72,14 @@ final class SlotFaults {
      * Moves slots instantly, as {@code redis-cli --cluster reshard} would. Skipped during a Slotkeeper migration or a
      * failover.
      */
-    static String moveByHand(Storm storm, Fault fault) {
+    static String moveExternally(Storm storm, Fault fault) {
         FakeCluster cluster = storm.cluster();
         FakeNode from = storm.primary(fault.first()).node();
         FakeNode to = storm.primary(fault.first() + 1).node();
         boolean busy =
-                cluster.consensus().state().operations().windows().findAny().isPresent();
+                cluster.consensus().state().operations().batches().findAny().isPresent();
         SlotSet slots = slots(fault).intersect(from.slots);
-        if (busy || from == to || slots.isEmpty() || slots.equals(from.slots) || !storm.holdStillFor(0)) {
+        if (busy || from == to || slots.isEmpty() || slots.equals(from.slots) || !storm.tryBlockFaults(0)) {
             return "";
         }
         cluster.redis().commands().moveSlots(from, to, slots);
@@ -88,7 +88,7 @@ final class SlotFaults {
 
     private static SlotSet slots(Fault fault) {
         int first = fault.second() % KeySlot.SLOTS;
-        int last = Math.min(KeySlot.SLOTS - 1, first + (int) (fault.lastsMillis() * 7 % MOST_SLOTS));
+        int last = Math.min(KeySlot.SLOTS - 1, first + (int) (fault.durationMillis() * 7 % MAX_SLOTS));
         return SlotSet.of(new SlotRange(first, last));
     }
 

@@ -2,7 +2,7 @@ package io.slotkeeper.simulation.scenario;
 
 import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.record.Maintenance;
-import io.slotkeeper.simulation.cluster.Ambush;
+import io.slotkeeper.simulation.cluster.FaultTriggers;
 import io.slotkeeper.simulation.cluster.FakeAgent;
 import io.slotkeeper.simulation.cluster.FakeCluster;
 import io.slotkeeper.simulation.cluster.FakeCoordinator;
@@ -27,24 +27,24 @@ import java.util.function.Function;
  *   <li>Storm: each fault of the scenario is injected at its time.
  *   <li>Calm: the network heals, and all agents and coordinators run. Dead nodes stay down, unless no node of their
  *       shard can be promoted.
- *   <li>Invariant 7: every shard must accept writes within {@link Aftermath#WRITABLE_MILLIS}.
- *   <li>Healing: dead nodes start, and the leader must report a healthy cluster within {@link Aftermath#READY_MILLIS}.
+ *   <li>Invariant 7: every shard must accept writes within {@link RecoveryPhase#WRITABLE_MILLIS}.
+ *   <li>Healing: dead nodes start, and the leader must report a healthy cluster within {@link RecoveryPhase#READY_MILLIS}.
  *   <li>End: the primaries must hold every acknowledged write whose loss was not reported.
  * </ol>
  */
 public final class Storm {
     private static final long WARM_UP_MILLIS = 350;
     /** One in this many seeds starts with an idle period. */
-    private static final int RESTING_SEEDS = 32;
+    private static final int IDLE_ONE_IN = 32;
 
     /** One in this many seeds has nodes that start fenced. */
-    private static final int GUARDED_SEEDS = 3;
+    private static final int BOOT_GUARD_ONE_IN = 3;
 
-    private static final long REST_MILLIS = 31_000;
-    private static final int RESTING_RHYTHM_MILLIS = 6000;
+    private static final long IDLE_MILLIS = 31_000;
+    private static final int IDLE_SPREAD_MILLIS = 6000;
     private static final long WRITE_MICROS = 20_000;
     private static final long GOSSIP_MICROS = 500_000;
-    private static final long LEAD_MILLIS = 2000;
+    private static final long REPAIR_MILLIS = 2000;
 
     private final Scenario scenario;
     private final Random random;
@@ -54,7 +54,7 @@ public final class Storm {
     private final List<String> hosts = new ArrayList<>();
     private final List<Runnable> unfinished = new ArrayList<>();
     private boolean calm;
-    private long stillUntilNanos;
+    private long faultsBlockedUntilNanos;
     private long readyNanos;
 
     Storm(Scenario scenario, Set<Flaw> flaws, boolean traced) {
@@ -81,39 +81,39 @@ public final class Storm {
      * @throws InvariantViolation if an invariant is violated
      */
     void run() {
-        drawClocks();
-        if (Math.floorMod(scenario.seed(), GUARDED_SEEDS) == GUARDED_SEEDS - 1) {
+        randomizeClocks();
+        if (Math.floorMod(scenario.seed(), BOOT_GUARD_ONE_IN) == BOOT_GUARD_ONE_IN - 1) {
             cluster.redis().useBootGuard();
         }
-        cluster.run(WARM_UP_MILLIS + restMillis());
+        cluster.run(WARM_UP_MILLIS + idleMillis());
         readyNanos = cluster.nanos();
         cluster.redis().gossipEvery(GOSSIP_MICROS);
         cluster.time().every(WRITE_MICROS, WRITE_MICROS, this::clientsWrite);
-        weather();
+        applyImpairments();
         for (Fault fault : scenario.faults()) {
-            cluster.time().at(readyNanos + fault.atMillis() * 1_000_000, () -> strike(fault));
+            cluster.time().at(readyNanos + fault.atMillis() * 1_000_000, () -> inject(fault));
         }
         long last = scenario.faults().isEmpty()
                 ? 0
                 : scenario.faults().get(scenario.faults().size() - 1).atMillis();
         cluster.run(last
-                + scenario.faults().stream().mapToLong(Fault::lastsMillis).max().orElse(0) / 2);
-        calmDown();
-        new Aftermath(cluster).run();
+                + scenario.faults().stream().mapToLong(Fault::durationMillis).max().orElse(0) / 2);
+        endAllFaults();
+        new RecoveryPhase(cluster).run();
     }
 
     /**
      * Returns the length of the idle period. The leader and the agents use longer intervals when idle, and a fault may
      * come at any point in them.
      */
-    private long restMillis() {
-        return Math.floorMod(scenario.seed(), RESTING_SEEDS) == RESTING_SEEDS - 1
-                ? REST_MILLIS + random.nextInt(RESTING_RHYTHM_MILLIS)
+    private long idleMillis() {
+        return Math.floorMod(scenario.seed(), IDLE_ONE_IN) == IDLE_ONE_IN - 1
+                ? IDLE_MILLIS + random.nextInt(IDLE_SPREAD_MILLIS)
                 : 0;
     }
 
-    private void drawClocks() {
-        double drift = cluster.clockDrift(scenario.setup().weather().clockDrift());
+    private void randomizeClocks() {
+        double drift = cluster.clockDrift(scenario.setup().impairments().clockDrift());
         agents.forEach(agent -> agent.clockRate(rate(drift)));
         cluster.coordinators().forEach(c -> c.process().clockRate(rate(drift)));
     }
@@ -127,19 +127,19 @@ public final class Storm {
         };
     }
 
-    private void weather() {
+    private void applyImpairments() {
         FakeNetwork network = cluster.network();
-        network.lose(scenario.setup().weather().loss());
-        network.duplicate(scenario.setup().weather().duplicates());
-        network.jitter(scenario.setup().weather().jitterMicros());
-        usualDelays();
+        network.lose(scenario.setup().impairments().loss());
+        network.duplicate(scenario.setup().impairments().duplicates());
+        network.jitter(scenario.setup().impairments().jitterMicros());
+        restoreDefaultDelays();
     }
 
-    void usualDelays() {
+    void restoreDefaultDelays() {
         cluster.network()
                 .delay(
-                        scenario.setup().weather().late(),
-                        scenario.setup().weather().lateMicros());
+                        scenario.setup().impairments().late(),
+                        scenario.setup().impairments().lateMicros());
     }
 
     private void clientsWrite() {
@@ -150,15 +150,15 @@ public final class Storm {
         }
     }
 
-    private void strike(Fault fault) {
-        String text = fault.kind().strike(this, fault);
+    private void inject(Fault fault) {
+        String text = fault.kind().inject(this, fault);
         if (!text.isEmpty()) {
             cluster.trace(() -> "FAULT " + fault.kind() + ": " + text);
         }
     }
 
     /** Schedules the end of a fault. */
-    void later(long millis, String text, Runnable end) {
+    void scheduleEnd(long millis, String text, Runnable end) {
         Runnable once = new Runnable() {
             @Override
             public void run() {
@@ -173,16 +173,16 @@ public final class Storm {
     }
 
     /** Returns a CPU starvation that lasts as long as the fault. */
-    Starvation starve(long longestMillis, Fault fault) {
-        return new Starvation(cluster, random, Math.max(1, longestMillis), fault.lastsMillis());
+    CpuStarvation starve(long maxWaitMillis, Fault fault) {
+        return new CpuStarvation(cluster, random, Math.max(1, maxWaitMillis), fault.durationMillis());
     }
 
     /** Registers a fault that hits an agent some time after the next such event, unless the storm is over by then. */
-    void lay(Ambush.Cue cue, long micros, Function<FakeAgent, String> action) {
-        cluster.ambush().lay(cue, agent -> cluster.time().after(micros, () -> {
+    void onEvent(FaultTriggers.Event event, long micros, Function<FakeAgent, String> action) {
+        cluster.faultTriggers().register(event, agent -> cluster.time().after(micros, () -> {
             String text = calm ? "" : action.apply(agent);
             if (!text.isEmpty()) {
-                cluster.trace(() -> "FAULT after a " + cue + ": " + text);
+                cluster.trace(() -> "FAULT after a " + event + ": " + text);
             }
         }));
     }
@@ -191,39 +191,39 @@ public final class Storm {
      * Returns whether a fault is allowed that a primary's agent would have to handle. If not, counts an exemption, and
      * the caller skips the fault.
      */
-    boolean admitsDisturbance() {
-        if (isHeldStill()) {
+    boolean tryAdmitDisruption() {
+        if (areFaultsBlocked()) {
             cluster.exempt(Exemption.AGENT_DOWN_DURING_FAULT);
         }
-        return !isHeldStill();
+        return !areFaultsBlocked();
     }
 
     /**
      * Returns whether a primary's agent may be absent for this long. If not, counts an exemption, and the caller skips
      * or shortens the fault.
      */
-    boolean admitsAbsentAgent(long millis) {
-        boolean admitted = holdStillFor(millis);
+    boolean tryAdmitAbsentAgent(long millis) {
+        boolean admitted = tryBlockFaults(millis);
         if (!admitted) {
             cluster.exempt(Exemption.AGENT_DOWN_DURING_FAULT);
         }
         return admitted;
     }
 
-    private boolean isHeldStill() {
-        return cluster.nanos() < stillUntilNanos;
+    private boolean areFaultsBlocked() {
+        return cluster.nanos() < faultsBlockedUntilNanos;
     }
 
     /** If the cluster is undisturbed now, blocks disruptive faults for this long and returns true. */
-    boolean holdStillFor(long millis) {
-        boolean inOrder = !isHeldStill()
-                && cluster.network().isWhole()
+    boolean tryBlockFaults(long millis) {
+        boolean undisturbed = !areFaultsBlocked()
+                && cluster.network().hasNoCuts()
                 && cluster.allActive()
                 && agents.stream().noneMatch(a -> !a.node().up || a.node().hung || isDeposed(a.node()));
-        if (inOrder) {
-            stillUntilNanos = cluster.nanos() + millis * 1_000_000;
+        if (undisturbed) {
+            faultsBlockedUntilNanos = cluster.nanos() + millis * 1_000_000;
         }
-        return inOrder;
+        return undisturbed;
     }
 
     /** Returns whether the node still acts as a primary although another node has been promoted. */
@@ -238,18 +238,18 @@ public final class Storm {
     /**
      * Returns whether the cluster is healthy, and no other fault follows before the damage of this one can be repaired.
      */
-    boolean isQuietFor(Fault fault) {
+    boolean isOnlyFault(Fault fault) {
         boolean alone = scenario.faults().stream()
                 .filter(f -> !f.equals(fault))
-                .noneMatch(f -> f.atMillis() >= fault.atMillis() && f.atMillis() <= fault.atMillis() + LEAD_MILLIS);
+                .noneMatch(f -> f.atMillis() >= fault.atMillis() && f.atMillis() <= fault.atMillis() + REPAIR_MILLIS);
         return alone
                 && unfinished.isEmpty()
-                && !cluster.ambush().isLaid()
-                && !isHeldStill()
-                && cluster.network().isWhole()
+                && !cluster.faultTriggers().hasPending()
+                && !areFaultsBlocked()
+                && cluster.network().hasNoCuts()
                 && cluster.allActive()
                 && !isUnderMaintenance()
-                && scenario.setup().weather().loss() == 0
+                && scenario.setup().impairments().loss() == 0
                 && agents.stream().allMatch(a -> a.isRunning() && !a.process().isPaused())
                 && cluster.isReady();
     }
@@ -259,7 +259,7 @@ public final class Storm {
         return !maintenance.pauses().isEmpty() || !maintenance.drained().isEmpty();
     }
 
-    private void calmDown() {
+    private void endAllFaults() {
         cluster.trace(() -> "CALM");
         calm = true;
         List.copyOf(unfinished).forEach(Runnable::run);

@@ -73,7 +73,7 @@ public final class FakeLog implements FakeConsensus {
     }
 
     @Override
-    public void noticed() {
+    public void onNetworkHealed() {
         unaware.forEach(deposed -> {
             deposed.step(new ControlEvent.LeadershipLost());
             deposed.step(new ControlEvent.StateReplaced(state));
@@ -82,7 +82,7 @@ public final class FakeLog implements FakeConsensus {
     }
 
     void elect(FakeCoordinator next) {
-        noticed();
+        onNetworkHealed();
         if (leader != null) {
             leader.step(new ControlEvent.LeadershipLost());
         }
@@ -93,7 +93,7 @@ public final class FakeLog implements FakeConsensus {
 
     /** Another coordinator leads, and the one that led does not know, nor does it hear of the log any more. */
     void electUnnoticed(FakeCoordinator next) {
-        noticed();
+        onNetworkHealed();
         unaware.add(leader);
         leader = next;
         term++;
@@ -130,13 +130,13 @@ public final class FakeLog implements FakeConsensus {
 
     /** What is committed went through the encoding, as in a real log. */
     private void commit(SlotMapRecord record) {
-        SlotMapRecord decoded = codec.coded(record);
+        SlotMapRecord decoded = codec.roundTrip(record);
         records.add(decoded);
         ApplyOutcome outcome = decoded.applyTo(state);
         ClusterState before = state;
         state = outcome.state();
-        cluster.invariants().committed(state.map());
-        cluster.dataInvariants().committed(decoded, before, outcome);
+        cluster.invariants().onCommitted(state.map());
+        cluster.dataInvariants().onCommitted(decoded, before, outcome);
         coordinators.stream()
                 .filter(c -> !unaware.contains(c))
                 .forEach(c -> c.step(new ControlEvent.RecordApplied(decoded, outcome)));

@@ -11,10 +11,10 @@ import io.slotkeeper.core.plan.SlotSplit;
 import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.protocol.OpenSlotGroup;
 import io.slotkeeper.core.protocol.OpenSlotGroup.Direction;
-import io.slotkeeper.core.protocol.Order;
-import io.slotkeeper.core.request.CustodyRequest;
-import io.slotkeeper.core.request.CustodyResult;
-import io.slotkeeper.core.request.CustodyWish;
+import io.slotkeeper.core.protocol.AgentCommand;
+import io.slotkeeper.core.request.ManagementRequest;
+import io.slotkeeper.core.request.ManagementResult;
+import io.slotkeeper.core.request.ManagementAction;
 import io.slotkeeper.core.request.DrillRequest;
 import io.slotkeeper.core.request.DrillResult;
 import io.slotkeeper.core.request.MaintenanceResult;
@@ -78,7 +78,7 @@ public final class StagedCluster extends FakeCluster {
 
     private static StagedCluster gathered(ControlOptions options) {
         StagedCluster cluster = new StagedCluster(options.withWarmUpRounds(3));
-        for (int i = 0; i < options.wanted().nodes(); i++) {
+        for (int i = 0; i < options.desiredSize().nodes(); i++) {
             cluster.addAgent();
         }
         return cluster;
@@ -202,7 +202,7 @@ public final class StagedCluster extends FakeCluster {
         redis().crash(agent.node());
         FakeNode other = new FakeNode(FakeNode.id(redis().nodes().size() + 1), agent.node().port);
         redis().add(other);
-        agent.finds(other);
+        agent.replaceNode(other);
         start(agent, true);
     }
 
@@ -320,13 +320,13 @@ public final class StagedCluster extends FakeCluster {
         coordinators().forEach(c -> c.step(new ControlEvent.AgentDeparted(agent.name())));
     }
 
-    public long wish(CustodyWish wish, boolean dryRun) {
-        return request(new CustodyRequest(wish, dryRun));
+    public long wish(ManagementAction action, boolean dryRun) {
+        return request(new ManagementRequest(action, dryRun));
     }
 
     /** What was answered to a wish; empty while nothing was. */
-    public Optional<CustodyResult> told(long requestId) {
-        return answer(requestId, CustodyResult.class);
+    public Optional<ManagementResult> told(long requestId) {
+        return answer(requestId, ManagementResult.class);
     }
 
     /** A replica becomes primary by the nodes' own failover. */
@@ -371,9 +371,9 @@ public final class StagedCluster extends FakeCluster {
     }
 
     /** Orders of one kind that were sent to anybody. */
-    public List<Effect.Send> sent(Class<? extends Order> order) {
+    public List<Effect.Send> sent(Class<? extends AgentCommand> command) {
         return effects(Effect.Send.class)
-                .filter(send -> order.isInstance(send.command().order()))
+                .filter(send -> command.isInstance(send.command().command()))
                 .toList();
     }
 

@@ -2,8 +2,8 @@ package io.slotkeeper.simulation.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.slotkeeper.core.protocol.Order;
-import io.slotkeeper.core.protocol.OrderType;
+import io.slotkeeper.core.protocol.AgentCommand;
+import io.slotkeeper.core.protocol.CommandType;
 import io.slotkeeper.simulation.cluster.FakeAgent;
 import io.slotkeeper.simulation.cluster.StagedCluster;
 import org.junit.jupiter.api.Test;
@@ -13,12 +13,12 @@ class BlockedReplicaScenarioTest {
     @Test
     void anotherReplicaTakesOverFromACandidateThatBlocksAfterItsElection() {
         StagedCluster cluster = StagedCluster.formed(1, 2);
-        cluster.delayNext(OrderType.PROMOTE, 100);
+        cluster.delayNext(CommandType.PROMOTE, 100);
         cluster.crash(cluster.primaryOf("s1"));
-        assertThat(cluster.runUntil(() -> !cluster.sent(Order.Promote.class).isEmpty(), 1000))
+        assertThat(cluster.runUntil(() -> !cluster.sent(AgentCommand.Promote.class).isEmpty(), 1000))
                 .isTrue();
         FakeAgent blocked =
-                cluster.agent(cluster.sent(Order.Promote.class).get(0).agent());
+                cluster.agent(cluster.sent(AgentCommand.Promote.class).get(0).agent());
         cluster.redis().runEndlessScript(blocked.node());
 
         assertThat(cluster.runUntil(cluster::isReady, 4000)).isTrue();

@@ -2,9 +2,9 @@ package io.slotkeeper.simulation.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.slotkeeper.core.protocol.OrderType;
+import io.slotkeeper.core.protocol.CommandType;
 import io.slotkeeper.core.record.HistoryEntry;
-import io.slotkeeper.core.request.CustodyWish;
+import io.slotkeeper.core.request.ManagementAction;
 import io.slotkeeper.simulation.cluster.FakeAgent;
 import io.slotkeeper.simulation.cluster.StagedCluster;
 import io.slotkeeper.simulation.redis.FakeNode;
@@ -42,7 +42,7 @@ class BootGuardScenarioTest {
     void aPrimaryThatIsBackBeforeItsAgentAcceptsNoWriteAndIsNotReady() {
         long keys = replica.node().keys();
         primary.stop();
-        cluster.restartUnseen(primary, true);
+        cluster.restartUnnoticed(primary, true);
         cluster.run(30_000);
 
         assertThat(cluster.acceptsWrites(primary)).isFalse();
@@ -66,7 +66,7 @@ class BootGuardScenarioTest {
     @Test
     void theFenceStaysWhileAReplicaThatMayHoldMoreIsDown() {
         cluster.crash(replica);
-        cluster.restartUnseen(primary, false);
+        cluster.restartUnnoticed(primary, false);
         cluster.run(20_000);
 
         assertThat(cluster.acceptsWrites(primary)).isFalse();
@@ -84,7 +84,7 @@ class BootGuardScenarioTest {
     @Test
     void aRestartedPrimaryWaitsForACoordinator() {
         cluster.stopCoordinators();
-        cluster.restartUnseen(primary, false);
+        cluster.restartUnnoticed(primary, false);
         cluster.run(20_000);
         assertThat(cluster.acceptsWrites(primary)).isFalse();
 
@@ -106,12 +106,12 @@ class BootGuardScenarioTest {
     @ValueSource(booleans = {true, false})
     void aReleaseIsAbortedWhenThePrimaryFailsDuringIt(boolean backAtOnce) {
         long keys = replica.node().keys();
-        cluster.delayNext(OrderType.RELEASE, 300);
-        cluster.delayNext(OrderType.RELEASE, 300);
-        cluster.wish(CustodyWish.RELEASE, false);
+        cluster.delayNext(CommandType.RELEASE, 300);
+        cluster.delayNext(CommandType.RELEASE, 300);
+        cluster.wish(ManagementAction.RELEASE, false);
         cluster.run(150);
         if (backAtOnce) {
-            cluster.restartUnseen(primary, true);
+            cluster.restartUnnoticed(primary, true);
         } else {
             cluster.crash(primary);
         }
@@ -125,9 +125,9 @@ class BootGuardScenarioTest {
 
     @Test
     void afterAReleaseTheStatusSaysHowToSaveTheReplicasData() {
-        cluster.wish(CustodyWish.RELEASE, false);
+        cluster.wish(ManagementAction.RELEASE, false);
         cluster.run(2000);
-        cluster.restartUnseen(primary, true);
+        cluster.restartUnnoticed(primary, true);
         cluster.run(5000);
 
         assertThat(cluster.isReady()).isFalse();

@@ -24,7 +24,7 @@ class BrokenLinkScenarioTest {
         breakLink(cutOff);
         assertThat(status()).contains("s1", cutOff.name(), "has received nothing");
 
-        cutOff.node().link.lockedOut = false;
+        cutOff.node().link.authFails = false;
         assertThat(cluster.runUntil(() -> !status().contains("has received nothing"), 5000))
                 .isTrue();
     }
@@ -92,7 +92,7 @@ class BrokenLinkScenarioTest {
     }
 
     private void breakLink(FakeAgent replica) {
-        replica.node().link.lockedOut = true;
+        replica.node().link.authFails = true;
         replica.node().link.disconnect();
         cluster.run(10_000);
     }

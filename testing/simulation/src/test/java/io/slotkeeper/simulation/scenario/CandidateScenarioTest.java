@@ -7,9 +7,9 @@ import io.slotkeeper.core.options.ControlOptions;
 import io.slotkeeper.core.options.MigrationOptions;
 import io.slotkeeper.core.plan.ClusterSettings;
 import io.slotkeeper.core.protocol.NodeRole;
-import io.slotkeeper.core.protocol.Order;
-import io.slotkeeper.core.protocol.OrderType;
-import io.slotkeeper.core.protocol.SlotOrder;
+import io.slotkeeper.core.protocol.AgentCommand;
+import io.slotkeeper.core.protocol.CommandType;
+import io.slotkeeper.core.protocol.SlotCommand;
 import io.slotkeeper.simulation.cluster.FakeAgent;
 import io.slotkeeper.simulation.cluster.Reaction;
 import io.slotkeeper.simulation.cluster.StagedCluster;
@@ -25,12 +25,12 @@ class CandidateScenarioTest {
 
     @Test
     void oneThatRestartsEmptyWhileTheOrderIsOnItsWayIsNotPromoted() {
-        cluster.delayNext(OrderType.PROMOTE, 20);
+        cluster.delayNext(CommandType.PROMOTE, 20);
         cluster.crash(old);
-        assertThat(cluster.runUntil(() -> !cluster.sent(Order.Promote.class).isEmpty(), 50))
+        assertThat(cluster.runUntil(() -> !cluster.sent(AgentCommand.Promote.class).isEmpty(), 50))
                 .isTrue();
         cluster.coordinators().forEach(each -> each.process().pause(50));
-        cluster.restartUnseen(replica, true);
+        cluster.restartUnnoticed(replica, true);
 
         cluster.run(1000);
         assertThat(replica.node().role()).isEqualTo(NodeRole.REPLICA);
@@ -43,11 +43,11 @@ class CandidateScenarioTest {
     /** What kept the process before it from being promoted says nothing of this one. */
     @Test
     void oneThatRestartsWithItsDataIsNotBarred() {
-        cluster.delayNext(OrderType.PROMOTE, 20);
-        cluster.restartUnseen(old, true);
-        assertThat(cluster.runUntil(() -> !cluster.sent(Order.Promote.class).isEmpty(), 500))
+        cluster.delayNext(CommandType.PROMOTE, 20);
+        cluster.restartUnnoticed(old, true);
+        assertThat(cluster.runUntil(() -> !cluster.sent(AgentCommand.Promote.class).isEmpty(), 500))
                 .isTrue();
-        cluster.restartUnseen(replica, false);
+        cluster.restartUnnoticed(replica, false);
 
         assertThat(cluster.runUntil(() -> replica.node().role() == NodeRole.PRIMARY, 1000))
                 .as(cluster::trace)
@@ -61,19 +61,19 @@ class CandidateScenarioTest {
         StagedCluster moving = StagedCluster.formed(ControlOptions.of(new ClusterSettings(2, 2))
                 .withMigration(new MigrationOptions(1024, 3, 1, 16, 20, true)));
         FakeAgent source = moving.primaryOf("s1");
-        source.next(OrderType.MIGRATE_SLOTS, Reaction.LOST);
+        source.scheduleReaction(CommandType.MIGRATE_SLOTS, Reaction.LOST);
         AskedOperations.accepted(moving, AskedOperations.request(OperationKind.MOVE, "s2"));
         assertThat(moving.runUntil(
-                        () -> !moving.sent(SlotOrder.MigrateSlots.class).isEmpty(), 2000))
+                        () -> !moving.sent(SlotCommand.MigrateSlots.class).isEmpty(), 2000))
                 .isTrue();
-        moving.primaryOf("s2").next(OrderType.SETTLE_SLOTS, Reaction.LOST);
-        int before = moving.sent(Order.Report.class).size();
+        moving.primaryOf("s2").scheduleReaction(CommandType.SETTLE_SLOTS, Reaction.LOST);
+        int before = moving.sent(AgentCommand.Report.class).size();
 
         moving.crash(source);
         moving.run(200);
 
         assertThat(moving.primaryOf("s1")).isSameAs(source);
-        assertThat(moving.sent(Order.Report.class)).hasSizeLessThan(before + 10);
+        assertThat(moving.sent(AgentCommand.Report.class)).hasSizeLessThan(before + 10);
         assertThat(moving.runUntil(() -> moving.primaryOf("s1") != source, 10_000))
                 .isTrue();
     }

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slotkeeper.core.context.Effect;
 import io.slotkeeper.core.protocol.NodeRole;
-import io.slotkeeper.core.protocol.OrderType;
+import io.slotkeeper.core.protocol.CommandType;
 import io.slotkeeper.core.record.ElectionKind;
 import io.slotkeeper.core.record.PrimaryElected;
 import io.slotkeeper.core.request.PromotionRequest;
@@ -28,7 +28,7 @@ class ConfigEpochScenarioTest {
                 .as("somebody takes a higher epoch than all claims")
                 .isTrue();
 
-        cluster.restartUnseen(replica, false);
+        cluster.restartUnnoticed(replica, false);
         cluster.run(1000);
         assertThat(replica.node().configEpoch).isEqualTo(former.node().configEpoch);
         cluster.crash(former);
@@ -47,7 +47,7 @@ class ConfigEpochScenarioTest {
         former.node().configEpoch = replica.node().currentEpoch + 1;
         former.node().currentEpoch = former.node().configEpoch;
         cluster.run(100);
-        cluster.restartUnseen(replica, false);
+        cluster.restartUnnoticed(replica, false);
         cluster.run(100);
         cluster.crash(former);
         assertThat(cluster.runUntil(() -> cluster.acceptsWrites(replica), 5000)).isTrue();
@@ -126,7 +126,7 @@ class ConfigEpochScenarioTest {
         StagedCluster cluster = StagedCluster.formed(1, 1);
         FakeAgent primary = cluster.primaryOf("s1");
         primary.node().known.remove(cluster.replicasOf("s1").get(0).node().id());
-        primary.next(OrderType.MEET, Reaction.FAIL);
+        primary.scheduleReaction(CommandType.MEET, Reaction.FAIL);
         cluster.bus().report(primary);
         cluster.run(2);
 

@@ -9,8 +9,8 @@ import static io.slotkeeper.simulation.scenario.FlawFixture.replica;
 import static io.slotkeeper.simulation.scenario.FlawFixture.settle;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.slotkeeper.core.protocol.Order;
-import io.slotkeeper.core.protocol.OrderType;
+import io.slotkeeper.core.protocol.AgentCommand;
+import io.slotkeeper.core.protocol.CommandType;
 import io.slotkeeper.core.record.ElectionKind;
 import io.slotkeeper.core.request.PromotionRequest;
 import io.slotkeeper.simulation.cluster.FakeAgent;
@@ -40,7 +40,7 @@ final class ConsensusScenarios {
 
         primary.stop();
         primary.restart();
-        cluster.network().mend(primary.name(), oldLeader);
+        cluster.network().uncut(primary.name(), oldLeader);
         settle(cluster);
 
         assertThat(primary.node().isFenced()).isTrue();
@@ -102,9 +102,9 @@ final class ConsensusScenarios {
         StagedCluster cluster = fixture.staged(1, 2);
         FakeAgent crashed = cluster.primaryOf(SHARD);
         List<FakeAgent> replicas = cluster.replicasOf(SHARD);
-        cluster.delayNext(OrderType.PROMOTE, 1200);
+        cluster.delayNext(CommandType.PROMOTE, 1200);
         cluster.crash(crashed);
-        awaitSent(cluster, Order.Promote.class);
+        awaitSent(cluster, AgentCommand.Promote.class);
 
         cluster.changeLeaderUnnoticed();
         await(

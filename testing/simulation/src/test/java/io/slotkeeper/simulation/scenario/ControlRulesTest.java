@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.slotkeeper.core.context.Effect;
 import io.slotkeeper.core.overview.ClusterOverview;
 import io.slotkeeper.core.protocol.NodeProblem;
-import io.slotkeeper.core.protocol.Order;
-import io.slotkeeper.core.protocol.OrderType;
-import io.slotkeeper.core.protocol.SlotOrder;
+import io.slotkeeper.core.protocol.AgentCommand;
+import io.slotkeeper.core.protocol.CommandType;
+import io.slotkeeper.core.protocol.SlotCommand;
 import io.slotkeeper.core.record.ClusterInitialized;
 import io.slotkeeper.core.record.ElectionKind;
 import io.slotkeeper.core.record.NodeRegistered;
@@ -188,7 +188,7 @@ class ControlRulesTest {
         cluster.makeClaimant(replica, 3, epochAbove);
         cluster.run(6500);
 
-        assertThat(cluster.sent(Order.Yield.class)).isNotEmpty().allMatch(send -> send.agent()
+        assertThat(cluster.sent(AgentCommand.Yield.class)).isNotEmpty().allMatch(send -> send.agent()
                 .equals(replica.name()));
         assertThat(replica.node().primary())
                 .contains(cluster.primaryOf("s1").node().id());
@@ -204,7 +204,7 @@ class ControlRulesTest {
         cluster.makeClaimant(cluster.replicasOf("s1").get(0), 3, -1);
         cluster.run(9000);
 
-        assertThat(cluster.sent(Order.Yield.class)).isEmpty();
+        assertThat(cluster.sent(AgentCommand.Yield.class)).isEmpty();
     }
 
     @Test
@@ -250,8 +250,8 @@ class ControlRulesTest {
         cluster.makeClaimant(replica, 100, 5);
         cluster.run(1500);
 
-        assertThat(cluster.sent(Order.Yield.class)).isEmpty();
-        assertThat(cluster.sent(SlotOrder.DisownSlots.class)).isEmpty();
+        assertThat(cluster.sent(AgentCommand.Yield.class)).isEmpty();
+        assertThat(cluster.sent(SlotCommand.DisownSlots.class)).isEmpty();
         assertThat(replica.node().keys()).isEqualTo(100);
     }
 
@@ -260,9 +260,9 @@ class ControlRulesTest {
         StagedCluster cluster = StagedCluster.formed(1, 1);
         FakeAgent replica = cluster.replicasOf("s1").get(0);
         for (int i = 0; i < 100; i++) {
-            replica.next(OrderType.CONFIGURE, Reaction.FAIL);
+            replica.scheduleReaction(CommandType.CONFIGURE, Reaction.FAIL);
         }
-        cluster.restartUnseen(replica, true);
+        cluster.restartUnnoticed(replica, true);
         cluster.makeStray(replica);
         cluster.run(2000);
 
@@ -311,8 +311,8 @@ class ControlRulesTest {
 
         StagedCluster unsynced = StagedCluster.formed(1, 1);
         FakeAgent replica = unsynced.replicasOf("s1").get(0);
-        unsynced.primaryOf("s1").next(OrderType.ALLOW_SYNC, Reaction.FAIL);
-        unsynced.restartUnseen(replica, true);
+        unsynced.primaryOf("s1").scheduleReaction(CommandType.ALLOW_SYNC, Reaction.FAIL);
+        unsynced.restartUnnoticed(replica, true);
         unsynced.forgetSync(replica);
         unsynced.run(1);
         assertThat(refusal(unsynced, "s1", null)).isEqualTo(RefusalCode.NO_ELIGIBLE_REPLICA);
@@ -327,7 +327,7 @@ class ControlRulesTest {
         cluster.run(2000);
 
         assertThat(cluster.answer(request).orElseThrow()).isInstanceOf(PromotionResult.Promoted.class);
-        assertThat(cluster.sent(Order.Fence.class)).hasSize(1);
+        assertThat(cluster.sent(AgentCommand.Fence.class)).hasSize(1);
         assertThat(old.node().isFenced()).isFalse();
     }
 
@@ -362,12 +362,12 @@ class ControlRulesTest {
     }
 
     private static List<String> notes(StagedCluster cluster) {
-        return cluster.effects(Effect.Note.class).map(Effect.Note::code).toList();
+        return cluster.effects(Effect.ReportEvent.class).map(Effect.ReportEvent::code).toList();
     }
 
     private static List<String> dismissals(StagedCluster cluster) {
-        return cluster.sent(Order.Dismiss.class).stream()
-                .map(send -> ((Order.Dismiss) send.command().order()).code())
+        return cluster.sent(AgentCommand.Dismiss.class).stream()
+                .map(send -> ((AgentCommand.Dismiss) send.command().command()).code())
                 .toList();
     }
 }

@@ -6,14 +6,14 @@ import io.slotkeeper.core.context.Effect;
 import io.slotkeeper.core.map.ShardState;
 import io.slotkeeper.core.overview.ClusterOverview;
 import io.slotkeeper.core.protocol.NodeConfig;
-import io.slotkeeper.core.protocol.Order;
-import io.slotkeeper.core.protocol.OrderType;
-import io.slotkeeper.core.protocol.Rank;
-import io.slotkeeper.core.record.Charge;
+import io.slotkeeper.core.protocol.AgentCommand;
+import io.slotkeeper.core.protocol.CommandType;
+import io.slotkeeper.core.protocol.FencingToken;
+import io.slotkeeper.core.record.ManagementMode;
 import io.slotkeeper.core.record.HistoryEntry;
 import io.slotkeeper.core.record.Maintenance;
-import io.slotkeeper.core.request.CustodyResult;
-import io.slotkeeper.core.request.CustodyWish;
+import io.slotkeeper.core.request.ManagementResult;
+import io.slotkeeper.core.request.ManagementAction;
 import io.slotkeeper.core.request.MaintenanceRequest;
 import io.slotkeeper.core.request.RefusalCode;
 import io.slotkeeper.core.request.Result;
@@ -27,8 +27,8 @@ import org.junit.jupiter.api.Test;
 
 /** A cluster that runs by itself is observed, adopted and released. */
 class CustodyScenarioTest {
-    private static final Set<OrderType> HARMLESS =
-            Set.of(OrderType.REPORT, OrderType.LOOK, OrderType.SURVEY, OrderType.COUNT_KEYS);
+    private static final Set<CommandType> HARMLESS =
+            Set.of(CommandType.REPORT, CommandType.LOOK, CommandType.SURVEY, CommandType.COUNT_KEYS);
 
     @Test
     void withoutAWishNothingIsDone() {
@@ -42,10 +42,10 @@ class CustodyScenarioTest {
     @Test
     void anAdoptedClusterIsGuardedFailedOverAndHandedBack() {
         StagedCluster cluster = StagedCluster.running(3, 1);
-        assertThat(told(cluster, CustodyWish.ADOPT, true)).startsWith("Would do this: s1: slots 0-5460");
+        assertThat(told(cluster, ManagementAction.ADOPT, true)).startsWith("Would do this: s1: slots 0-5460");
         assertUntouched(cluster);
-        assertThat(told(cluster, CustodyWish.ADOPT, false)).contains("s3: slots");
-        assertThat(cluster.runUntil(() -> charge(cluster) == Charge.IN_CHARGE, 2000))
+        assertThat(told(cluster, ManagementAction.ADOPT, false)).contains("s3: slots");
+        assertThat(cluster.runUntil(() -> mode(cluster) == ManagementMode.IN_CHARGE, 2000))
                 .isTrue();
         assertThat(cluster.agents()).allMatch(agent -> agent.node().config.isAsRequired());
         assertThat(codes(cluster)).contains("ADOPT_REQUESTED", "ADOPTED");
@@ -59,8 +59,8 @@ class CustodyScenarioTest {
         cluster.start(old, false);
         cluster.run(5000);
 
-        assertThat(told(cluster, CustodyWish.RELEASE, false)).contains("get back cluster-");
-        assertThat(cluster.runUntil(() -> charge(cluster) == Charge.OBSERVING, 3000))
+        assertThat(told(cluster, ManagementAction.RELEASE, false)).contains("get back cluster-");
+        assertThat(cluster.runUntil(() -> mode(cluster) == ManagementMode.OBSERVING, 3000))
                 .isTrue();
         cluster.run(5000);
         assertThat(cluster.agents()).allMatch(agent -> agent.node().config.equals(NodeConfig.DEFAULTS));
@@ -74,7 +74,7 @@ class CustodyScenarioTest {
     @Test
     void aNewGroupOutranksTheOneBeforeAndYieldsToTheNext() {
         StagedCluster cluster = StagedCluster.running(3, 1);
-        cluster.agents().forEach(agent -> agent.obeyed(500));
+        cluster.agents().forEach(agent -> agent.highestTerm(500));
         adopt(cluster);
         FakeAgent old = cluster.primaryOf("s2");
         cluster.run(2000);
@@ -84,15 +84,15 @@ class CustodyScenarioTest {
         cluster.start(old, false);
         cluster.run(5000);
 
-        long next = Rank.of(cluster.log().state().era() + 1, 1);
-        cluster.agents().forEach(agent -> agent.obeyed(next));
-        assertThat(cluster.runUntil(() -> charge(cluster) == Charge.OBSERVING, 3000))
+        long next = FencingToken.of(cluster.log().state().generation() + 1, 1);
+        cluster.agents().forEach(agent -> agent.highestTerm(next));
+        assertThat(cluster.runUntil(() -> mode(cluster) == ManagementMode.OBSERVING, 3000))
                 .isTrue();
         assertThat(codes(cluster)).contains("SUPERSEDED");
 
         cluster.run(2000);
         adopt(cluster);
-        assertThat(cluster.log().state().era()).isGreaterThan(Rank.era(next));
+        assertThat(cluster.log().state().generation()).isGreaterThan(FencingToken.generation(next));
     }
 
     /** They were started as ever, after their disks were lost; and there are spare nodes enough for another cluster. */
@@ -112,8 +112,8 @@ class CustodyScenarioTest {
     }
 
     private static void adopt(StagedCluster cluster) {
-        told(cluster, CustodyWish.ADOPT, false);
-        assertThat(cluster.runUntil(() -> charge(cluster) == Charge.IN_CHARGE, 3000))
+        told(cluster, ManagementAction.ADOPT, false);
+        assertThat(cluster.runUntil(() -> mode(cluster) == ManagementMode.IN_CHARGE, 3000))
                 .isTrue();
     }
 
@@ -121,7 +121,7 @@ class CustodyScenarioTest {
     @Test
     void aPauseDoesNotHoldATakeOverUp() {
         StagedCluster cluster = StagedCluster.running(3, 1);
-        told(cluster, CustodyWish.OBSERVE, false);
+        told(cluster, ManagementAction.OBSERVE, false);
         cluster.request(new MaintenanceRequest.Pause("s1", 600_000, ""));
         cluster.request(new MaintenanceRequest.Pause(Maintenance.CLUSTER, 600_000, ""));
         cluster.run(500);
@@ -135,12 +135,12 @@ class CustodyScenarioTest {
         StagedCluster cluster = StagedCluster.formed(2, 1);
         FakeAgent spare = cluster.addAgent();
         cluster.run(2000);
-        told(cluster, CustodyWish.RELEASE, false);
-        assertThat(cluster.runUntil(() -> charge(cluster) == Charge.OBSERVING, 3000))
+        told(cluster, ManagementAction.RELEASE, false);
+        assertThat(cluster.runUntil(() -> mode(cluster) == ManagementMode.OBSERVING, 3000))
                 .isTrue();
 
-        told(cluster, CustodyWish.ADOPT, false);
-        assertThat(cluster.runUntil(() -> charge(cluster) == Charge.IN_CHARGE, 3000))
+        told(cluster, ManagementAction.ADOPT, false);
+        assertThat(cluster.runUntil(() -> mode(cluster) == ManagementMode.IN_CHARGE, 3000))
                 .isTrue();
         assertThat(cluster.map().shardOf(spare.node().id())).isEmpty();
     }
@@ -148,7 +148,7 @@ class CustodyScenarioTest {
     @Test
     void theMapOfAnObservedClusterFollowsItsOwnFailover() {
         StagedCluster cluster = StagedCluster.running(3, 1);
-        assertThat(told(cluster, CustodyWish.OBSERVE, false)).contains("s1: slots");
+        assertThat(told(cluster, ManagementAction.OBSERVE, false)).contains("s1: slots");
         cluster.run(500);
         FakeAgent old = cluster.primaryOf("s1");
         FakeAgent heir = cluster.replicasOf("s1").get(0);
@@ -169,7 +169,7 @@ class CustodyScenarioTest {
     @Test
     void whatAnObservedClusterHasToBeRepairedOfIsToldOnceAndLeft() {
         StagedCluster cluster = StagedCluster.running(3, 1);
-        told(cluster, CustodyWish.OBSERVE, false);
+        told(cluster, ManagementAction.OBSERVE, false);
         cluster.run(10_000);
         assertThat(codes(cluster)).as("of a sound cluster").doesNotContain("WOULD_REPAIR");
 
@@ -184,11 +184,11 @@ class CustodyScenarioTest {
     @Test
     void theNextLeaderGoesOnWithATakeOver() {
         StagedCluster cluster = StagedCluster.running(3, 1);
-        cluster.agents().forEach(agent -> agent.next(OrderType.CONFIGURE, Reaction.LOST));
-        told(cluster, CustodyWish.ADOPT, false);
+        cluster.agents().forEach(agent -> agent.scheduleReaction(CommandType.CONFIGURE, Reaction.LOST));
+        told(cluster, ManagementAction.ADOPT, false);
         cluster.changeLeader();
 
-        assertThat(cluster.runUntil(() -> charge(cluster) == Charge.IN_CHARGE, 20_000))
+        assertThat(cluster.runUntil(() -> mode(cluster) == ManagementMode.IN_CHARGE, 20_000))
                 .isTrue();
     }
 
@@ -197,8 +197,8 @@ class CustodyScenarioTest {
     void aPrimaryThatCrashesDuringATakeOverIsReplacedAtOnce() {
         StagedCluster cluster = StagedCluster.running(3, 1);
         FakeAgent old = cluster.agent("a1");
-        old.next(OrderType.CONFIGURE, Reaction.LOST);
-        told(cluster, CustodyWish.ADOPT, false);
+        old.scheduleReaction(CommandType.CONFIGURE, Reaction.LOST);
+        told(cluster, ManagementAction.ADOPT, false);
         cluster.crash(old);
 
         assertThat(cluster.runUntil(() -> !cluster.primaryOf("s1").equals(old) && cluster.allActive(), 2000))
@@ -213,11 +213,11 @@ class CustodyScenarioTest {
         StagedCluster cluster = StagedCluster.running(3, 1);
         FakeAgent stubborn = cluster.agent("a4");
         for (int i = 0; i < 1000; i++) {
-            stubborn.next(OrderType.CONFIGURE, Reaction.FAIL);
+            stubborn.scheduleReaction(CommandType.CONFIGURE, Reaction.FAIL);
         }
-        told(cluster, CustodyWish.ADOPT, false);
+        told(cluster, ManagementAction.ADOPT, false);
 
-        assertThat(cluster.runUntil(() -> charge(cluster) == Charge.OBSERVING, 45_000))
+        assertThat(cluster.runUntil(() -> mode(cluster) == ManagementMode.OBSERVING, 45_000))
                 .isTrue();
         assertThat(codes(cluster)).contains("ADOPTION_FAILED", "RELEASED");
         assertThat(cluster.agents()).allMatch(agent -> agent.node().config.equals(NodeConfig.DEFAULTS));
@@ -262,7 +262,7 @@ class CustodyScenarioTest {
         cluster.agents().forEach(FakeAgent::stop);
         cluster.run(3000);
 
-        assertThat(refused(cluster, CustodyWish.OBSERVE)).contains("(a1) is not guarded: its agent is silent");
+        assertThat(refused(cluster, ManagementAction.OBSERVE)).contains("(a1) is not guarded: its agent is silent");
     }
 
     @Test
@@ -271,7 +271,7 @@ class CustodyScenarioTest {
         cluster.agent("a2").stop();
         cluster.run(3000);
 
-        assertThat(refused(cluster, CustodyWish.OBSERVE)).contains("(a2) is not guarded: its agent is silent");
+        assertThat(refused(cluster, ManagementAction.OBSERVE)).contains("(a2) is not guarded: its agent is silent");
         assertThat(cluster.map().shards()).isEmpty();
     }
 
@@ -280,14 +280,14 @@ class CustodyScenarioTest {
     void anAgentThatHasJustStartedIsWaitedFor() {
         StagedCluster cluster = StagedCluster.running(3, 1);
         FakeAgent late = agentOfASilentReplica(cluster);
-        long id = cluster.wish(CustodyWish.ADOPT, false);
+        long id = cluster.wish(ManagementAction.ADOPT, false);
         cluster.run(500);
         assertThat(cluster.told(id)).isEmpty();
 
         cluster.start(late, false);
 
         assertThat(cluster.runUntil(() -> cluster.told(id).isPresent(), 1000)).isTrue();
-        assertThat(cluster.told(id)).containsInstanceOf(CustodyResult.Told.class);
+        assertThat(cluster.told(id)).containsInstanceOf(ManagementResult.Accepted.class);
         assertThat(cluster.replicasOf("s1")).contains(late);
     }
 
@@ -310,9 +310,9 @@ class CustodyScenarioTest {
     @Test
     void aFormedClusterIsHandedBackToo() {
         StagedCluster cluster = StagedCluster.formed(2, 1);
-        told(cluster, CustodyWish.RELEASE, false);
+        told(cluster, ManagementAction.RELEASE, false);
 
-        assertThat(cluster.runUntil(() -> charge(cluster) == Charge.OBSERVING, 3000))
+        assertThat(cluster.runUntil(() -> mode(cluster) == ManagementMode.OBSERVING, 3000))
                 .isTrue();
         cluster.run(5000);
         assertThat(cluster.agents())
@@ -320,26 +320,26 @@ class CustodyScenarioTest {
                         agent -> agent.node().isFenced() || agent.node().config.noFailover());
     }
 
-    private static String told(StagedCluster cluster, CustodyWish wish, boolean dryRun) {
-        long id = cluster.wish(wish, dryRun);
+    private static String told(StagedCluster cluster, ManagementAction action, boolean dryRun) {
+        long id = cluster.wish(action, dryRun);
         assertThat(cluster.runUntil(() -> cluster.told(id).isPresent(), 1000)).isTrue();
-        return ((CustodyResult.Told) cluster.told(id).orElseThrow()).text();
+        return ((ManagementResult.Accepted) cluster.told(id).orElseThrow()).text();
     }
 
     private static String refused(StagedCluster cluster) {
-        return refused(cluster, CustodyWish.ADOPT);
+        return refused(cluster, ManagementAction.ADOPT);
     }
 
-    private static String refused(StagedCluster cluster, CustodyWish wish) {
-        long id = cluster.wish(wish, false);
+    private static String refused(StagedCluster cluster, ManagementAction action) {
+        long id = cluster.wish(action, false);
         assertThat(cluster.runUntil(() -> cluster.told(id).isPresent(), 3000)).isTrue();
         Result.Refused refused = (Result.Refused) cluster.told(id).orElseThrow();
         assertThat(refused.code()).isEqualTo(RefusalCode.ADOPTION_REFUSED);
         return refused.text();
     }
 
-    private static Charge charge(StagedCluster cluster) {
-        return cluster.log().state().maintenance().custody().charge();
+    private static ManagementMode mode(StagedCluster cluster) {
+        return cluster.log().state().maintenance().management().mode();
     }
 
     private static List<String> codes(StagedCluster cluster) {
@@ -348,8 +348,8 @@ class CustodyScenarioTest {
 
     private static void assertUntouched(StagedCluster cluster) {
         assertThat(cluster.effects(Effect.Send.class)
-                        .map(send -> send.command().order())
-                        .map(Order::type)
+                        .map(send -> send.command().command())
+                        .map(AgentCommand::type)
                         .filter(type -> !HARMLESS.contains(type)))
                 .as("orders that change nodes")
                 .isEmpty();

@@ -11,9 +11,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.slotkeeper.core.operation.Operation;
 import io.slotkeeper.core.operation.OperationKind;
 import io.slotkeeper.core.operation.OperationState;
-import io.slotkeeper.core.protocol.Lineage;
-import io.slotkeeper.core.protocol.Order;
-import io.slotkeeper.core.protocol.SlotOrder;
+import io.slotkeeper.core.protocol.ReplicationHistory;
+import io.slotkeeper.core.protocol.AgentCommand;
+import io.slotkeeper.core.protocol.SlotCommand;
 import io.slotkeeper.core.slot.SlotSet;
 import io.slotkeeper.simulation.cluster.FakeAgent;
 import io.slotkeeper.simulation.cluster.StagedCluster;
@@ -33,7 +33,7 @@ final class DataSafetyScenarios {
         FakeAgent replica = replica(cluster);
         assertThat(cluster.write(SHARD, 10)).isTrue();
 
-        cluster.restartUnseen(cluster.primaryOf(SHARD), true);
+        cluster.restartUnnoticed(cluster.primaryOf(SHARD), true);
 
         awaitPrimary(cluster, replica);
         checkLosses(cluster);
@@ -45,10 +45,10 @@ final class DataSafetyScenarios {
         FakeAgent primary = cluster.primaryOf(SHARD);
         FakeAgent replica = replica(cluster);
         primary.node().disk.backUp(primary.node());
-        Lineage ofBackup = primary.node().lineage;
+        ReplicationHistory ofBackup = primary.node().history;
         assertThat(cluster.redis().flush(primary.node())).isTrue();
         await(cluster, "the replica has a newer history", () -> !replica.node()
-                .lineage
+                .history
                 .equals(ofBackup));
 
         cluster.crashTogether(List.of(primary, replica));
@@ -70,10 +70,10 @@ final class DataSafetyScenarios {
         assertThat(cluster.write(primary, 10)).isTrue();
         settle(cluster);
         cluster.crash(primary);
-        awaitSent(cluster, Order.Promote.class);
+        awaitSent(cluster, AgentCommand.Promote.class);
 
         cluster.leader().process().pause(50);
-        cluster.restartUnseen(candidate, true);
+        cluster.restartUnnoticed(candidate, true);
         settle(cluster);
         if (!cluster.acceptsWrites(candidate)) {
             // The shard is down, so the operator starts the old primary.
@@ -114,7 +114,7 @@ final class DataSafetyScenarios {
         StagedCluster cluster = fixture.staged(1, 1);
         FakeNode replica = replica(cluster).node();
 
-        replica.link.lockedOut = true;
+        replica.link.authFails = true;
         replica.link.disconnect();
 
         await(
@@ -142,7 +142,7 @@ final class DataSafetyScenarios {
         cluster.primaryOf("s2").node().memoryFull = true;
 
         migrateSlotsTo(cluster, "s2");
-        await(cluster, "the migration starts", () -> !cluster.sent(SlotOrder.CopySlots.class)
+        await(cluster, "the migration starts", () -> !cluster.sent(SlotCommand.CopySlots.class)
                 .isEmpty());
         settle(cluster);
 

@@ -6,10 +6,10 @@ import io.slotkeeper.core.options.ControlOptions;
 import io.slotkeeper.core.options.ForeignChangePolicy;
 import io.slotkeeper.core.options.Policies;
 import io.slotkeeper.core.plan.ClusterSettings;
-import io.slotkeeper.core.protocol.Belongings;
+import io.slotkeeper.core.protocol.NodeLocalConfig;
 import io.slotkeeper.core.protocol.Declared;
 import io.slotkeeper.core.protocol.NodeCondition;
-import io.slotkeeper.core.protocol.Order;
+import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.request.MaintenanceRequest;
 import io.slotkeeper.core.request.MaintenanceResult;
 import io.slotkeeper.core.request.Result;
@@ -43,7 +43,7 @@ class DeclarationChecksScenarioTest {
     void theFullestNodeDecidesAndNoNodeTriesARefusedLimit() {
         uses(cluster.primaryOf("s2"), 200);
         assertRefused(set(LIMIT, "100mb"), cluster.primaryOf("s2").name(), "200.0 MiB", "--force");
-        assertThat(cluster.sent(Order.Declare.class)).isEmpty();
+        assertThat(cluster.sent(AgentCommand.Declare.class)).isEmpty();
 
         assertDone(set(LIMIT, "300mb"));
         assertDone(ask(new MaintenanceRequest.Declare(LIMIT, Optional.of("100mb"), false, true, false)));
@@ -89,16 +89,16 @@ class DeclarationChecksScenarioTest {
         cluster.agents().forEach(agent -> has(agent, "on " + OLD + " ~a +@all"));
         has(cluster.primaryOf("s2"), "on " + NEW + " ~a +@all");
         assertRefused(set(USER, "~b +get"), "the nodes disagree");
-        cluster.primaryOf("s2").node().belongings = new Belongings(new TreeMap<>());
+        cluster.primaryOf("s2").node().localConfig = new NodeLocalConfig(new TreeMap<>());
         assertRefused(set(USER, "~b +get"), "does not");
-        assertThat(cluster.sent(Order.Declare.class)).isEmpty();
+        assertThat(cluster.sent(AgentCommand.Declare.class)).isEmpty();
 
         assertDone(set(USER, "~b +get " + NEW));
     }
 
     @Test
     void aUserIsNotTakenForNewWhenANodeCannotListUsers() {
-        cluster.primaryOf("s2").node().disclosedFigures = Map.of(Order.Disclose.USERS_LISTED, 0L);
+        cluster.primaryOf("s2").node().localConfigStats = Map.of(AgentCommand.ReadLocalConfig.USERS_LISTED, 0L);
         assertRefused(set(USER, "~b +get"), "refuses ACL LIST");
     }
 
@@ -107,21 +107,21 @@ class DeclarationChecksScenarioTest {
         MaintenanceRequest check = new MaintenanceRequest.Declare(USER, Optional.of("reset +get"), false, false, true);
         assertDone(ask(check));
         assertDone(ask(new MaintenanceRequest.Declare(LIMIT, Optional.of("1gb"), false, false, true)));
-        cluster.agents().forEach(agent -> agent.node().disclosedFigures = Map.of());
+        cluster.agents().forEach(agent -> agent.node().localConfigStats = Map.of());
         assertRefused(ask(check), "earlier release");
 
-        assertThat(cluster.sent(Order.CheckUser.class)).hasSize(1);
-        assertThat(cluster.sent(Order.Declare.class)).isEmpty();
+        assertThat(cluster.sent(AgentCommand.CheckUser.class)).hasSize(1);
+        assertThat(cluster.sent(AgentCommand.Declare.class)).isEmpty();
         assertThat(declared()).isEqualTo(Declared.NONE);
     }
 
     private static void uses(FakeAgent agent, long mebibytes) {
-        agent.node().disclosedFigures =
-                Map.of(Order.Disclose.USED_MEMORY, mebibytes << 20, Order.Disclose.USERS_LISTED, 1L);
+        agent.node().localConfigStats =
+                Map.of(AgentCommand.ReadLocalConfig.USED_MEMORY, mebibytes << 20, AgentCommand.ReadLocalConfig.USERS_LISTED, 1L);
     }
 
     private static void has(FakeAgent agent, String rules) {
-        agent.node().belongings = new Belongings(new TreeMap<>(Map.of(USER, rules)));
+        agent.node().localConfig = new NodeLocalConfig(new TreeMap<>(Map.of(USER, rules)));
     }
 
     private void report(FakeAgent agent, long revision, Map<String, String> changed) {

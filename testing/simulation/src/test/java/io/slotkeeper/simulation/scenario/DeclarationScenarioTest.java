@@ -6,13 +6,13 @@ import io.slotkeeper.core.options.ControlOptions;
 import io.slotkeeper.core.options.ForeignChangePolicy;
 import io.slotkeeper.core.options.Policies;
 import io.slotkeeper.core.plan.ClusterSettings;
-import io.slotkeeper.core.protocol.Belongings;
+import io.slotkeeper.core.protocol.NodeLocalConfig;
 import io.slotkeeper.core.protocol.Declared;
 import io.slotkeeper.core.protocol.NodeCondition;
-import io.slotkeeper.core.protocol.Order;
-import io.slotkeeper.core.protocol.OrderType;
+import io.slotkeeper.core.protocol.AgentCommand;
+import io.slotkeeper.core.protocol.CommandType;
 import io.slotkeeper.core.record.HistoryEntry;
-import io.slotkeeper.core.request.CustodyWish;
+import io.slotkeeper.core.request.ManagementAction;
 import io.slotkeeper.core.request.MaintenanceRequest;
 import io.slotkeeper.core.request.MaintenanceResult;
 import io.slotkeeper.core.request.RefusalCode;
@@ -65,21 +65,21 @@ class DeclarationScenarioTest {
         assertThat(ask(CLIENTS)).isInstanceOfSatisfying(MaintenanceResult.Done.class, done -> assertThat(done.text())
                 .isEqualTo("Setting maxclients is the same on 2 nodes."));
         assertThat(declared().value("setting:maxclients")).contains("5000");
-        assertThat(cluster.sent(Order.Declare.class))
+        assertThat(cluster.sent(AgentCommand.Declare.class))
                 .as("a trial, and each node")
                 .hasSize(3);
 
         agents().forEach(agent -> tell(agent, 1, Map.of()));
         cluster.run(10_000);
-        assertThat(cluster.sent(Order.Declare.class)).as("all have it").hasSize(3);
+        assertThat(cluster.sent(AgentCommand.Declare.class)).as("all have it").hasSize(3);
 
         FakeAgent replica = cluster.replicasOf("s1").get(0);
         tell(replica, 0, Map.of());
         cluster.run(1000);
-        assertThat(cluster.sent(Order.Declare.class)).as("it has started anew").hasSize(4);
+        assertThat(cluster.sent(AgentCommand.Declare.class)).as("it has started anew").hasSize(4);
         tell(replica, 1, Map.of("setting:maxclients", "4000"));
         cluster.run(5000);
-        assertThat(cluster.sent(Order.Declare.class)).hasSizeGreaterThan(4);
+        assertThat(cluster.sent(AgentCommand.Declare.class)).hasSizeGreaterThan(4);
         assertThat(cluster.log().state().history())
                 .extracting(HistoryEntry::code)
                 .contains("DECLARED", "CHANGED_BY_HAND");
@@ -128,7 +128,7 @@ class DeclarationScenarioTest {
     void whatANodeDoesNotTakeIsNotDeclared() {
         agents().forEach(agent -> {
             tell(agent, 0, Map.of());
-            agent.next(OrderType.DECLARE, Reaction.FAIL);
+            agent.scheduleReaction(CommandType.DECLARE, Reaction.FAIL);
         });
         assertThat(ask(CLIENTS)).isInstanceOfSatisfying(Result.Refused.class, refused -> assertThat(refused.code())
                 .isEqualTo(RefusalCode.DECLARATION_REFUSED));
@@ -141,7 +141,7 @@ class DeclarationScenarioTest {
         refusedForAnEarlierRelease();
         agents().forEach(agent -> agent.reportCondition(condition(agent)));
         refusedForAnEarlierRelease();
-        assertThat(cluster.sent(Order.Declare.class)).isEmpty();
+        assertThat(cluster.sent(AgentCommand.Declare.class)).isEmpty();
     }
 
     private void refusedForAnEarlierRelease() {
@@ -157,12 +157,12 @@ class DeclarationScenarioTest {
         cluster.run(1000);
         assertThat(ask(CLIENTS)).isInstanceOfSatisfying(MaintenanceResult.Done.class, done -> assertThat(done.text())
                 .contains("the same on 1 nodes. Not yet: " + replica.name()));
-        int before = cluster.sent(Order.Declare.class).size();
+        int before = cluster.sent(AgentCommand.Declare.class).size();
         cluster.start(replica, false);
         cluster.run(5000);
         tell(replica, 0, Map.of());
         cluster.run(1000);
-        assertThat(cluster.sent(Order.Declare.class)).hasSizeGreaterThan(before);
+        assertThat(cluster.sent(AgentCommand.Declare.class)).hasSizeGreaterThan(before);
     }
 
     @Test
@@ -186,11 +186,11 @@ class DeclarationScenarioTest {
     void whatTheNodesOfAnAdoptedClusterHaveAlikeIsDeclared() {
         StagedCluster running = StagedCluster.running(1, 1);
         for (FakeAgent agent : running.agents()) {
-            agent.node().belongings =
-                    new Belongings(new TreeMap<>(Map.of("user:app", "on ~* +@all", "setting:maxmemory", agent.name())));
+            agent.node().localConfig =
+                    new NodeLocalConfig(new TreeMap<>(Map.of("user:app", "on ~* +@all", "setting:maxmemory", agent.name())));
             agent.reportCondition(condition(agent).withDeclared(0, "", Map.of()));
         }
-        long id = running.wish(CustodyWish.ADOPT, false);
+        long id = running.wish(ManagementAction.ADOPT, false);
 
         assertThat(running.runUntil(() -> declaredIn(running).value("user:app").isPresent(), 5000))
                 .isTrue();
@@ -206,8 +206,8 @@ class DeclarationScenarioTest {
         StagedCluster running = StagedCluster.running(1, 1);
         running.agents()
                 .forEach(agent ->
-                        agent.node().belongings = new Belongings(new TreeMap<>(Map.of("user:app", "on +get"))));
-        running.wish(CustodyWish.ADOPT, false);
+                        agent.node().localConfig = new NodeLocalConfig(new TreeMap<>(Map.of("user:app", "on +get"))));
+        running.wish(ManagementAction.ADOPT, false);
         running.run(8000);
         assertThat(declaredIn(running)).isEqualTo(Declared.NONE);
         running.agents().forEach(agent -> agent.reportCondition(condition(agent).withDeclared(0, "", Map.of())));

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.slotkeeper.core.protocol.DrillFault;
 import io.slotkeeper.core.protocol.DrillPermission;
-import io.slotkeeper.core.protocol.Order;
-import io.slotkeeper.core.protocol.OrderType;
+import io.slotkeeper.core.protocol.AgentCommand;
+import io.slotkeeper.core.protocol.CommandType;
 import io.slotkeeper.core.record.HistoryEntry;
 import io.slotkeeper.core.request.DrillRequest;
 import io.slotkeeper.core.request.DrillResult;
@@ -38,7 +38,7 @@ class DrillScenarioTest {
 
     @Test
     void aCrashIsNotedThenMadeAndFailedOver() {
-        DrillResult.Begun begun = begun(crash(primary));
+        DrillResult.Started begun = begun(crash(primary));
 
         assertThat(begun.text())
                 .contains(primary.name())
@@ -60,7 +60,7 @@ class DrillScenarioTest {
     void aHangOfAReplicaEndsAndNothingIsFailedOver() {
         begun(new DrillRequest(DrillFault.HANG, replica.name(), 3000, false));
 
-        assertThat(cluster.sent(Order.Drill.class)).hasSize(2);
+        assertThat(cluster.sent(AgentCommand.Drill.class)).hasSize(2);
         assertThat(cluster.runUntil(() -> !cluster.isWell(), 3000)).isTrue();
         assertThat(cluster.runUntil(cluster::isWell, 5000)).isTrue();
         assertThat(cluster.primaryOf("s1")).isEqualTo(primary);
@@ -80,7 +80,7 @@ class DrillScenarioTest {
         begun(new DrillRequest(DrillFault.HAND_OVER, "", 1000, false));
 
         assertThat(noted()).isEqualTo(1);
-        assertThat(cluster.sent(Order.Drill.class)).isEmpty();
+        assertThat(cluster.sent(AgentCommand.Drill.class)).isEmpty();
     }
 
     @ParameterizedTest
@@ -98,13 +98,13 @@ class DrillScenarioTest {
         assertThat(noted()).isZero();
         assertThat(cluster.primaryOf("s1")).isEqualTo(primary);
         assertThat(primary.node().isUp()).isTrue();
-        assertThat(cluster.sent(Order.Drill.class))
-                .allMatch(sent -> ((Order.Drill) sent.command().order()).rehearsal());
+        assertThat(cluster.sent(AgentCommand.Drill.class))
+                .allMatch(sent -> ((AgentCommand.Drill) sent.command().command()).dryRun());
     }
 
     @Test
     void anAgentThatRefusesIsBelievedAndNothingIsNoted() {
-        primary.next(OrderType.DRILL, Reaction.FAIL);
+        primary.scheduleReaction(CommandType.DRILL, Reaction.FAIL);
 
         assertThat(refused(crash(primary)).code()).isEqualTo(RefusalCode.DRILL_NOT_POSSIBLE);
         assertThat(noted()).isZero();
@@ -113,8 +113,8 @@ class DrillScenarioTest {
 
     @Test
     void theOutcomeOfALostOrderIsUnknown() {
-        primary.next(OrderType.DRILL, Reaction.OBEY);
-        primary.next(OrderType.DRILL, Reaction.DONE_BUT_REPLY_LOST);
+        primary.scheduleReaction(CommandType.DRILL, Reaction.OBEY);
+        primary.scheduleReaction(CommandType.DRILL, Reaction.DONE_BUT_REPLY_LOST);
 
         assertThat(refused(crash(primary)).code()).isEqualTo(RefusalCode.OUTCOME_UNKNOWN);
         assertThat(noted()).isEqualTo(1);
@@ -132,7 +132,7 @@ class DrillScenarioTest {
 
     @Test
     void aReplicaOutOfSyncIsNotHealthy() {
-        primary.next(OrderType.ALLOW_SYNC, Reaction.FAIL);
+        primary.scheduleReaction(CommandType.ALLOW_SYNC, Reaction.FAIL);
         cluster.forgetSync(replica);
         cluster.run(1);
 
@@ -210,8 +210,8 @@ class DrillScenarioTest {
         return cluster.drillAnswer(id).orElseThrow();
     }
 
-    private DrillResult.Begun begun(DrillRequest request) {
-        return (DrillResult.Begun) answered(request);
+    private DrillResult.Started begun(DrillRequest request) {
+        return (DrillResult.Started) answered(request);
     }
 
     private Result.Refused refused(DrillRequest request) {

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.record.ElectionKind;
 import io.slotkeeper.core.request.PromotionRequest;
-import io.slotkeeper.simulation.cluster.Ambush;
+import io.slotkeeper.simulation.cluster.FaultTriggers;
 import io.slotkeeper.simulation.cluster.FakeAgent;
 import io.slotkeeper.simulation.cluster.StagedCluster;
 import java.util.Optional;
@@ -69,7 +69,7 @@ class EpochCollisionScenarioTest {
         cluster.agents().stream().filter(other -> other != abandoned).forEach(other -> cluster.network()
                 .cutBothWays(abandoned.name(), other.name()));
         abandoned.node().currentEpoch += 10;
-        cluster.ambush().lay(Ambush.Cue.PROMOTION, cluster::isolate);
+        cluster.faultTriggers().register(FaultTriggers.Event.PROMOTION, cluster::isolate);
         cluster.crash(former);
         await(() -> isPrimary(abandoned), 1000);
         await(() -> cluster.primaryOf("s1") == successor && cluster.allActive(), 10_000);

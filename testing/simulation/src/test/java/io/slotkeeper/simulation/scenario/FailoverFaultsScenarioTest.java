@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slotkeeper.core.map.ShardState;
 import io.slotkeeper.core.protocol.NodeRole;
-import io.slotkeeper.core.protocol.Order;
-import io.slotkeeper.core.protocol.OrderType;
+import io.slotkeeper.core.protocol.AgentCommand;
+import io.slotkeeper.core.protocol.CommandType;
 import io.slotkeeper.core.record.ElectionAborted;
 import io.slotkeeper.core.record.PrimaryActivated;
 import io.slotkeeper.core.record.PrimaryElected;
@@ -24,9 +24,9 @@ class FailoverFaultsScenarioTest {
     void candidateThatDiesInTheMiddleIsGivenUpAndTheNextOneElected() {
         StagedCluster cluster = StagedCluster.formed(1, 2);
         FakeAgent first = cluster.replicasOf("s1").get(0);
-        first.next(OrderType.PROMOTE, Reaction.LOST);
+        first.scheduleReaction(CommandType.PROMOTE, Reaction.LOST);
         cluster.crash(cluster.primaryOf("s1"));
-        assertThat(cluster.runUntil(() -> !cluster.sent(Order.Promote.class).isEmpty(), 50))
+        assertThat(cluster.runUntil(() -> !cluster.sent(AgentCommand.Promote.class).isEmpty(), 50))
                 .isTrue();
 
         cluster.crash(first);
@@ -43,12 +43,12 @@ class FailoverFaultsScenarioTest {
         StagedCluster cluster = StagedCluster.formed(1, 1);
         FakeAgent primary = cluster.primaryOf("s1");
         FakeAgent replica = cluster.replicasOf("s1").get(0);
-        replica.next(OrderType.PROMOTE, Reaction.LOST);
+        replica.scheduleReaction(CommandType.PROMOTE, Reaction.LOST);
         cluster.crash(primary);
-        assertThat(cluster.runUntil(() -> !cluster.sent(Order.Promote.class).isEmpty(), 50))
+        assertThat(cluster.runUntil(() -> !cluster.sent(AgentCommand.Promote.class).isEmpty(), 50))
                 .isTrue();
         cluster.loseLeader();
-        cluster.restartUnseen(replica, true);
+        cluster.restartUnnoticed(replica, true);
         cluster.changeLeader();
         cluster.run(5000);
         assertThat(replica.node().role()).isEqualTo(NodeRole.REPLICA);
@@ -65,7 +65,7 @@ class FailoverFaultsScenarioTest {
     void promotionThatCertainlyDidNotHappenIsFollowedByTheNextCandidate(Reaction reaction) {
         StagedCluster cluster = StagedCluster.formed(1, 2);
         List<FakeAgent> replicas = cluster.replicasOf("s1");
-        replicas.get(0).next(OrderType.PROMOTE, reaction);
+        replicas.get(0).scheduleReaction(CommandType.PROMOTE, reaction);
 
         cluster.crash(cluster.primaryOf("s1"));
         assertThat(cluster.runUntil(() -> cluster.isActive("s1", 3), 100)).isTrue();
@@ -80,15 +80,15 @@ class FailoverFaultsScenarioTest {
     void unknownOutcomeIsNeverFollowedByAnotherCandidate(Reaction reaction) {
         StagedCluster cluster = StagedCluster.formed(1, 2);
         List<FakeAgent> replicas = cluster.replicasOf("s1");
-        replicas.get(0).next(OrderType.PROMOTE, reaction);
-        replicas.get(0).next(OrderType.PROMOTE, reaction);
+        replicas.get(0).scheduleReaction(CommandType.PROMOTE, reaction);
+        replicas.get(0).scheduleReaction(CommandType.PROMOTE, reaction);
 
         cluster.crash(cluster.primaryOf("s1"));
         assertThat(cluster.runUntil(() -> cluster.isActive("s1", 2), 6000)).isTrue();
 
         assertThat(cluster.primaryOf("s1")).isEqualTo(replicas.get(0));
         assertThat(aborts(cluster)).isEmpty();
-        assertThat(cluster.sent(Order.Promote.class)).allSatisfy(sent -> assertThat(sent.agent())
+        assertThat(cluster.sent(AgentCommand.Promote.class)).allSatisfy(sent -> assertThat(sent.agent())
                 .isEqualTo(replicas.get(0).name()));
     }
 
@@ -96,13 +96,13 @@ class FailoverFaultsScenarioTest {
     void primaryThatCannotBeFencedStopsTheElection() {
         StagedCluster cluster = StagedCluster.formed(2, 1);
         FakeAgent old = cluster.primaryOf("s1");
-        old.next(OrderType.FENCE, Reaction.FAIL);
-        cluster.restartUnseen(old, true);
+        old.scheduleReaction(CommandType.FENCE, Reaction.FAIL);
+        cluster.restartUnnoticed(old, true);
 
         assertThat(cluster.runUntil(() -> !aborts(cluster).isEmpty(), 200)).isTrue();
 
         assertThat(aborts(cluster).get(0).code()).isEqualTo("FENCE_FAILED");
-        assertThat(cluster.sent(Order.Promote.class)).isEmpty();
+        assertThat(cluster.sent(AgentCommand.Promote.class)).isEmpty();
         assertThat(cluster.runUntil(() -> cluster.isActive("s1", 3), 500))
                 .as("the next attempt")
                 .isTrue();
@@ -112,16 +112,16 @@ class FailoverFaultsScenarioTest {
     void primaryWhoseAgentDiesBeforeTheFenceIsNotReplaced() {
         StagedCluster cluster = StagedCluster.formed(2, 1);
         FakeAgent old = cluster.primaryOf("s1");
-        old.next(OrderType.FENCE, Reaction.LOST);
-        cluster.restartUnseen(old, true);
-        assertThat(cluster.runUntil(() -> !cluster.sent(Order.Fence.class).isEmpty(), 200))
+        old.scheduleReaction(CommandType.FENCE, Reaction.LOST);
+        cluster.restartUnnoticed(old, true);
+        assertThat(cluster.runUntil(() -> !cluster.sent(AgentCommand.Fence.class).isEmpty(), 200))
                 .isTrue();
 
         cluster.run(1);
         cluster.depart(old);
         cluster.run(10_000);
 
-        assertThat(cluster.sent(Order.Promote.class)).isEmpty();
+        assertThat(cluster.sent(AgentCommand.Promote.class)).isEmpty();
         assertThat(cluster.shard("s1").state()).isEqualTo(ShardState.ACTIVE);
     }
 
@@ -130,10 +130,10 @@ class FailoverFaultsScenarioTest {
         StagedCluster cluster = StagedCluster.formed(1, 2);
         FakeAgent old = cluster.primaryOf("s1");
         FakeAgent candidate = cluster.replicasOf("s1").get(0);
-        candidate.next(OrderType.PROMOTE, Reaction.UNDONE_AND_UNKNOWN);
-        old.next(OrderType.FENCE, Reaction.FAIL);
+        candidate.scheduleReaction(CommandType.PROMOTE, Reaction.UNDONE_AND_UNKNOWN);
+        old.scheduleReaction(CommandType.FENCE, Reaction.FAIL);
         cluster.crash(old);
-        assertThat(cluster.runUntil(() -> !cluster.sent(Order.Promote.class).isEmpty(), 100))
+        assertThat(cluster.runUntil(() -> !cluster.sent(AgentCommand.Promote.class).isEmpty(), 100))
                 .isTrue();
 
         cluster.start(old, false);
@@ -147,9 +147,9 @@ class FailoverFaultsScenarioTest {
     void newLeaderFinishesTheFailover() {
         StagedCluster cluster = StagedCluster.formed(1, 2);
         FakeAgent candidate = cluster.replicasOf("s1").get(0);
-        candidate.next(OrderType.PROMOTE, Reaction.LOST);
+        candidate.scheduleReaction(CommandType.PROMOTE, Reaction.LOST);
         cluster.crash(cluster.primaryOf("s1"));
-        assertThat(cluster.runUntil(() -> !cluster.sent(Order.Promote.class).isEmpty(), 100))
+        assertThat(cluster.runUntil(() -> !cluster.sent(AgentCommand.Promote.class).isEmpty(), 100))
                 .isTrue();
 
         cluster.changeLeader();
@@ -162,15 +162,15 @@ class FailoverFaultsScenarioTest {
     void newLeaderFencesWhatItsPredecessorMeantToFence() {
         StagedCluster cluster = StagedCluster.formed(1, 1);
         FakeAgent old = cluster.primaryOf("s1");
-        old.next(OrderType.FENCE, Reaction.LOST);
-        cluster.restartUnseen(old, true);
-        assertThat(cluster.runUntil(() -> !cluster.sent(Order.Fence.class).isEmpty(), 200))
+        old.scheduleReaction(CommandType.FENCE, Reaction.LOST);
+        cluster.restartUnnoticed(old, true);
+        assertThat(cluster.runUntil(() -> !cluster.sent(AgentCommand.Fence.class).isEmpty(), 200))
                 .isTrue();
 
         cluster.changeLeader();
         assertThat(cluster.runUntil(() -> cluster.isActive("s1", 2), 50)).isTrue();
 
-        assertThat(cluster.sent(Order.Fence.class)).hasSize(2);
+        assertThat(cluster.sent(AgentCommand.Fence.class)).hasSize(2);
     }
 
     @Test
@@ -179,7 +179,7 @@ class FailoverFaultsScenarioTest {
         cluster.loseLeader();
         cluster.crash(cluster.primaryOf("s1"));
         cluster.run(5000);
-        assertThat(cluster.sent(Order.Promote.class)).isEmpty();
+        assertThat(cluster.sent(AgentCommand.Promote.class)).isEmpty();
 
         cluster.changeLeader();
 
@@ -217,7 +217,7 @@ class FailoverFaultsScenarioTest {
     @Test
     void lostAbortIsProposedAgain() {
         StagedCluster cluster = StagedCluster.formed(1, 2);
-        cluster.replicasOf("s1").get(0).next(OrderType.PROMOTE, Reaction.FAIL);
+        cluster.replicasOf("s1").get(0).scheduleReaction(CommandType.PROMOTE, Reaction.FAIL);
         cluster.log().failNext(ElectionAborted.class::isInstance, false);
         cluster.crash(cluster.primaryOf("s1"));
 

@@ -8,8 +8,8 @@ import io.slotkeeper.core.map.ShardState;
 import io.slotkeeper.core.protocol.FormerPrimary;
 import io.slotkeeper.core.protocol.LeaseTiming;
 import io.slotkeeper.core.protocol.NodeRole;
-import io.slotkeeper.core.protocol.Order;
-import io.slotkeeper.core.protocol.OrderType;
+import io.slotkeeper.core.protocol.AgentCommand;
+import io.slotkeeper.core.protocol.CommandType;
 import io.slotkeeper.core.record.ElectionKind;
 import io.slotkeeper.core.record.HistoryEntry;
 import io.slotkeeper.core.record.PrimaryActivated;
@@ -44,9 +44,9 @@ class FailoverScenarioTest {
         assertThat(cluster.primaryOf("s1")).isEqualTo(replica);
         HistoryEntry entry = lastPromotion(cluster);
         assertThat(entry.code()).isEqualTo("PRIMARY_CRASHED");
-        assertThat(entry.figures()).containsKeys("detectMicros", "commitMicros", "promoteMicros", "epoch");
-        assertThat(entry.figures()).containsEntry("estimatedLossBytes", 0L);
-        assertThat(entry.figures().get("detectMicros")).isBetween(150L, 2000L);
+        assertThat(entry.stats()).containsKeys("detectMicros", "commitMicros", "promoteMicros", "epoch");
+        assertThat(entry.stats()).containsEntry("estimatedLossBytes", 0L);
+        assertThat(entry.stats().get("detectMicros")).isBetween(150L, 2000L);
     }
 
     @Test
@@ -75,8 +75,8 @@ class FailoverScenarioTest {
 
         cluster.crash(cluster.primaryOf("s2"));
         cluster.run(29);
-        assertThat(cluster.sent(Order.Promote.class)).isEmpty();
-        assertThat(cluster.runUntil(() -> !cluster.sent(Order.Promote.class).isEmpty(), 10))
+        assertThat(cluster.sent(AgentCommand.Promote.class)).isEmpty();
+        assertThat(cluster.runUntil(() -> !cluster.sent(AgentCommand.Promote.class).isEmpty(), 10))
                 .isTrue();
 
         assertThat(cluster.shard("s2").state()).isEqualTo(ShardState.FAILING_OVER);
@@ -91,9 +91,9 @@ class FailoverScenarioTest {
         NodeId former = cluster.primaryOf("s2").node().id();
 
         cluster.crash(cluster.primaryOf("s2"));
-        cluster.runUntil(() -> !cluster.sent(Order.Promote.class).isEmpty(), 10);
+        cluster.runUntil(() -> !cluster.sent(AgentCommand.Promote.class).isEmpty(), 10);
 
-        Effect.Send sent = cluster.sent(Order.Promote.class).get(0);
+        Effect.Send sent = cluster.sent(AgentCommand.Promote.class).get(0);
         assertThat(sent.agent()).isEqualTo(replica.name());
         assertThat(sent.address()).isEqualTo(replica.identity().commandAddress());
         assertThat(sent.command().guard().term()).isEqualTo(cluster.log().term());
@@ -101,8 +101,8 @@ class FailoverScenarioTest {
         assertThat(sent.command().guard().epoch()).isEqualTo(2);
         long secondsLeft = sent.command().guard().notAfterNanos() - replica.clockNanos();
         assertThat(secondsLeft).isBetween(1_400_000_000L, 1_500_000_000L);
-        assertThat(sent.command().order())
-                .isEqualTo(new Order.Promote(
+        assertThat(sent.command().command())
+                .isEqualTo(new AgentCommand.Promote(
                         cluster.shard("s2").slots(),
                         SlotSet.all().minus(cluster.shard("s2").slots()),
                         0,
@@ -140,7 +140,7 @@ class FailoverScenarioTest {
         cluster.crash(cluster.primaryOf("s1"));
         cluster.run(50);
 
-        assertThat(lastPromotion(cluster).figures()).containsEntry("estimatedLossBytes", 70L);
+        assertThat(lastPromotion(cluster).stats()).containsEntry("estimatedLossBytes", 70L);
     }
 
     @Test
@@ -163,8 +163,8 @@ class FailoverScenarioTest {
     void aReplicaThatDoesNotAnswerTheRefreshDelaysTheElectionByAtMostTwentyMillis() {
         StagedCluster cluster = StagedCluster.formed(2, 2);
         List<FakeAgent> replicas = cluster.replicasOf("s1");
-        settle(cluster, replicas.get(1), OrderType.REPORT);
-        replicas.get(1).next(OrderType.REPORT, Reaction.LOST);
+        settle(cluster, replicas.get(1), CommandType.REPORT);
+        replicas.get(1).scheduleReaction(CommandType.REPORT, Reaction.LOST);
         long crashed = cluster.nanos();
 
         cluster.crash(cluster.primaryOf("s1"));
@@ -178,7 +178,7 @@ class FailoverScenarioTest {
         StagedCluster cluster = StagedCluster.formed(2, 1);
         FakeAgent old = cluster.primaryOf("s1");
         FakeAgent replica = cluster.replicasOf("s1").get(0);
-        cluster.restartUnseen(old, true);
+        cluster.restartUnnoticed(old, true);
 
         assertThat(cluster.runUntil(() -> cluster.isActive("s1", 2), 200)).isTrue();
         cluster.run(2000);
@@ -188,11 +188,11 @@ class FailoverScenarioTest {
         assertThat(old.node().keys()).isEqualTo(100);
         assertThat(old.node().isFenced()).isFalse();
         List<Class<?>> orders = cluster.effects(Effect.Send.class)
-                .map(s -> s.command().order())
-                .filter(o -> o instanceof Order.Fence || o instanceof Order.Promote)
+                .map(s -> s.command().command())
+                .filter(o -> o instanceof AgentCommand.Fence || o instanceof AgentCommand.Promote)
                 .<Class<?>>map(Object::getClass)
                 .toList();
-        assertThat(orders).containsExactly(Order.Fence.class, Order.Promote.class);
+        assertThat(orders).containsExactly(AgentCommand.Fence.class, AgentCommand.Promote.class);
         assertThat(lastActivated(cluster)).isPresent();
     }
 
@@ -208,7 +208,7 @@ class FailoverScenarioTest {
         assertThat(cluster.runUntil(() -> cluster.isActive("s1", 3), 2000)).isTrue();
 
         assertThat((cluster.nanos() - first) / 1_000_000).isBetween(1000L, 1150L);
-        assertThat(cluster.effects(Effect.Note.class)).anyMatch(n -> n.code().equals("MIN_INTERVAL"));
+        assertThat(cluster.effects(Effect.ReportEvent.class)).anyMatch(n -> n.code().equals("MIN_INTERVAL"));
     }
 
     @Test
@@ -231,7 +231,7 @@ class FailoverScenarioTest {
         cluster.run(2000);
 
         assertThat(cluster.shard("s1").state()).isEqualTo(ShardState.ACTIVE);
-        assertThat(cluster.effects(Effect.Note.class).map(Effect.Note::code))
+        assertThat(cluster.effects(Effect.ReportEvent.class).map(Effect.ReportEvent::code))
                 .contains("NO_ELIGIBLE_REPLICA", "SHARD_LOST");
 
         cluster.start(old, false);
@@ -255,16 +255,16 @@ class FailoverScenarioTest {
                 .isTrue();
     }
 
-    private static void settle(StagedCluster cluster, FakeAgent agent, OrderType type) {
+    private static void settle(StagedCluster cluster, FakeAgent agent, CommandType type) {
         long before = count(cluster, agent, type);
         cluster.runUntil(() -> count(cluster, agent, type) > before, 5000);
         cluster.run(5);
     }
 
-    private static long count(StagedCluster cluster, FakeAgent agent, OrderType type) {
+    private static long count(StagedCluster cluster, FakeAgent agent, CommandType type) {
         return cluster.effects(Effect.Send.class)
                 .filter(s ->
-                        s.agent().equals(agent.name()) && s.command().order().type() == type)
+                        s.agent().equals(agent.name()) && s.command().command().type() == type)
                 .count();
     }
 

@@ -11,7 +11,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slotkeeper.core.context.ControlEvent;
 import io.slotkeeper.core.context.Effect;
-import io.slotkeeper.core.protocol.Order;
+import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.record.ElectionKind;
 import io.slotkeeper.core.request.PromotionRequest;
 import io.slotkeeper.simulation.cluster.FakeAgent;
@@ -73,7 +73,7 @@ final class FencingScenarios {
         StagedCluster cluster = fixture.stagedWithPartitionFailover();
         FakeAgent replica = replica(cluster);
         cluster.isolateFromCoordinators(cluster.primaryOf(SHARD));
-        awaitSent(cluster, Order.Promote.class);
+        awaitSent(cluster, AgentCommand.Promote.class);
         deliverMessages(cluster);
 
         cluster.depart(replica);
@@ -91,7 +91,7 @@ final class FencingScenarios {
         replica.node().link.frozen = true;
         assertThat(cluster.write(primary, 1)).isTrue();
         cluster.request(new PromotionRequest(ElectionKind.SWITCHOVER, SHARD, Optional.empty(), 300));
-        awaitSent(cluster, Order.Promote.class);
+        awaitSent(cluster, AgentCommand.Promote.class);
         awaitPrimary(cluster, primary);
 
         replica.node().link.frozen = false;
@@ -119,7 +119,7 @@ final class FencingScenarios {
         StagedCluster cluster = fixture.staged(1, 1);
         FakeAgent replica = replica(cluster);
 
-        cluster.restartUnseen(cluster.primaryOf(SHARD), true);
+        cluster.restartUnnoticed(cluster.primaryOf(SHARD), true);
 
         awaitPrimary(cluster, replica);
     }
@@ -132,7 +132,7 @@ final class FencingScenarios {
 
         primary.stop();
         cluster.redis().crash(primary.node());
-        primary.node().usurped = true;
+        primary.node().addressTaken = true;
 
         awaitPrimary(cluster, replica);
     }

@@ -1,6 +1,6 @@
 package io.slotkeeper.simulation.scenario;
 
-import io.slotkeeper.core.protocol.Order;
+import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.simulation.cluster.FakeAgent;
 import io.slotkeeper.simulation.cluster.FakeCluster;
 import io.slotkeeper.simulation.cluster.Flaw;
@@ -50,7 +50,7 @@ final class FlawFixture {
      */
     FakeCluster withRaft() {
         long stepDownMicros = 10 * TIMEOUT_MILLIS * 1000;
-        Setup setup = new Setup(1, 1, 3, 1, false, Weather.FAIR, stepDownMicros, false, false, Release.REDIS_7_0);
+        Setup setup = new Setup(1, 1, 3, 1, false, Impairments.NONE, stepDownMicros, false, false, Release.REDIS_7_0);
         FakeCluster cluster = ReadyCluster.of(setup, new Random(0), flaws, true);
         await(cluster, "the cluster is ready", cluster::isReady);
         settle(cluster);
@@ -78,7 +78,7 @@ final class FlawFixture {
     }
 
     /** Waits until a leader sends the next command of this type. The command is still in flight afterwards. */
-    static void awaitSent(StagedCluster cluster, Class<? extends Order> command) {
+    static void awaitSent(StagedCluster cluster, Class<? extends AgentCommand> command) {
         int before = cluster.sent(command).size();
         await(
                 cluster,

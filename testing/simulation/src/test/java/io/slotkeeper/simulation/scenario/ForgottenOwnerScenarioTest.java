@@ -9,8 +9,8 @@ import io.slotkeeper.core.context.Effect;
 import io.slotkeeper.core.operation.Operation;
 import io.slotkeeper.core.operation.OperationKind;
 import io.slotkeeper.core.operation.OperationState;
-import io.slotkeeper.core.protocol.Order;
-import io.slotkeeper.core.protocol.OrderType;
+import io.slotkeeper.core.protocol.AgentCommand;
+import io.slotkeeper.core.protocol.CommandType;
 import io.slotkeeper.simulation.cluster.FakeAgent;
 import io.slotkeeper.simulation.cluster.Reaction;
 import io.slotkeeper.simulation.cluster.StagedCluster;
@@ -72,8 +72,8 @@ class ForgottenOwnerScenarioTest {
         assertThat(cluster.runUntil(
                         () -> !source.node().known.contains(owner.node().id()), 5000))
                 .isTrue();
-        IntStream.range(0, 3).forEach(i -> owner.next(OrderType.BUMP_EPOCH, Reaction.LOST));
-        source.next(OrderType.DISOWN_SLOTS, Reaction.LOST);
+        IntStream.range(0, 3).forEach(i -> owner.scheduleReaction(CommandType.BUMP_EPOCH, Reaction.LOST));
+        source.scheduleReaction(CommandType.DISOWN_SLOTS, Reaction.LOST);
         cluster.crash(source);
         cluster.run(millis);
 
@@ -90,18 +90,18 @@ class ForgottenOwnerScenarioTest {
         forget("s2");
         keepThemApart();
         FakeAgent source = cluster.primaryOf("s1");
-        IntStream.range(0, 20).forEach(i -> source.next(OrderType.DISOWN_SLOTS, Reaction.LOST));
+        IntStream.range(0, 20).forEach(i -> source.scheduleReaction(CommandType.DISOWN_SLOTS, Reaction.LOST));
         cluster.crash(source);
         cluster.run(500);
-        int before = cluster.sent(Order.Meet.class).size();
+        int before = cluster.sent(AgentCommand.Meet.class).size();
 
         cluster.start(source, false);
 
         cluster.run(1500);
         assertThat(source.node().slots().contains(0)).isTrue();
-        assertThat(cluster.sent(Order.Meet.class).stream()
+        assertThat(cluster.sent(AgentCommand.Meet.class).stream()
                         .skip(before)
-                        .flatMap(send -> ((Order.Meet) send.command().order()).peers().stream()))
+                        .flatMap(send -> ((AgentCommand.Meet) send.command().command()).peers().stream()))
                 .isNotEmpty()
                 .noneMatch(peer -> peer.id().equals(source.node().id()));
     }
@@ -164,7 +164,7 @@ class ForgottenOwnerScenarioTest {
         cluster.run(6000);
 
         assertThat(highestEpoch()).isEqualTo(before);
-        assertThat(cluster.effects(Effect.Note.class).filter(note -> note.text().contains("BUMP_EPOCH")))
+        assertThat(cluster.effects(Effect.ReportEvent.class).filter(note -> note.text().contains("BUMP_EPOCH")))
                 .isEmpty();
     }
 
@@ -179,7 +179,7 @@ class ForgottenOwnerScenarioTest {
 
         cluster.run(5000);
         assertThat(cluster.shard("s2").slots().contains(0)).isTrue();
-        cluster.redis().commands().endBans();
+        cluster.redis().commands().expireBans();
         assertThat(awaitEnd(cluster, move)).isEqualTo(OperationState.DONE);
     }
 
@@ -196,7 +196,7 @@ class ForgottenOwnerScenarioTest {
         cluster.redis().gossipEvery(100_000);
         cluster.redis().listen(new FakeRedisCluster.Listener() {
             @Override
-            public void lostSlots(FakeNode node, FakeNode winner) {
+            public void onSlotsLost(FakeNode node, FakeNode winner) {
                 losers.add(cluster.nameOf(node));
             }
         });
@@ -213,7 +213,7 @@ class ForgottenOwnerScenarioTest {
 
     private void keepThemApart() {
         cluster.agents()
-                .forEach(agent -> IntStream.range(0, 100).forEach(i -> agent.next(OrderType.MEET, Reaction.FAIL)));
+                .forEach(agent -> IntStream.range(0, 100).forEach(i -> agent.scheduleReaction(CommandType.MEET, Reaction.FAIL)));
         cluster.run(1000);
     }
 
@@ -222,7 +222,7 @@ class ForgottenOwnerScenarioTest {
         FakeNode owner = cluster.primaryOf("s2").node();
         assertThat(cluster.runUntil(() -> !source.node().known.contains(owner.id()), 5000))
                 .isTrue();
-        cluster.restartUnseen(source, false);
+        cluster.restartUnnoticed(source, false);
         assertThat(source.node().slots().contains(0))
                 .as("it claims a moved slot")
                 .isTrue();
@@ -231,7 +231,7 @@ class ForgottenOwnerScenarioTest {
     private void assertOwnerKeptItsSlots() {
         FakeNode owner = cluster.primaryOf("s2").node();
         cluster.run(3000);
-        cluster.redis().commands().endBans();
+        cluster.redis().commands().expireBans();
         cluster.run(6000);
         assertThat(losers).doesNotContain(cluster.nameOf(owner));
         assertThat(owner.slots().contains(0)).isTrue();

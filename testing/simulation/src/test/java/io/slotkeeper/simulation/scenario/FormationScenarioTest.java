@@ -10,7 +10,7 @@ import io.slotkeeper.core.options.Policies;
 import io.slotkeeper.core.plan.ClusterSettings;
 import io.slotkeeper.core.plan.Grouping;
 import io.slotkeeper.core.protocol.NodeRole;
-import io.slotkeeper.core.protocol.Order;
+import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.simulation.cluster.FakeAgent;
 import io.slotkeeper.simulation.cluster.StagedCluster;
 import java.util.Optional;
@@ -95,7 +95,7 @@ class FormationScenarioTest {
 
     private static long ordersThatChange(StagedCluster cluster) {
         return cluster.effects(Effect.Send.class)
-                .filter(send -> !(send.command().order() instanceof Order.Report))
+                .filter(send -> !(send.command().command() instanceof AgentCommand.Report))
                 .count();
     }
 }

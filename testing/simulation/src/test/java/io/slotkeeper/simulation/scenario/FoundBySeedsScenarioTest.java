@@ -3,8 +3,8 @@ package io.slotkeeper.simulation.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slotkeeper.core.protocol.NodeRole;
-import io.slotkeeper.core.protocol.Order;
-import io.slotkeeper.core.protocol.OrderType;
+import io.slotkeeper.core.protocol.AgentCommand;
+import io.slotkeeper.core.protocol.CommandType;
 import io.slotkeeper.core.record.ElectionKind;
 import io.slotkeeper.core.request.PromotionRequest;
 import io.slotkeeper.core.slot.SlotSet;
@@ -22,14 +22,14 @@ class FoundBySeedsScenarioTest {
     void aPrimaryThatRestartsDuringItsFailoverIsFencedAgain() {
         StagedCluster cluster = StagedCluster.formed(1, 1);
         FakeAgent old = cluster.primaryOf("s1");
-        cluster.replicasOf("s1").get(0).next(OrderType.PROMOTE, Reaction.LOST);
+        cluster.replicasOf("s1").get(0).scheduleReaction(CommandType.PROMOTE, Reaction.LOST);
         request(cluster, ElectionKind.FAILOVER, 1000);
         assertThat(cluster.runUntil(() -> old.node().isFenced(), 100)).isTrue();
         cluster.run(100);
-        cluster.restartUnseen(old, false);
+        cluster.restartUnnoticed(old, false);
 
         assertThat(cluster.runUntil(() -> cluster.primaryOf("s1") != old, 8000)).isTrue();
-        assertThat(cluster.sent(Order.Fence.class)).hasSizeGreaterThanOrEqualTo(2);
+        assertThat(cluster.sent(AgentCommand.Fence.class)).hasSizeGreaterThanOrEqualTo(2);
     }
 
     /** Two primaries with one config epoch settle it only when they know each other, and a move between them waits for that. */
@@ -54,7 +54,7 @@ class FoundBySeedsScenarioTest {
         StagedCluster cluster = StagedCluster.formed(1, 2, true);
         FakeAgent old = cluster.primaryOf("s1");
         cluster.isolateFromCoordinators(old);
-        assertThat(cluster.runUntil(() -> !cluster.sent(Order.Promote.class).isEmpty(), 4000))
+        assertThat(cluster.runUntil(() -> !cluster.sent(AgentCommand.Promote.class).isEmpty(), 4000))
                 .isTrue();
         cluster.healNetwork();
         old.process().pause(2500);
@@ -70,11 +70,11 @@ class FoundBySeedsScenarioTest {
     void aLeaderThatWasPausedListensBeforeItOrdersAPromotionAgain() {
         StagedCluster cluster = StagedCluster.formed(1, 1);
         FakeAgent old = cluster.primaryOf("s1");
-        cluster.replicasOf("s1").get(0).next(OrderType.PROMOTE, Reaction.LOST);
+        cluster.replicasOf("s1").get(0).scheduleReaction(CommandType.PROMOTE, Reaction.LOST);
         request(cluster, ElectionKind.FAILOVER, 1000);
-        assertThat(cluster.runUntil(() -> !cluster.sent(Order.Promote.class).isEmpty(), 100))
+        assertThat(cluster.runUntil(() -> !cluster.sent(AgentCommand.Promote.class).isEmpty(), 100))
                 .isTrue();
-        cluster.restartUnseen(old, false);
+        cluster.restartUnnoticed(old, false);
         old.stop();
         old.restart();
         cluster.run(1000);
@@ -97,7 +97,7 @@ class FoundBySeedsScenarioTest {
                 .isTrue();
         FakeAgent successor = cluster.primaryOf("s1");
         cluster.crash(successor);
-        former.next(OrderType.FENCE, Reaction.LOST);
+        former.scheduleReaction(CommandType.FENCE, Reaction.LOST);
         cluster.start(former, false);
 
         assertThat(cluster.runUntil(
@@ -132,7 +132,7 @@ class FoundBySeedsScenarioTest {
         cluster.write("s1", 100);
         cluster.run(100);
         cluster.stopCoordinators();
-        cluster.restartUnseen(old, true);
+        cluster.restartUnnoticed(old, true);
         for (int i = 0; i < 50; i++) {
             cluster.run(100);
             assertThat(cluster.write(old, 1)).isFalse();
@@ -165,11 +165,11 @@ class FoundBySeedsScenarioTest {
     void aLateOrderToUnfenceDoesNotOpenAPrimaryThatIsBeingReplaced() {
         StagedCluster cluster = StagedCluster.formed(1, 1);
         FakeAgent old = cluster.primaryOf("s1");
-        cluster.delayNext(OrderType.UNFENCE, 300);
+        cluster.delayNext(CommandType.UNFENCE, 300);
         old.node().fenced = true;
-        assertThat(cluster.runUntil(() -> !cluster.sent(Order.Unfence.class).isEmpty(), 500))
+        assertThat(cluster.runUntil(() -> !cluster.sent(AgentCommand.Unfence.class).isEmpty(), 500))
                 .isTrue();
-        cluster.replicasOf("s1").get(0).next(OrderType.PROMOTE, Reaction.LOST);
+        cluster.replicasOf("s1").get(0).scheduleReaction(CommandType.PROMOTE, Reaction.LOST);
         request(cluster, ElectionKind.FAILOVER, 1000);
         cluster.run(1000);
 
@@ -184,7 +184,7 @@ class FoundBySeedsScenarioTest {
         FakeAgent old = cluster.primaryOf("s1");
         List<FakeAgent> replicas = cluster.replicasOf("s1");
         cluster.isolateFromCoordinators(old);
-        assertThat(cluster.runUntil(() -> !cluster.sent(Order.Promote.class).isEmpty(), 4000))
+        assertThat(cluster.runUntil(() -> !cluster.sent(AgentCommand.Promote.class).isEmpty(), 4000))
                 .isTrue();
         cluster.stopProcess(old);
         cluster.redis().clientWrites(old.node());
@@ -201,9 +201,9 @@ class FoundBySeedsScenarioTest {
     void whatAnAgentSaidOfADeadProcessDoesNotCountForLong() {
         StagedCluster cluster = StagedCluster.formed(1, 1);
         FakeAgent old = cluster.primaryOf("s1");
-        cluster.delayNext(OrderType.PROMOTE, 1900);
+        cluster.delayNext(CommandType.PROMOTE, 1900);
         cluster.crash(old);
-        assertThat(cluster.runUntil(() -> !cluster.sent(Order.Promote.class).isEmpty(), 100))
+        assertThat(cluster.runUntil(() -> !cluster.sent(AgentCommand.Promote.class).isEmpty(), 100))
                 .isTrue();
         old.process().pause(6000);
         cluster.start(old, false);
@@ -220,9 +220,9 @@ class FoundBySeedsScenarioTest {
         StagedCluster cluster = StagedCluster.formed(1, 1);
         FakeAgent old = cluster.primaryOf("s1");
         FakeAgent candidate = cluster.replicasOf("s1").get(0);
-        cluster.delayNext(OrderType.PROMOTE, 1900);
+        cluster.delayNext(CommandType.PROMOTE, 1900);
         cluster.crash(old);
-        assertThat(cluster.runUntil(() -> !cluster.sent(Order.Promote.class).isEmpty(), 100))
+        assertThat(cluster.runUntil(() -> !cluster.sent(AgentCommand.Promote.class).isEmpty(), 100))
                 .isTrue();
         cluster.start(old, false);
         cluster.run(50);
@@ -238,12 +238,12 @@ class FoundBySeedsScenarioTest {
     void aPrimaryThatRestartsEmptyDoesNotEmptyAReplicaThatHasJustSynced() {
         StagedCluster cluster = StagedCluster.formed(1, 1);
         FakeAgent replica = cluster.primaryOf("s1");
-        cluster.restartUnseen(replica, true);
+        cluster.restartUnnoticed(replica, true);
         assertThat(cluster.runUntil(() -> cluster.primaryOf("s1") != replica, 2000))
                 .isTrue();
         cluster.network().cut(replica.name(), cluster.leader().name());
         assertThat(cluster.runUntil(() -> replica.node().keys() == 100, 500)).isTrue();
-        cluster.restartUnseen(cluster.primaryOf("s1"), true);
+        cluster.restartUnnoticed(cluster.primaryOf("s1"), true);
         cluster.run(3000);
         cluster.healNetwork();
         cluster.run(10_000);
@@ -295,7 +295,7 @@ class FoundBySeedsScenarioTest {
                 .isTrue();
         assertThat(cluster.write(candidate, 5)).isTrue();
         cluster.crash(candidate);
-        cluster.restartUnseen(old, false);
+        cluster.restartUnnoticed(old, false);
         cluster.run(3000);
         assertThat(cluster.acceptsWrites(old)).isFalse();
         cluster.healNetwork();

@@ -3,10 +3,10 @@ package io.slotkeeper.simulation.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slotkeeper.core.map.SlotMove;
-import io.slotkeeper.core.protocol.Order;
-import io.slotkeeper.core.protocol.OrderType;
-import io.slotkeeper.core.protocol.SlotMark;
-import io.slotkeeper.core.protocol.SlotOrder;
+import io.slotkeeper.core.protocol.AgentCommand;
+import io.slotkeeper.core.protocol.CommandType;
+import io.slotkeeper.core.protocol.SlotStateChange;
+import io.slotkeeper.core.protocol.SlotCommand;
 import io.slotkeeper.core.slot.SlotSet;
 import io.slotkeeper.simulation.cluster.FakeAgent;
 import io.slotkeeper.simulation.cluster.Reaction;
@@ -29,7 +29,7 @@ class HalfMovedSlotScenarioTest {
         "s2, s1, IMPORTING, s1",
         "s2, s2, IMPORTING, s1"
     })
-    void aNewPrimaryInheritsASlotThatIsOpenedByHand(String failing, String marked, SlotMark.Kind kind, String peer) {
+    void aNewPrimaryInheritsASlotThatIsOpenedByHand(String failing, String marked, SlotStateChange.Kind kind, String peer) {
         StagedCluster cluster = StagedCluster.formed(3, 1);
         cluster.openSlot(7, cluster.primaryOf("s1"), cluster.primaryOf("s2"), 3);
         if (!marked.equals("both")) {
@@ -37,7 +37,7 @@ class HalfMovedSlotScenarioTest {
         }
 
         assertThat(marksAfterACrash(cluster, failing))
-                .containsExactly(new SlotMark(
+                .containsExactly(new SlotStateChange(
                         kind, SlotSet.parse("7"), cluster.primaryOf(peer).node().id));
     }
 
@@ -73,10 +73,10 @@ class HalfMovedSlotScenarioTest {
 
         cluster.run(1000);
 
-        Order end = new SlotOrder.SetSlots(
-                List.of(new SlotMark(SlotMark.Kind.STABLE, SlotSet.parse("7"), target.node().id)));
-        assertThat(cluster.sent(SlotOrder.SetSlots.class).stream()
-                        .map(send -> send.command().order()))
+        AgentCommand end = new SlotCommand.SetSlots(
+                List.of(new SlotStateChange(SlotStateChange.Kind.STABLE, SlotSet.parse("7"), target.node().id)));
+        assertThat(cluster.sent(SlotCommand.SetSlots.class).stream()
+                        .map(send -> send.command().command()))
                 .isEqualTo(ended ? List.of(end) : List.of());
     }
 
@@ -91,8 +91,8 @@ class HalfMovedSlotScenarioTest {
         // These nodes take no mark.
         cluster.run(4000);
 
-        assertThat(cluster.sent(SlotOrder.SetSlots.class)).hasSize(markings);
-        assertThat(cluster.sent(SlotOrder.CloseSlots.class)).hasSize(closings);
+        assertThat(cluster.sent(SlotCommand.SetSlots.class)).hasSize(markings);
+        assertThat(cluster.sent(SlotCommand.CloseSlots.class)).hasSize(closings);
     }
 
     @Test
@@ -124,7 +124,7 @@ class HalfMovedSlotScenarioTest {
         cluster.run(500);
         dropMarks(cluster);
 
-        assertThat(marksAfterACrash(cluster, "s2")).extracting(SlotMark::slots).containsExactly(SlotSet.parse("7"));
+        assertThat(marksAfterACrash(cluster, "s2")).extracting(SlotStateChange::slots).containsExactly(SlotSet.parse("7"));
     }
 
     @Test
@@ -136,8 +136,8 @@ class HalfMovedSlotScenarioTest {
 
         cluster.run(20_000);
 
-        assertThat(cluster.sent(SlotOrder.CountKeys.class)).hasSize(1);
-        assertThat(cluster.sent(SlotOrder.CloseSlots.class)).isEmpty();
+        assertThat(cluster.sent(SlotCommand.CountKeys.class)).hasSize(1);
+        assertThat(cluster.sent(SlotCommand.CloseSlots.class)).isEmpty();
         assertThat(cluster.log().state().operations().all()).isEmpty();
     }
 
@@ -151,7 +151,7 @@ class HalfMovedSlotScenarioTest {
 
         cluster.run(3000);
 
-        assertThat(cluster.sent(SlotOrder.CountKeys.class)).isEmpty();
+        assertThat(cluster.sent(SlotCommand.CountKeys.class)).isEmpty();
         assertThat(cluster.runUntil(() -> target.node().openSlots.isEmpty(), 120_000))
                 .isTrue();
     }
@@ -160,7 +160,7 @@ class HalfMovedSlotScenarioTest {
         restarted.node().syncHeld = true;
         restarted.node().elected = false;
         for (int i = 0; i < 12; i++) {
-            restarted.next(OrderType.ALLOW_SYNC, Reaction.FAIL);
+            restarted.scheduleReaction(CommandType.ALLOW_SYNC, Reaction.FAIL);
         }
     }
 
@@ -168,13 +168,13 @@ class HalfMovedSlotScenarioTest {
         cluster.redis().nodes().forEach(node -> node.openSlots = List.of());
     }
 
-    private static List<SlotMark> marksAfterACrash(StagedCluster cluster, String shard) {
+    private static List<SlotStateChange> marksAfterACrash(StagedCluster cluster, String shard) {
         cluster.run(1200);
         cluster.crash(cluster.primaryOf(shard));
-        assertThat(cluster.runUntil(() -> !cluster.sent(Order.Promote.class).isEmpty(), 5000))
+        assertThat(cluster.runUntil(() -> !cluster.sent(AgentCommand.Promote.class).isEmpty(), 5000))
                 .isTrue();
-        return ((Order.Promote)
-                        cluster.sent(Order.Promote.class).get(0).command().order())
-                .marks();
+        return ((AgentCommand.Promote)
+                        cluster.sent(AgentCommand.Promote.class).get(0).command().command())
+                .slotStates();
     }
 }

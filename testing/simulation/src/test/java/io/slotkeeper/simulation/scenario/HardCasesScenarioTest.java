@@ -3,8 +3,8 @@ package io.slotkeeper.simulation.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slotkeeper.core.map.ShardState;
-import io.slotkeeper.core.protocol.Order;
-import io.slotkeeper.core.protocol.OrderType;
+import io.slotkeeper.core.protocol.AgentCommand;
+import io.slotkeeper.core.protocol.CommandType;
 import io.slotkeeper.core.record.ElectionAborted;
 import io.slotkeeper.core.record.ElectionKind;
 import io.slotkeeper.core.record.PrimaryElected;
@@ -26,8 +26,8 @@ class HardCasesScenarioTest {
     void switchoverToAReplicaOfAnotherHistoryIsRefused() {
         StagedCluster cluster = StagedCluster.formed(1, 1);
         FakeAgent primary = cluster.primaryOf("s1");
-        repeat(primary, OrderType.ALLOW_SYNC, Reaction.FAIL, 100);
-        cluster.restartUnseen(primary, false);
+        repeat(primary, CommandType.ALLOW_SYNC, Reaction.FAIL, 100);
+        cluster.restartUnnoticed(primary, false);
         cluster.run(2500);
         assertThat(cluster.write("s1", 5)).isTrue();
         cluster.run(200);
@@ -57,7 +57,7 @@ class HardCasesScenarioTest {
         cluster.run(1500);
         assertThat(cluster.write("s1", 100)).isTrue();
 
-        cluster.restartUnseen(cluster.primaryOf("s1"), true);
+        cluster.restartUnnoticed(cluster.primaryOf("s1"), true);
         cluster.run(1500);
 
         assertThat(replica.node().keys()).isEqualTo(100);
@@ -70,7 +70,7 @@ class HardCasesScenarioTest {
         replica.stop();
         // Otherwise an election would fence the primary, and that fence stays until its data is verified.
         cluster.run(1500);
-        cluster.restartUnseen(cluster.primaryOf("s1"), true);
+        cluster.restartUnnoticed(cluster.primaryOf("s1"), true);
         cluster.run(2500);
         assertThat(cluster.write("s1", 1)).isTrue();
         cluster.run(15_000);
@@ -82,8 +82,8 @@ class HardCasesScenarioTest {
     void primaryThatCanNeverBeFencedDoesNotFloodTheHistory() {
         StagedCluster cluster = StagedCluster.formed(2, 1);
         FakeAgent old = cluster.primaryOf("s1");
-        repeat(old, OrderType.FENCE, Reaction.FAIL, 5000);
-        cluster.restartUnseen(old, true);
+        repeat(old, CommandType.FENCE, Reaction.FAIL, 5000);
+        cluster.restartUnnoticed(old, true);
         cluster.run(1000);
 
         assertThat(elections(cluster)).isBetween(2L, 5L);
@@ -96,7 +96,7 @@ class HardCasesScenarioTest {
         StagedCluster cluster = StagedCluster.formed(1, 2);
         List<FakeAgent> replicas = cluster.replicasOf("s1");
         cluster.crash(cluster.primaryOf("s1"));
-        assertThat(cluster.runUntil(() -> !cluster.sent(Order.Promote.class).isEmpty(), 50))
+        assertThat(cluster.runUntil(() -> !cluster.sent(AgentCommand.Promote.class).isEmpty(), 50))
                 .isTrue();
 
         cluster.depart(replicas.get(0));
@@ -109,16 +109,16 @@ class HardCasesScenarioTest {
     void candidateThatIsGoneIsGivenUpOnlyOnceNoDelayedPromotionCanReachIt() {
         StagedCluster cluster = StagedCluster.formed(1, 2);
         FakeAgent first = cluster.replicasOf("s1").get(0);
-        first.next(OrderType.PROMOTE, Reaction.LOST);
+        first.scheduleReaction(CommandType.PROMOTE, Reaction.LOST);
         cluster.crash(cluster.primaryOf("s1"));
-        assertThat(cluster.runUntil(() -> !cluster.sent(Order.Promote.class).isEmpty(), 50))
+        assertThat(cluster.runUntil(() -> !cluster.sent(AgentCommand.Promote.class).isEmpty(), 50))
                 .isTrue();
 
         cluster.crash(first);
         assertThat(cluster.runUntil(() -> !aborts(cluster).isEmpty(), 100)).isTrue();
 
         assertThat(aborts(cluster)).containsExactly("CANDIDATE_GONE");
-        assertThat(cluster.sent(Order.Report.class)).anySatisfy(sent -> {
+        assertThat(cluster.sent(AgentCommand.Report.class)).anySatisfy(sent -> {
             assertThat(sent.agent()).isEqualTo(first.name());
             assertThat(sent.command().guard().shard()).isEqualTo("s1");
             assertThat(sent.command().guard().epoch()).isEqualTo(3);
@@ -129,12 +129,12 @@ class HardCasesScenarioTest {
     void candidateThatComesBackAfterTheLostAnswerToItsSealIsGivenUp() {
         StagedCluster cluster = StagedCluster.formed(1, 2);
         FakeAgent first = cluster.replicasOf("s1").get(0);
-        first.next(OrderType.PROMOTE, Reaction.LOST);
+        first.scheduleReaction(CommandType.PROMOTE, Reaction.LOST);
         cluster.crash(cluster.primaryOf("s1"));
-        assertThat(cluster.runUntil(() -> !cluster.sent(Order.Promote.class).isEmpty(), 50))
+        assertThat(cluster.runUntil(() -> !cluster.sent(AgentCommand.Promote.class).isEmpty(), 50))
                 .isTrue();
 
-        repeat(first, OrderType.REPORT, Reaction.DONE_BUT_REPLY_LOST, 3);
+        repeat(first, CommandType.REPORT, Reaction.DONE_BUT_REPLY_LOST, 3);
         cluster.crash(first);
         cluster.run(50);
         cluster.start(first, false);
@@ -146,10 +146,10 @@ class HardCasesScenarioTest {
     void newLeaderGivesUpWhatItsPredecessorMeantToGiveUp() {
         StagedCluster cluster = StagedCluster.formed(1, 2);
         FakeAgent first = cluster.replicasOf("s1").get(0);
-        first.next(OrderType.PROMOTE, Reaction.LOST);
+        first.scheduleReaction(CommandType.PROMOTE, Reaction.LOST);
         cluster.log().failNext(ElectionAborted.class::isInstance, false);
         cluster.crash(cluster.primaryOf("s1"));
-        assertThat(cluster.runUntil(() -> !cluster.sent(Order.Promote.class).isEmpty(), 50))
+        assertThat(cluster.runUntil(() -> !cluster.sent(AgentCommand.Promote.class).isEmpty(), 50))
                 .isTrue();
         cluster.crash(first);
         cluster.run(5);
@@ -165,22 +165,22 @@ class HardCasesScenarioTest {
     void primaryThatHangsBeforeTheFenceIsKilled() {
         StagedCluster cluster = StagedCluster.formed(1, 1);
         FakeAgent old = cluster.primaryOf("s1");
-        old.next(OrderType.FENCE, Reaction.LOST);
+        old.scheduleReaction(CommandType.FENCE, Reaction.LOST);
         long request = cluster.request(new PromotionRequest(ElectionKind.FAILOVER, "s1", Optional.empty(), 1000));
-        assertThat(cluster.runUntil(() -> !cluster.sent(Order.Fence.class).isEmpty(), 50))
+        assertThat(cluster.runUntil(() -> !cluster.sent(AgentCommand.Fence.class).isEmpty(), 50))
                 .isTrue();
 
         cluster.hang(old, true);
         cluster.run(10_000);
 
-        assertThat(cluster.sent(Order.KillNode.class)).isNotEmpty();
+        assertThat(cluster.sent(AgentCommand.KillNode.class)).isNotEmpty();
         assertThat(cluster.answer(request).orElseThrow()).isInstanceOf(PromotionResult.Promoted.class);
     }
 
     @Test
     void requestIsAnsweredEvenIfThePromotionNeverEnds() {
         StagedCluster cluster = StagedCluster.formed(1, 1);
-        repeat(cluster.replicasOf("s1").get(0), OrderType.PROMOTE, Reaction.LOST, 100);
+        repeat(cluster.replicasOf("s1").get(0), CommandType.PROMOTE, Reaction.LOST, 100);
         long request = cluster.request(new PromotionRequest(ElectionKind.FAILOVER, "s1", Optional.empty(), 1000));
         cluster.run(6000);
 
@@ -188,9 +188,9 @@ class HardCasesScenarioTest {
         assertThat(cluster.shard("s1").state()).isEqualTo(ShardState.FAILING_OVER);
     }
 
-    private static void repeat(FakeAgent agent, OrderType type, Reaction reaction, int times) {
+    private static void repeat(FakeAgent agent, CommandType type, Reaction reaction, int times) {
         for (int i = 0; i < times; i++) {
-            agent.next(type, reaction);
+            agent.scheduleReaction(type, reaction);
         }
     }
 

@@ -11,7 +11,7 @@ import io.slotkeeper.core.operation.OperationKind;
 import io.slotkeeper.core.operation.OperationState;
 import io.slotkeeper.core.operation.OperationStatus;
 import io.slotkeeper.core.protocol.NodeProblem;
-import io.slotkeeper.core.protocol.OrderType;
+import io.slotkeeper.core.protocol.CommandType;
 import io.slotkeeper.simulation.cluster.FakeAgent;
 import io.slotkeeper.simulation.cluster.Reaction;
 import io.slotkeeper.simulation.cluster.StagedCluster;
@@ -41,7 +41,7 @@ class IncompleteOperationScenarioTest {
 
     @Test
     void aNodeOfARemovedShardCannotBeReset() {
-        refuse(replica, OrderType.RETIRE);
+        refuse(replica, CommandType.RETIRE);
         OperationStatus status = end(OperationKind.REMOVE_SHARD, "s1");
         assertThat(status.code()).isEqualTo("NODE_NOT_RETIRED");
         assertThat(status.text()).contains(replica.name());
@@ -63,7 +63,7 @@ class IncompleteOperationScenarioTest {
 
     @Test
     void aMemberDoesNotForgetTheRemovedNode() {
-        refuse(cluster.primaryOf("s2"), OrderType.FORGET);
+        refuse(cluster.primaryOf("s2"), CommandType.FORGET);
         assertThat(end(OperationKind.REMOVE_REPLICA, "", replica.name()).code()).isEqualTo("NODES_DISAGREE");
     }
 
@@ -72,14 +72,14 @@ class IncompleteOperationScenarioTest {
     void aNewNodeDoesNotReplicate(OperationKind kind) {
         FakeAgent first = spare(cluster);
         FakeAgent stubborn = spare(cluster);
-        refuse(stubborn, OrderType.FOLLOW);
+        refuse(stubborn, CommandType.FOLLOW);
         OperationStatus status = end(kind, kind == OperationKind.ADD_SHARD ? "" : "s1", first.name(), stubborn.name());
         assertThat(status.state()).isEqualTo(OperationState.ABORTED);
         assertThat(status.text()).contains(stubborn.name(), "has not joined");
     }
 
-    private static void refuse(FakeAgent agent, OrderType type) {
-        IntStream.range(0, 5000).forEach(attempt -> agent.next(type, Reaction.FAIL));
+    private static void refuse(FakeAgent agent, CommandType type) {
+        IntStream.range(0, 5000).forEach(attempt -> agent.scheduleReaction(type, Reaction.FAIL));
     }
 
     private OperationStatus end(OperationKind kind, String shard, String... nodes) {

@@ -62,7 +62,7 @@ class LastCopyScenarioTest {
     void theReplicaOfAPrimaryThatIsBackWithoutItsKeysStays() {
         cluster.request(new MaintenanceRequest.Drain(replica.name(), 5000, false));
         cluster.run(1000);
-        cluster.restartUnseen(primary, true);
+        cluster.restartUnnoticed(primary, true);
         assertRemovalIsRefused();
     }
 
@@ -70,7 +70,7 @@ class LastCopyScenarioTest {
     void soDoesOneThatCannotBeComparedWithIt() {
         cluster.hang(replica, true);
         cluster.run(2000);
-        cluster.restartUnseen(primary, true);
+        cluster.restartUnnoticed(primary, true);
 
         assertRemovalIsRefused();
     }
@@ -79,7 +79,7 @@ class LastCopyScenarioTest {
     void theReplicaOfAPrimaryThatHasRestartedWithoutItsAgentStays() {
         primary.stop();
         cluster.run(2000);
-        cluster.restartUnseen(primary, true);
+        cluster.restartUnnoticed(primary, true);
 
         assertRemovalIsRefused();
     }
@@ -127,7 +127,7 @@ class LastCopyScenarioTest {
         cluster.run(3000);
         assertThat(findings()).doesNotContain("COPY_POSTPONED");
 
-        cluster.restartUnseen(primary, true);
+        cluster.restartUnnoticed(primary, true);
         cluster.run(3000);
 
         assertThat(findings()).contains("COPY_POSTPONED", "(" + replica.name() + ") may hold what it lacks");
@@ -190,6 +190,6 @@ class LastCopyScenarioTest {
     }
 
     private static OperationRequest steer(Operation operation, OperationRequest.Action action) {
-        return new OperationRequest.Steer(operation.id(), action, 0);
+        return new OperationRequest.Control(operation.id(), action, 0);
     }
 }

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.slotkeeper.core.context.Effect;
 import io.slotkeeper.core.protocol.NodeRole;
-import io.slotkeeper.core.protocol.Order;
-import io.slotkeeper.core.protocol.OrderType;
+import io.slotkeeper.core.protocol.AgentCommand;
+import io.slotkeeper.core.protocol.CommandType;
 import io.slotkeeper.core.record.ElectionKind;
 import io.slotkeeper.core.request.PromotionRequest;
 import io.slotkeeper.simulation.cluster.FakeAgent;
@@ -56,7 +56,7 @@ class LeaseScenarioTest {
 
         assertThat(cluster.write(old, 1)).isTrue();
         assertThat(cluster.primaryOf("s1")).isEqualTo(old);
-        assertThat(cluster.effects(Effect.Note.class).map(Effect.Note::code)).contains("PARTITION_POLICY");
+        assertThat(cluster.effects(Effect.ReportEvent.class).map(Effect.ReportEvent::code)).contains("PARTITION_POLICY");
     }
 
     @Test
@@ -179,9 +179,9 @@ class LeaseScenarioTest {
         }
         FakeAgent crashed = cluster.primaryOf("s1");
         List<FakeAgent> replicas = cluster.replicasOf("s1");
-        cluster.delayNext(OrderType.PROMOTE, 1900);
+        cluster.delayNext(CommandType.PROMOTE, 1900);
         cluster.crash(crashed);
-        assertThat(cluster.runUntil(() -> !cluster.sent(Order.Promote.class).isEmpty(), 1000))
+        assertThat(cluster.runUntil(() -> !cluster.sent(AgentCommand.Promote.class).isEmpty(), 1000))
                 .isTrue();
         cluster.changeLeaderUnnoticed();
         assertThat(cluster.runUntil(() -> cluster.primaryOf("s1") != crashed && cluster.allActive(), 500))

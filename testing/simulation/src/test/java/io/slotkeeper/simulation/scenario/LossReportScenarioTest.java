@@ -4,8 +4,8 @@ import static io.slotkeeper.simulation.scenario.FlawFixture.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slotkeeper.core.protocol.NodeRole;
-import io.slotkeeper.core.protocol.OrderType;
-import io.slotkeeper.core.record.DecisionNoted;
+import io.slotkeeper.core.protocol.CommandType;
+import io.slotkeeper.core.record.DecisionRecorded;
 import io.slotkeeper.core.record.ElectionKind;
 import io.slotkeeper.core.record.HistoryEntry;
 import io.slotkeeper.core.request.PromotionRequest;
@@ -29,7 +29,7 @@ class LossReportScenarioTest {
         FakeAgent primary = cluster.primaryOf("s1");
         cluster.crash(cluster.replicasOf("s1").get(0));
 
-        cluster.restartUnseen(primary, true);
+        cluster.restartUnnoticed(primary, true);
         await(cluster, "the primary accepts writes", () -> cluster.acceptsWrites(primary));
         cluster.run(1000);
 
@@ -42,7 +42,7 @@ class LossReportScenarioTest {
     void restartIsReportedOnceAlthoughTheLeaderChanges() {
         StagedCluster cluster = checked(1);
         cluster.crash(cluster.replicasOf("s1").get(0));
-        cluster.restartUnseen(cluster.primaryOf("s1"), true);
+        cluster.restartUnnoticed(cluster.primaryOf("s1"), true);
         await(cluster, "the restart is reported", () -> !entries(cluster, RESTARTED)
                 .isEmpty());
 
@@ -71,11 +71,11 @@ class LossReportScenarioTest {
         FakeAgent primary = cluster.primaryOf("s1");
         cluster.log()
                 .failNext(
-                        record -> record instanceof DecisionNoted note
+                        record -> record instanceof DecisionRecorded note
                                 && note.code().equals(RESTARTED),
                         false);
 
-        cluster.restartUnseen(primary, true);
+        cluster.restartUnnoticed(primary, true);
         await(cluster, "full syncs are enabled", () -> !primary.node().syncHeld);
 
         assertThat(entries(cluster, RESTARTED)).hasSize(1);
@@ -90,7 +90,7 @@ class LossReportScenarioTest {
         cluster.crash(primary);
         await(cluster, "the replica is the primary", () -> cluster.primaryOf("s1") == replica);
 
-        assertThat(entries(cluster, "PRIMARY_CRASHED")).last().satisfies(entry -> assertThat(entry.figures())
+        assertThat(entries(cluster, "PRIMARY_CRASHED")).last().satisfies(entry -> assertThat(entry.stats())
                 .containsEntry("estimatedLossBytes", -1L));
         cluster.dataInvariants().checkEnd();
     }
@@ -115,7 +115,7 @@ class LossReportScenarioTest {
         restartFromOldRdbWithReplica(cluster, cluster.replicasOf("s1").get(0));
         Write newest = keeper.node().data;
         saveRdbs(keeper);
-        cluster.restartUnseen(keeper, false);
+        cluster.restartUnnoticed(keeper, false);
         cluster.run(200);
 
         cluster.changeLeader();
@@ -137,7 +137,7 @@ class LossReportScenarioTest {
         // Without an agent nothing fences the primary.
         primary.stop();
         cluster.redis().startsDuringOtherFault(true);
-        cluster.restartUnseen(primary, false);
+        cluster.restartUnnoticed(primary, false);
         await(cluster, "the primary accepts writes", () -> cluster.write(primary, 50));
         primary.restart();
         await(cluster, "the operator is asked", () -> !entries(cluster, "COPY_WITHHELD")
@@ -154,7 +154,7 @@ class LossReportScenarioTest {
         saveRdbs(primary, replica);
         assertThat(cluster.write(primary, 10)).isTrue();
         cluster.run(500);
-        cluster.delayNext(OrderType.PROMOTE, 60_000);
+        cluster.delayNext(CommandType.PROMOTE, 60_000);
         cluster.crash(primary);
         await(cluster, "the election is open", () -> !cluster.allActive());
         cluster.loseLeader();
@@ -197,16 +197,16 @@ class LossReportScenarioTest {
         FakeAgent replica = cluster.replicasOf("s1").get(0);
         primary.node().disk.backUp(primary.node());
         // The last report that arrives says that the link is down, as it is after the restart.
-        replica.node().link.lockedOut = true;
+        replica.node().link.authFails = true;
         replica.node().link.disconnect();
         cluster.run(1500);
         cluster.isolateFromCoordinators(replica);
-        replica.node().link.lockedOut = false;
+        replica.node().link.authFails = false;
         assertThat(cluster.write(primary, 10)).isTrue();
         cluster.run(1500);
         Write newest = replica.node().data;
         cluster.redis().startsDuringOtherFault(true);
-        cluster.restoreUnseen(primary);
+        cluster.restoreUnnoticed(primary);
         cluster.run(1100);
 
         cluster.healNetwork();

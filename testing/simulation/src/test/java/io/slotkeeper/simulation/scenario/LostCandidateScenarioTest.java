@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slotkeeper.core.context.Effect;
 import io.slotkeeper.core.protocol.NodeRole;
-import io.slotkeeper.core.protocol.Order;
-import io.slotkeeper.core.protocol.OrderType;
+import io.slotkeeper.core.protocol.AgentCommand;
+import io.slotkeeper.core.protocol.CommandType;
 import io.slotkeeper.core.record.ElectionAborted;
 import io.slotkeeper.core.record.ElectionKind;
 import io.slotkeeper.simulation.cluster.FakeAgent;
@@ -54,7 +54,7 @@ class LostCandidateScenarioTest {
                 .isTrue();
         cluster.run(5);
         cluster.crash(candidate);
-        cluster.restartUnseen(old, false);
+        cluster.restartUnnoticed(old, false);
         assertThat(cluster.runUntil(
                         () -> cluster.effects(Effect.Propose.class)
                                 .anyMatch(p -> p.record() instanceof ElectionAborted),
@@ -97,9 +97,9 @@ class LostCandidateScenarioTest {
         FakeAgent old = cluster.primaryOf("s1");
         FakeAgent candidate = cluster.replicasOf("s1").get(0);
         FakeAgent third = cluster.replicasOf("s1").get(1);
-        candidate.next(OrderType.PROMOTE, Reaction.LOST);
+        candidate.scheduleReaction(CommandType.PROMOTE, Reaction.LOST);
         request(cluster, ElectionKind.SWITCHOVER, 1000);
-        assertThat(cluster.runUntil(() -> !cluster.sent(Order.Promote.class).isEmpty(), 100))
+        assertThat(cluster.runUntil(() -> !cluster.sent(AgentCommand.Promote.class).isEmpty(), 100))
                 .isTrue();
         cluster.changeLeader();
         cluster.crashTogether(List.of(old, candidate));
@@ -114,7 +114,7 @@ class LostCandidateScenarioTest {
         StagedCluster cluster = StagedCluster.formed(1, 1);
         FakeAgent old = cluster.primaryOf("s1");
         FakeAgent candidate = cluster.replicasOf("s1").get(0);
-        candidate.next(OrderType.PROMOTE, Reaction.DONE_BUT_REPLY_LOST);
+        candidate.scheduleReaction(CommandType.PROMOTE, Reaction.DONE_BUT_REPLY_LOST);
         request(cluster, ElectionKind.SWITCHOVER, 1000);
         assertThat(cluster.runUntil(() -> candidate.node().role() == NodeRole.PRIMARY, 100))
                 .isTrue();

@@ -3,8 +3,8 @@ package io.slotkeeper.simulation.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slotkeeper.core.protocol.NodeRole;
-import io.slotkeeper.core.protocol.Order;
-import io.slotkeeper.core.protocol.OrderType;
+import io.slotkeeper.core.protocol.AgentCommand;
+import io.slotkeeper.core.protocol.CommandType;
 import io.slotkeeper.core.record.ElectionKind;
 import io.slotkeeper.core.request.MaintenanceRequest;
 import io.slotkeeper.core.request.PromotionRequest;
@@ -40,7 +40,7 @@ class LostSuccessorScenarioTest {
         cluster.isolate(former);
         assertThat(cluster.runUntil(() -> cluster.primaryOf("s1") == successor, 8000))
                 .isTrue();
-        cluster.restoreUnseen(successor);
+        cluster.restoreUnnoticed(successor);
         if (!acquainted) {
             part(former, successor);
         }
@@ -92,7 +92,7 @@ class LostSuccessorScenarioTest {
         cluster.run(150);
         List.of(primary, replica).forEach(cluster::isolateFromCoordinators);
         cluster.run(50);
-        cluster.restartUnseen(primary, false);
+        cluster.restartUnnoticed(primary, false);
         cluster.run(6000);
         assertThat(cluster.acceptsWrites(primary)).isFalse();
 
@@ -144,7 +144,7 @@ class LostSuccessorScenarioTest {
         assertThat(cluster.runUntil(() -> cluster.acceptsWrites(successor), 8000))
                 .isTrue();
         assertThat(cluster.write(successor, 5)).isTrue();
-        cluster.restartUnseen(successor, false);
+        cluster.restartUnnoticed(successor, false);
         part(former, successor);
         cluster.healNetwork();
 
@@ -167,7 +167,7 @@ class LostSuccessorScenarioTest {
         cluster.isolate(former);
         assertThat(cluster.runUntil(() -> cluster.acceptsWrites(successor), 8000))
                 .isTrue();
-        cluster.restoreUnseen(successor);
+        cluster.restoreUnnoticed(successor);
         successor.restart();
         outrankUnheard(former, successor);
         cluster.healNetwork();
@@ -191,7 +191,7 @@ class LostSuccessorScenarioTest {
         assertThat(cluster.runUntil(() -> cluster.acceptsWrites(successor), 8000))
                 .isTrue();
         assertThat(cluster.write(successor, 5)).isTrue();
-        cluster.restartUnseen(successor, false);
+        cluster.restartUnnoticed(successor, false);
         outrankUnheard(former, successor);
         cluster.healNetwork();
 
@@ -221,7 +221,7 @@ class LostSuccessorScenarioTest {
         long promised = other.node().keys();
         other.node().role = NodeRole.PRIMARY;
         other.node().primary = Optional.empty();
-        cluster.restoreUnseen(primary);
+        cluster.restoreUnnoticed(primary);
 
         cluster.run(10_000);
         assertThat(other.node().keys()).as(cluster::trace).isEqualTo(promised);
@@ -237,8 +237,8 @@ class LostSuccessorScenarioTest {
         cluster.run(100);
         cluster.makeClaimant(replica, 100, -1);
         part(primary, replica);
-        replica.next(OrderType.MEET, Reaction.LOST);
-        cluster.restartUnseen(primary, true);
+        replica.scheduleReaction(CommandType.MEET, Reaction.LOST);
+        cluster.restartUnnoticed(primary, true);
         primary.restart();
 
         assertThat(cluster.runUntil(() -> cluster.acceptsWrites(primary), 4000))
@@ -257,14 +257,14 @@ class LostSuccessorScenarioTest {
         cluster.isolate(former);
         assertThat(cluster.runUntil(() -> cluster.primaryOf("s1") == successor, 8000))
                 .isTrue();
-        cluster.restoreUnseen(successor);
+        cluster.restoreUnnoticed(successor);
         part(former, successor);
-        int meetings = cluster.sent(Order.Meet.class).size();
+        int meetings = cluster.sent(AgentCommand.Meet.class).size();
         cluster.healNetwork();
 
-        assertThat(cluster.runUntil(() -> cluster.sent(Order.Meet.class).size() > meetings, 5000))
+        assertThat(cluster.runUntil(() -> cluster.sent(AgentCommand.Meet.class).size() > meetings, 5000))
                 .isTrue();
-        assertThat(cluster.sent(Order.Fence.class)).hasSize(1);
+        assertThat(cluster.sent(AgentCommand.Fence.class)).hasSize(1);
     }
 
     /** Slots have come to the shard since, so the former primary would delete its keys rather than follow. */
@@ -278,8 +278,8 @@ class LostSuccessorScenarioTest {
         former.node().own(SlotSet.parse("0-999"));
         part(former, primary);
         cluster.bus().report(former);
-        cluster.restartUnseen(primary, true);
-        former.next(OrderType.YIELD, Reaction.FAIL);
+        cluster.restartUnnoticed(primary, true);
+        former.scheduleReaction(CommandType.YIELD, Reaction.FAIL);
 
         assertThat(cluster.runUntil(() -> cluster.acceptsWrites(replica), 5000))
                 .as(cluster::trace)

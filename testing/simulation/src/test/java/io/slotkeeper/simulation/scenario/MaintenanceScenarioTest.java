@@ -3,8 +3,8 @@ package io.slotkeeper.simulation.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slotkeeper.core.context.Effect;
-import io.slotkeeper.core.protocol.Order;
-import io.slotkeeper.core.protocol.OrderType;
+import io.slotkeeper.core.protocol.AgentCommand;
+import io.slotkeeper.core.protocol.CommandType;
 import io.slotkeeper.core.record.ElectionKind;
 import io.slotkeeper.core.record.Maintenance;
 import io.slotkeeper.core.request.MaintenanceRequest;
@@ -69,10 +69,10 @@ class MaintenanceScenarioTest {
         cluster.run(20_000);
         assertThat(cluster.primaryOf("s1")).isEqualTo(old);
         assertThat(codes(cluster)).contains("MAINTENANCE_PAUSE");
-        assertThat(cluster.effects(Effect.Note.class).map(Effect.Note::code)).contains("MAINTENANCE_PAUSE");
+        assertThat(cluster.effects(Effect.ReportEvent.class).map(Effect.ReportEvent::code)).contains("MAINTENANCE_PAUSE");
         assertThat(cluster.leader().loop().overview(cluster.now()).pauses())
                 .singleElement()
-                .satisfies(pause -> assertThat(pause.leftMillis()).isBetween(570_000L, 590_000L));
+                .satisfies(pause -> assertThat(pause.remainingMillis()).isBetween(570_000L, 590_000L));
 
         done(cluster, new MaintenanceRequest.Resume(Maintenance.CLUSTER));
         assertThat(cluster.runUntil(() -> cluster.write("s1", 1), 300)).isTrue();
@@ -176,11 +176,11 @@ class MaintenanceScenarioTest {
         done(cluster, pause("s1", 60_000));
         FakeAgent replica = cluster.replicasOf("s1").get(0);
         cluster.makeStray(replica);
-        int before = cluster.sent(Order.Follow.class).size();
+        int before = cluster.sent(AgentCommand.Follow.class).size();
         cluster.run(50_000);
-        assertThat(cluster.sent(Order.Follow.class)).hasSize(before);
+        assertThat(cluster.sent(AgentCommand.Follow.class)).hasSize(before);
 
-        assertThat(cluster.runUntil(() -> cluster.sent(Order.Follow.class).size() > before, 12_000))
+        assertThat(cluster.runUntil(() -> cluster.sent(AgentCommand.Follow.class).size() > before, 12_000))
                 .isTrue();
     }
 
@@ -234,7 +234,7 @@ class MaintenanceScenarioTest {
         cluster.start(heir, false);
         assertThat(cluster.runUntil(() -> cluster.write("s1", 1), 5000)).isTrue();
 
-        cluster.restartUnseen(old, false);
+        cluster.restartUnnoticed(old, false);
         assertThat(cluster.runUntil(
                         () -> cluster.log().state().maintenance().drained().isEmpty(), 5000))
                 .isTrue();
@@ -268,7 +268,7 @@ class MaintenanceScenarioTest {
     void drainThatFailsLeavesNothingBehind() {
         StagedCluster cluster = StagedCluster.formed(1, 1);
         FakeAgent primary = cluster.primaryOf("s1");
-        cluster.replicasOf("s1").get(0).next(OrderType.PROMOTE, Reaction.FAIL);
+        cluster.replicasOf("s1").get(0).scheduleReaction(CommandType.PROMOTE, Reaction.FAIL);
         assertThat(refusal(cluster, drain(primary))).isEqualTo(RefusalCode.TIMED_OUT);
         cluster.run(500);
 
@@ -293,7 +293,7 @@ class MaintenanceScenarioTest {
         cluster.write("s1", 500);
         done(cluster, drain(replica));
         cluster.run(1000);
-        cluster.restartUnseen(cluster.primaryOf("s1"), true);
+        cluster.restartUnnoticed(cluster.primaryOf("s1"), true);
         cluster.run(3000);
 
         assertThat(refusal(cluster, drain(replica))).isEqualTo(RefusalCode.PRIMARY_DOWN);

@@ -82,7 +82,7 @@ class MembershipScenarioTest {
         cluster.run(1500);
 
         long id = cluster.request(request(OperationKind.ADD_SHARD, ""));
-        cluster.run(OperationRequests.SPARES_MILLIS + 200);
+        cluster.run(OperationRequests.SPARE_WAIT_MILLIS + 200);
 
         assertThat(cluster.operationAnswer(id)).get().isInstanceOfSatisfying(Result.Refused.class, refused -> {
             assertThat(refused.code()).isEqualTo(RefusalCode.NOT_ENOUGH_NODES);
@@ -190,7 +190,7 @@ class MembershipScenarioTest {
                 .isTrue();
         cluster.crash(second);
         Operation adding = cluster.log().state().operations().current().orElseThrow();
-        answer(cluster, new OperationRequest.Steer(adding.id(), OperationRequest.Action.ABORT, 0));
+        answer(cluster, new OperationRequest.Control(adding.id(), OperationRequest.Action.ABORT, 0));
         assertThat(awaitEnd(cluster, adding)).isEqualTo(OperationState.ABORTED);
 
         cluster.start(second, true);

@@ -28,15 +28,15 @@ class MinimiserTest {
     @Test
     void goodWeatherStaysBadOnlyWhereItMatters() {
         Scenario fair = scenario(5);
-        Weather stormy = new Weather(0.005, 0.08, 0.06, 0.04, 2_000_000, 6000, 30_000);
+        Impairments stormy = new Impairments(0.005, 0.08, 0.06, 0.04, 2_000_000, 6000, 30_000);
         Scenario failing = fair.with(fair.setup().with(stormy));
 
-        Scenario smallest = new Minimiser(s -> s.setup().weather().duplicates() > 0).minimise(failing);
+        Scenario smallest = new Minimiser(s -> s.setup().impairments().duplicates() > 0).minimise(failing);
 
         assertThat(smallest.faults()).isEmpty();
-        assertThat(smallest.setup().weather().loss()).isZero();
-        assertThat(smallest.setup().weather().lateMicros()).isZero();
-        assertThat(smallest.setup().weather().duplicates()).isEqualTo(0.06);
+        assertThat(smallest.setup().impairments().loss()).isZero();
+        assertThat(smallest.setup().impairments().lateMicros()).isZero();
+        assertThat(smallest.setup().impairments().duplicates()).isEqualTo(0.06);
     }
 
     @Test
@@ -75,6 +75,6 @@ class MinimiserTest {
         for (int i = 0; i < count; i++) {
             faults.add(new Fault(i * 10L, FaultKind.NODE_CRASH, i, random.nextInt(1000), 100));
         }
-        return new Scenario(1, Setup.draw(random).with(Weather.FAIR), faults);
+        return new Scenario(1, Setup.draw(random).with(Impairments.NONE), faults);
     }
 }

@@ -8,8 +8,8 @@ import io.slotkeeper.core.operation.OperationKind;
 import io.slotkeeper.core.plan.Placement;
 import io.slotkeeper.core.protocol.CopyStep;
 import io.slotkeeper.core.protocol.MoveLimits;
-import io.slotkeeper.core.protocol.Order;
-import io.slotkeeper.core.protocol.SlotOrder;
+import io.slotkeeper.core.protocol.AgentCommand;
+import io.slotkeeper.core.protocol.SlotCommand;
 import io.slotkeeper.core.request.OperationRequest;
 import io.slotkeeper.core.slot.SlotSet;
 import io.slotkeeper.simulation.cluster.StagedCluster;
@@ -47,15 +47,15 @@ class MoveSpeedScenarioTest {
         AskedOperations.accepted(cluster, AskedOperations.request(OperationKind.MOVE, "s2"));
 
         assertThat(cluster.runUntil(
-                        () -> ordered(cluster, SlotOrder.SetSlots.class).containsAll(others), 5000))
+                        () -> ordered(cluster, SlotCommand.SetSlots.class).containsAll(others), 5000))
                 .isTrue();
         assertThat(cluster.runUntil(
-                        () -> ordered(cluster, SlotOrder.PurgeSlots.class).contains(source), 20))
+                        () -> ordered(cluster, SlotCommand.PurgeSlots.class).contains(source), 20))
                 .isTrue();
     }
 
-    private static List<String> ordered(StagedCluster cluster, Class<? extends Order> order) {
-        return cluster.sent(order).stream().map(Effect.Send::agent).toList();
+    private static List<String> ordered(StagedCluster cluster, Class<? extends AgentCommand> command) {
+        return cluster.sent(command).stream().map(Effect.Send::agent).toList();
     }
 
     private static MoveLimits limitsAt(long keysPerSecond) {
@@ -70,9 +70,9 @@ class MoveSpeedScenarioTest {
                 MoveSettings.DEFAULTS.withKeysPerSecond(keysPerSecond),
                 false);
         AskedOperations.awaitEnd(cluster, AskedOperations.accepted(cluster, move));
-        return cluster.sent(SlotOrder.CopySlots.class).stream()
-                .map(sent -> (SlotOrder.CopySlots) sent.command().order())
-                .filter(order -> order.step() == CopyStep.BEGIN)
+        return cluster.sent(SlotCommand.CopySlots.class).stream()
+                .map(sent -> (SlotCommand.CopySlots) sent.command().command())
+                .filter(command -> command.step() == CopyStep.BEGIN)
                 .findFirst()
                 .orElseThrow()
                 .limits();

@@ -2,9 +2,9 @@ package io.slotkeeper.simulation.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.slotkeeper.core.protocol.Order;
-import io.slotkeeper.core.protocol.OrderType;
-import io.slotkeeper.core.protocol.SlotOrder;
+import io.slotkeeper.core.protocol.AgentCommand;
+import io.slotkeeper.core.protocol.CommandType;
+import io.slotkeeper.core.protocol.SlotCommand;
 import io.slotkeeper.core.slot.SlotSet;
 import io.slotkeeper.simulation.cluster.FakeAgent;
 import io.slotkeeper.simulation.cluster.Reaction;
@@ -31,8 +31,8 @@ class NativeFailoverScenarioTest {
 
         assertWhole(cluster);
         assertThat(cluster.primaryOf("s1")).isEqualTo(winner);
-        assertThat(cluster.sent(Order.Yield.class)).isEmpty();
-        assertThat(cluster.sent(SlotOrder.DisownSlots.class)).isEmpty();
+        assertThat(cluster.sent(AgentCommand.Yield.class)).isEmpty();
+        assertThat(cluster.sent(SlotCommand.DisownSlots.class)).isEmpty();
     }
 
     /** Then it is undone. The old primary may give way all the same, and go on from its offset with whatever the winner has done since. */
@@ -121,8 +121,8 @@ class NativeFailoverScenarioTest {
         cluster.agents().stream().filter(other -> !other.equals(former)).forEach(other -> cluster.network()
                 .cutBothWays(former.name(), other.name()));
         // Either would end the race.
-        winner.next(OrderType.FOLLOW, Reaction.LOST);
-        IntStream.range(0, 10).forEach(attempt -> former.next(OrderType.BUMP_EPOCH, Reaction.LOST));
+        winner.scheduleReaction(CommandType.FOLLOW, Reaction.LOST);
+        IntStream.range(0, 10).forEach(attempt -> former.scheduleReaction(CommandType.BUMP_EPOCH, Reaction.LOST));
         former.node().pausedUntilNanos = cluster.time().nanos() + PAUSE_NANOS;
         cluster.failOverNatively(winner);
         cluster.bus().report(winner);

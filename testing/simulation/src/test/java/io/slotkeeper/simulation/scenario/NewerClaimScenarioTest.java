@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slotkeeper.core.context.Effect;
 import io.slotkeeper.core.protocol.NodeRole;
-import io.slotkeeper.core.protocol.Order;
-import io.slotkeeper.core.protocol.OrderType;
+import io.slotkeeper.core.protocol.AgentCommand;
+import io.slotkeeper.core.protocol.CommandType;
 import io.slotkeeper.core.record.ElectionKind;
 import io.slotkeeper.core.request.PromotionRequest;
 import io.slotkeeper.simulation.cluster.FakeAgent;
@@ -40,7 +40,7 @@ class NewerClaimScenarioTest {
 
         assertThat(cluster.runUntil(() -> successor.configEpoch > unheard.node().configEpoch, 10_000))
                 .isTrue();
-        assertThat(cluster.sent(Order.BumpEpoch.class)).isNotEmpty();
+        assertThat(cluster.sent(AgentCommand.BumpEpoch.class)).isNotEmpty();
         cluster.healNetwork();
         assertThat(cluster.runUntil(cluster::isReady, 10_000)).isTrue();
         assertThat(cluster.primaryOf("s1").node()).isEqualTo(successor);
@@ -72,13 +72,13 @@ class NewerClaimScenarioTest {
         StagedCluster cluster = claimsAreHighest(1, 2);
         FakeAgent primary = cluster.primaryOf("s1");
         cluster.redis().gossipEvery(100_000);
-        cluster.delayNext(OrderType.CONFIGURE, 20_000);
+        cluster.delayNext(CommandType.CONFIGURE, 20_000);
         primary.node().configured = false;
         cluster.run(500);
         cluster.makeClaimant(cluster.replicasOf("s1").get(0), 0, 1);
         cluster.run(500);
 
-        assertThat(cluster.sent(Order.BumpEpoch.class))
+        assertThat(cluster.sent(AgentCommand.BumpEpoch.class))
                 .extracting(Effect.Send::agent)
                 .contains(primary.name());
     }
@@ -120,7 +120,7 @@ class NewerClaimScenarioTest {
         cluster.bus().report(old);
         assertThat(old.node().role()).isEqualTo(NodeRole.PRIMARY);
         cluster.run(101);
-        assertThat(cluster.sent(Order.BumpEpoch.class))
+        assertThat(cluster.sent(AgentCommand.BumpEpoch.class))
                 .extracting(Effect.Send::agent)
                 .contains(successor.name())
                 .doesNotContain(old.name());
@@ -150,7 +150,7 @@ class NewerClaimScenarioTest {
         assertThat(cluster.runUntil(
                         () -> heirs.get(0).node().configEpoch == heirs.get(1).node().configEpoch, 500))
                 .isFalse();
-        assertThat(cluster.sent(Order.BumpEpoch.class)).isNotEmpty();
+        assertThat(cluster.sent(AgentCommand.BumpEpoch.class)).isNotEmpty();
     }
 
     /**
@@ -175,7 +175,7 @@ class NewerClaimScenarioTest {
                                 == replicas.get(1).node().configEpoch,
                         500))
                 .isFalse();
-        assertThat(cluster.sent(Order.BumpEpoch.class))
+        assertThat(cluster.sent(AgentCommand.BumpEpoch.class))
                 .extracting(Effect.Send::agent)
                 .containsAnyElementsOf(replicas.stream().map(FakeAgent::name).toList());
     }
@@ -222,7 +222,7 @@ class NewerClaimScenarioTest {
         FakeAgent second = failedOver(cluster, "s1");
         cluster.isolate(second);
         cluster.redis().gossipEvery(100);
-        first.next(OrderType.YIELD, Reaction.LOST);
+        first.scheduleReaction(CommandType.YIELD, Reaction.LOST);
         cluster.start(first, false);
         assertThat(cluster.runUntil(() -> cluster.primaryOf("s1") == third, 8000))
                 .isTrue();
@@ -258,7 +258,7 @@ class NewerClaimScenarioTest {
         assertThat(cluster.runUntil(() -> cluster.primaryOf("s1") == successor, 5000))
                 .isTrue();
         cluster.run(1000);
-        assertThat(cluster.sent(Order.BumpEpoch.class))
+        assertThat(cluster.sent(AgentCommand.BumpEpoch.class))
                 .extracting(Effect.Send::agent)
                 .doesNotContain(old.name());
     }

@@ -13,15 +13,15 @@ import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.map.ShardState;
 import io.slotkeeper.core.map.SlotMap;
 import io.slotkeeper.core.operation.MoveSettings;
-import io.slotkeeper.core.operation.MoveWindow;
+import io.slotkeeper.core.operation.SlotBatch;
 import io.slotkeeper.core.operation.Operation;
 import io.slotkeeper.core.operation.OperationKind;
 import io.slotkeeper.core.operation.OperationState;
 import io.slotkeeper.core.plan.Placement;
 import io.slotkeeper.core.protocol.NodeRole;
-import io.slotkeeper.core.protocol.Order;
-import io.slotkeeper.core.protocol.SlotMark;
-import io.slotkeeper.core.request.CustodyWish;
+import io.slotkeeper.core.protocol.AgentCommand;
+import io.slotkeeper.core.protocol.SlotStateChange;
+import io.slotkeeper.core.request.ManagementAction;
 import io.slotkeeper.core.request.MaintenanceRequest;
 import io.slotkeeper.core.request.OperationRequest;
 import io.slotkeeper.core.request.RefusalCode;
@@ -112,27 +112,27 @@ class OperationScenarioTest {
         cluster.isolate(cluster.primaryOf("s2"));
         cluster.changeLeader();
 
-        assertThat(marksOfSuccessor(cluster, "s1")).extracting(SlotMark::kind).containsExactly(SlotMark.Kind.MIGRATING);
+        assertThat(marksOfSuccessor(cluster, "s1")).extracting(SlotStateChange::kind).containsExactly(SlotStateChange.Kind.MIGRATING);
     }
 
     private static void awaitWindow(StagedCluster cluster) {
-        assertThat(cluster.runUntil(() -> windows(cluster).findAny().isPresent(), 120_000))
+        assertThat(cluster.runUntil(() -> batches(cluster).findAny().isPresent(), 120_000))
                 .isTrue();
     }
 
-    private static Stream<MoveWindow> windows(StagedCluster cluster) {
-        return cluster.log().state().operations().windows();
+    private static Stream<SlotBatch> batches(StagedCluster cluster) {
+        return cluster.log().state().operations().batches();
     }
 
     /** Of a promotion that is ordered while the only window is open. */
-    private static List<SlotMark> marksOfSuccessor(StagedCluster cluster, String shard) {
-        Supplier<Optional<Order.Promote>> promotion = () -> cluster.sent(Order.Promote.class).stream()
+    private static List<SlotStateChange> marksOfSuccessor(StagedCluster cluster, String shard) {
+        Supplier<Optional<AgentCommand.Promote>> promotion = () -> cluster.sent(AgentCommand.Promote.class).stream()
                 .filter(sent -> sent.command().guard().shard().equals(shard))
-                .map(sent -> (Order.Promote) sent.command().order())
+                .map(sent -> (AgentCommand.Promote) sent.command().command())
                 .findFirst();
         assertThat(cluster.runUntil(() -> promotion.get().isPresent(), 30_000)).isTrue();
-        assertThat(windows(cluster).map(MoveWindow::state)).containsExactly(MoveWindow.State.OPEN);
-        return promotion.get().orElseThrow().marks();
+        assertThat(batches(cluster).map(SlotBatch::state)).containsExactly(SlotBatch.State.OPEN);
+        return promotion.get().orElseThrow().slotStates();
     }
 
     @Test
@@ -167,9 +167,9 @@ class OperationScenarioTest {
         cluster.crash(second);
         cluster.run(5000);
         assertThat(cluster.shard("s3").state()).isEqualTo(ShardState.FORMING);
-        assertThat(state(cluster, adding).journal().windows()).isEmpty();
+        assertThat(state(cluster, adding).journal().batches()).isEmpty();
 
-        answer(cluster, new OperationRequest.Steer(adding.id(), OperationRequest.Action.ABORT, 0));
+        answer(cluster, new OperationRequest.Control(adding.id(), OperationRequest.Action.ABORT, 0));
         assertThat(awaitEnd(cluster, adding)).isEqualTo(OperationState.ABORTED);
         assertThat(cluster.map().shard("s3")).isEmpty();
 
@@ -189,7 +189,7 @@ class OperationScenarioTest {
         cluster.crash(spare);
         cluster.run(1000);
         assertThat(state(cluster, joining).isLive()).isTrue();
-        long wish = cluster.wish(CustodyWish.RELEASE, false);
+        long wish = cluster.wish(ManagementAction.RELEASE, false);
         assertThat(cluster.runUntil(() -> cluster.told(wish).isPresent(), 1000)).isTrue();
         assertThat(cluster.told(wish).orElseThrow())
                 .isInstanceOfSatisfying(Result.Refused.class, refusal -> assertThat(refusal.code())
@@ -271,7 +271,7 @@ class OperationScenarioTest {
         Operation second = accepted(cluster, request(OperationKind.ADD_REPLICA, "s2", other.name()));
         assertThat(second.state()).isEqualTo(OperationState.QUEUED);
         assertThat(second.status().text()).contains("waits until operation " + first.id());
-        assertThat(cluster.log().state().operations().obstacle(second))
+        assertThat(cluster.log().state().operations().waitReason(second))
                 .isEqualTo("operation " + first.id() + " has to end");
         assertThat(refused(cluster, request(OperationKind.ADD_REPLICA, "s1", other.name())))
                 .isEqualTo(RefusalCode.NODE_IN_USE);

@@ -11,7 +11,7 @@ import io.slotkeeper.core.operation.OperationKind;
 import io.slotkeeper.core.operation.OperationState;
 import io.slotkeeper.core.protocol.OpenSlotGroup;
 import io.slotkeeper.core.protocol.OpenSlotGroup.Direction;
-import io.slotkeeper.core.protocol.SlotOrder;
+import io.slotkeeper.core.protocol.SlotCommand;
 import io.slotkeeper.core.slot.SlotRange;
 import io.slotkeeper.core.slot.SlotSet;
 import io.slotkeeper.simulation.cluster.FakeAgent;
@@ -46,7 +46,7 @@ class OutdatedCopiesScenarioTest {
         assertThat(awaitEnd(cluster, accepted(cluster, request(OperationKind.MOVE, "s2"))))
                 .isEqualTo(OperationState.DONE);
         cluster.run(1000);
-        purgesOfTheMove = cluster.sent(SlotOrder.PurgeSlots.class).size();
+        purgesOfTheMove = cluster.sent(SlotCommand.PurgeSlots.class).size();
     }
 
     @Test
@@ -77,7 +77,7 @@ class OutdatedCopiesScenarioTest {
     @EnumSource
     void inDoubtTheyAreKept(Doubt doubt) {
         switch (doubt) {
-            case OWNER_RESTARTED_BEFORE -> cluster.restartUnseen(owner, false);
+            case OWNER_RESTARTED_BEFORE -> cluster.restartUnnoticed(owner, false);
             case OWNER_RESTARTED_MEANWHILE, OWNER_RETURNS_LATER -> cluster.crash(owner);
             case OWNER_SENDS_CLIENTS_THERE -> mark(owner, Direction.MIGRATING, source, MOVED);
             case MARKED_BEFORE -> mark(source, Direction.IMPORTING, owner, MOVED);
@@ -117,14 +117,14 @@ class OutdatedCopiesScenarioTest {
     }
 
     private List<Effect.Send> purges() {
-        return cluster.sent(SlotOrder.PurgeSlots.class).stream()
+        return cluster.sent(SlotCommand.PurgeSlots.class).stream()
                 .skip(purgesOfTheMove)
                 .toList();
     }
 
     private void isOfTheOutdatedKeys(Effect.Send purge) {
         assertThat(purge.agent()).isEqualTo(source.name());
-        assertThat(((SlotOrder.PurgeSlots) purge.command().order()).slots().stream())
+        assertThat(((SlotCommand.PurgeSlots) purge.command().command()).slots().stream())
                 .containsExactly(MOVED);
     }
 }

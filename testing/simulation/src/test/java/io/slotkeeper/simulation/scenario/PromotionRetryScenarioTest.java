@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slotkeeper.core.context.Effect;
 import io.slotkeeper.core.protocol.NodeRole;
-import io.slotkeeper.core.protocol.Order;
-import io.slotkeeper.core.protocol.OrderType;
+import io.slotkeeper.core.protocol.AgentCommand;
+import io.slotkeeper.core.protocol.CommandType;
 import io.slotkeeper.core.record.HistoryEntry;
 import io.slotkeeper.core.record.PrimaryElected;
 import io.slotkeeper.simulation.cluster.FakeAgent;
@@ -34,10 +34,10 @@ class PromotionRetryScenarioTest {
     /** If the election were aborted first, the empty primary could accept writes that the next election loses. */
     @Test
     void aPrimaryThatReturnsEmptyIsFencedBeforeAFailedPromotionIsRetried() {
-        replica.next(OrderType.PROMOTE, Reaction.FAIL);
-        cluster.delayNext(OrderType.PROMOTE, 200);
+        replica.scheduleReaction(CommandType.PROMOTE, Reaction.FAIL);
+        cluster.delayNext(CommandType.PROMOTE, 200);
         cluster.crash(primary);
-        await(() -> !cluster.sent(Order.Promote.class).isEmpty(), 1000);
+        await(() -> !cluster.sent(AgentCommand.Promote.class).isEmpty(), 1000);
 
         cluster.start(primary, true);
 
@@ -49,8 +49,8 @@ class PromotionRetryScenarioTest {
 
     @Test
     void theOnlyReplicaWithTheDataIsElectedAgainRightAfterAFailedPromotion() {
-        replica.next(OrderType.PROMOTE, Reaction.FAIL);
-        cluster.restartUnseen(primary, true);
+        replica.scheduleReaction(CommandType.PROMOTE, Reaction.FAIL);
+        cluster.restartUnnoticed(primary, true);
         await(() -> historyCodes().contains("PROMOTION_FAILED"), 5000);
 
         await(() -> replica.node().role() == NodeRole.PRIMARY, BEFORE_EXCLUSION_EXPIRES_MILLIS);
@@ -61,12 +61,12 @@ class PromotionRetryScenarioTest {
     @Test
     void anEmptyPrimaryIsNotUnfencedBetweenFailedElections() {
         for (int i = 0; i < 6; i++) {
-            replica.next(OrderType.PROMOTE, Reaction.FAIL);
+            replica.scheduleReaction(CommandType.PROMOTE, Reaction.FAIL);
         }
-        cluster.restartUnseen(primary, true);
+        cluster.restartUnnoticed(primary, true);
 
         await(() -> replica.node().role() == NodeRole.PRIMARY, 30_000);
-        assertThat(cluster.sent(Order.Unfence.class))
+        assertThat(cluster.sent(AgentCommand.Unfence.class))
                 .extracting(Effect.Send::agent)
                 .doesNotContain(primary.name());
         assertReplicaServesAllKeys();
@@ -92,7 +92,7 @@ class PromotionRetryScenarioTest {
     @Test
     void aDeposedLeaderStopsRetryingAPromotion() {
         for (int i = 0; i < 20; i++) {
-            replica.next(OrderType.PROMOTE, Reaction.LOST);
+            replica.scheduleReaction(CommandType.PROMOTE, Reaction.LOST);
         }
         FakeCoordinator deposed = cluster.leader();
         cluster.crash(primary);
@@ -120,7 +120,7 @@ class PromotionRetryScenarioTest {
     private static long promotionsSentBy(FakeCoordinator coordinator) {
         return coordinator.effects().stream()
                 .filter(effect ->
-                        effect instanceof Effect.Send send && send.command().order() instanceof Order.Promote)
+                        effect instanceof Effect.Send send && send.command().command() instanceof AgentCommand.Promote)
                 .count();
     }
 

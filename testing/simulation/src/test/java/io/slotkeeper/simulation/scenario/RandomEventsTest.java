@@ -4,7 +4,7 @@ import static io.slotkeeper.proptest.Generators.longs;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slotkeeper.core.map.Shard;
-import io.slotkeeper.core.protocol.OrderType;
+import io.slotkeeper.core.protocol.CommandType;
 import io.slotkeeper.core.record.ElectionKind;
 import io.slotkeeper.core.request.PromotionRequest;
 import io.slotkeeper.proptest.Property;
@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
  * are over the cluster heals. A failure prints its seed.
  */
 class RandomEventsTest {
-    private static final List<OrderType> ORDERS = List.of(OrderType.values());
+    private static final List<CommandType> ORDERS = List.of(CommandType.values());
     private static final List<Reaction> REACTIONS = List.of(Reaction.values());
     private static final long REFUSES_WRITES_NANOS = 2_000_000_000;
 
@@ -75,7 +75,7 @@ class RandomEventsTest {
             case 5 -> cluster.log().failNext(record -> true, random.nextBoolean());
             case 6 -> request(cluster, random);
             case 7 -> cluster.write("s1", 1 + random.nextInt(50));
-            default -> agent.next(any(ORDERS, random), any(REACTIONS, random));
+            default -> agent.scheduleReaction(any(ORDERS, random), any(REACTIONS, random));
         }
     }
 
@@ -94,7 +94,7 @@ class RandomEventsTest {
 
     private static void restartUnseen(StagedCluster cluster, FakeAgent agent, Random random) {
         withItsAgent(agent);
-        cluster.restartUnseen(agent, random.nextBoolean());
+        cluster.restartUnnoticed(agent, random.nextBoolean());
     }
 
     /** No node starts without its agent: assumption A5 of docs/safety.md. */

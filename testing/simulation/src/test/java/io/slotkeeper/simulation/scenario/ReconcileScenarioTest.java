@@ -13,9 +13,9 @@ import io.slotkeeper.core.options.ForeignChangePolicy;
 import io.slotkeeper.core.options.Policies;
 import io.slotkeeper.core.plan.ClusterSettings;
 import io.slotkeeper.core.plan.Placement;
-import io.slotkeeper.core.protocol.Order;
-import io.slotkeeper.core.protocol.OrderType;
-import io.slotkeeper.core.protocol.SlotOrder;
+import io.slotkeeper.core.protocol.AgentCommand;
+import io.slotkeeper.core.protocol.CommandType;
+import io.slotkeeper.core.protocol.SlotCommand;
 import io.slotkeeper.core.record.HistoryEntry;
 import io.slotkeeper.core.request.MaintenanceRequest;
 import io.slotkeeper.core.request.OperationRequest;
@@ -39,10 +39,10 @@ class ReconcileScenarioTest {
         FakeAgent to = cluster.primaryOf("s2");
         cluster.openSlot(7, from, to, 0);
         cluster.run(1500);
-        assertThat(cluster.sent(SlotOrder.CloseSlots.class)).isEmpty();
+        assertThat(cluster.sent(SlotCommand.CloseSlots.class)).isEmpty();
 
         assertThat(cluster.runUntil(() -> noSlotIsOpen(from, to), 2000)).isTrue();
-        assertThat(cluster.sent(SlotOrder.CloseSlots.class).stream().map(send -> send.agent()))
+        assertThat(cluster.sent(SlotCommand.CloseSlots.class).stream().map(send -> send.agent()))
                 .as("the owner first")
                 .containsExactly(from.name(), to.name());
         cluster.run(1500);
@@ -78,7 +78,7 @@ class ReconcileScenarioTest {
         cluster.openSlot(7, from, to, 0);
         moveByHand(cluster, SlotSet.parse("0-3"), "s1", "s2");
         cluster.run(15_000);
-        assertThat(cluster.sent(SlotOrder.CloseSlots.class)).isEmpty();
+        assertThat(cluster.sent(SlotCommand.CloseSlots.class)).isEmpty();
         assertThat(operations(cluster)).isEmpty();
 
         cluster.request(new MaintenanceRequest.Resume("s2"));
@@ -96,7 +96,7 @@ class ReconcileScenarioTest {
         assertThat(cluster.runUntil(() -> !texts(cluster, "OPEN_SLOT_KEPT").isEmpty(), 5000))
                 .isTrue();
 
-        assertThat(cluster.sent(SlotOrder.CloseSlots.class)).isEmpty();
+        assertThat(cluster.sent(SlotCommand.CloseSlots.class)).isEmpty();
         assertThat(texts(cluster, "OPEN_SLOT_KEPT")).singleElement().asString().contains("12 of its keys are at");
         to.node().strandedKeys = 0;
         assertThat(cluster.runUntil(() -> noSlotIsOpen(from, to), 10_000)).isTrue();
@@ -135,10 +135,10 @@ class ReconcileScenarioTest {
         StagedCluster cluster = StagedCluster.formed(3, 1);
         FakeAgent from = cluster.primaryOf("s1");
         FakeAgent to = cluster.primaryOf("s2");
-        to.next(OrderType.COUNT_KEYS, Reaction.UNDONE_AND_UNKNOWN);
+        to.scheduleReaction(CommandType.COUNT_KEYS, Reaction.UNDONE_AND_UNKNOWN);
         cluster.openSlot(7, from, to, 0);
         cluster.run(4000);
-        assertThat(cluster.sent(SlotOrder.CloseSlots.class)).isEmpty();
+        assertThat(cluster.sent(SlotCommand.CloseSlots.class)).isEmpty();
 
         assertThat(cluster.runUntil(() -> noSlotIsOpen(from, to), 10_000)).isTrue();
     }
@@ -197,7 +197,7 @@ class ReconcileScenarioTest {
         cluster.request(moveToS2(SlotSet.parse("100-4000")));
         assertThat(cluster.runUntil(() -> operations(cluster).size() == 1, 1000))
                 .isTrue();
-        cluster.request(new OperationRequest.Steer(1, OperationRequest.Action.PAUSE, 0));
+        cluster.request(new OperationRequest.Control(1, OperationRequest.Action.PAUSE, 0));
         cluster.request(moveToS2(moved));
         assertThat(cluster.runUntil(() -> operations(cluster).size() == 2, 1000))
                 .isTrue();
@@ -206,7 +206,7 @@ class ReconcileScenarioTest {
         assertThat(cluster.runUntil(() -> cluster.shard("s2").slots().contains(0), 8000))
                 .isTrue();
         assertThat(operations(cluster).get(1).state()).isEqualTo(OperationState.QUEUED);
-        cluster.request(new OperationRequest.Steer(1, OperationRequest.Action.RESUME, 0));
+        cluster.request(new OperationRequest.Control(1, OperationRequest.Action.RESUME, 0));
         assertThat(cluster.runUntil(() -> operations(cluster).stream().noneMatch(Operation::isLive), 60_000))
                 .isTrue();
         assertThat(operations(cluster)).hasSize(2);
@@ -261,7 +261,7 @@ class ReconcileScenarioTest {
         StagedCluster cluster = StagedCluster.formed(2, 1);
         FakeNode stranger = cluster.addStranger();
         cluster.run(1500);
-        assertThat(cluster.sent(Order.Forget.class)).isEmpty();
+        assertThat(cluster.sent(AgentCommand.Forget.class)).isEmpty();
 
         assertThat(cluster.runUntil(
                         () -> cluster.agents().stream()
@@ -301,12 +301,12 @@ class ReconcileScenarioTest {
         StagedCluster cluster = StagedCluster.formed(1, 1);
         FakeAgent replica = cluster.replicasOf("s1").get(0);
         for (int i = 0; i < 200; i++) {
-            replica.next(OrderType.FOLLOW, Reaction.FAIL);
+            replica.scheduleReaction(CommandType.FOLLOW, Reaction.FAIL);
         }
         cluster.makeStray(replica);
         cluster.run(60_000);
 
-        assertThat(cluster.sent(Order.Follow.class).size()).isBetween(10, 22);
+        assertThat(cluster.sent(AgentCommand.Follow.class).size()).isBetween(10, 22);
         assertThat(texts(cluster, "REPAIR_REPEATED")).singleElement().asString().contains("8 times in a row FOLLOW");
     }
 

@@ -3,10 +3,10 @@ package io.slotkeeper.simulation.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slotkeeper.core.protocol.NodeProblem;
-import io.slotkeeper.core.record.Charge;
+import io.slotkeeper.core.record.ManagementMode;
 import io.slotkeeper.core.record.Maintenance;
-import io.slotkeeper.core.request.CustodyResult;
-import io.slotkeeper.core.request.CustodyWish;
+import io.slotkeeper.core.request.ManagementResult;
+import io.slotkeeper.core.request.ManagementAction;
 import io.slotkeeper.core.request.MaintenanceRequest;
 import io.slotkeeper.core.request.Result;
 import io.slotkeeper.simulation.cluster.FakeAgent;
@@ -25,7 +25,7 @@ class ReleaseScenarioTest {
         long keys = replica.node().keys();
         replica.node().disk.save(replica.node());
         cluster.crash(replica);
-        cluster.restartUnseen(primary, true);
+        cluster.restartUnnoticed(primary, true);
         cluster.run(3000);
 
         assertThat(refusal()).contains("has restarted and would overwrite", "remove-replica " + replica.name());
@@ -39,7 +39,7 @@ class ReleaseScenarioTest {
     @Test
     void notWhileAPrimaryCannotBeAsked() {
         cluster.crash(replica);
-        cluster.restartUnseen(primary, true);
+        cluster.restartUnnoticed(primary, true);
         primary.problem(NodeProblem.WRONG_PASSWORD);
         cluster.run(3000);
 
@@ -49,7 +49,7 @@ class ReleaseScenarioTest {
     @Test
     void notBeforeANewLeaderHasHeardEveryAgent() {
         primary.stop();
-        cluster.restartUnseen(primary, true);
+        cluster.restartUnnoticed(primary, true);
         cluster.restartCoordinators();
         cluster.run(2000);
 
@@ -90,25 +90,25 @@ class ReleaseScenarioTest {
     }
 
     private void release() {
-        assertThat(answer()).isInstanceOf(CustodyResult.Told.class);
-        assertThat(cluster.runUntil(() -> charge() == Charge.OBSERVING, 3000)).isTrue();
+        assertThat(answer()).isInstanceOf(ManagementResult.Accepted.class);
+        assertThat(cluster.runUntil(() -> mode() == ManagementMode.OBSERVING, 3000)).isTrue();
         cluster.run(10_000);
     }
 
     private String refusal() {
-        CustodyResult answer = answer();
+        ManagementResult answer = answer();
         assertThat(answer).isInstanceOf(Result.Refused.class);
-        assertThat(charge()).isEqualTo(Charge.IN_CHARGE);
+        assertThat(mode()).isEqualTo(ManagementMode.IN_CHARGE);
         return ((Result.Refused) answer).text();
     }
 
-    private CustodyResult answer() {
-        long id = cluster.wish(CustodyWish.RELEASE, false);
+    private ManagementResult answer() {
+        long id = cluster.wish(ManagementAction.RELEASE, false);
         assertThat(cluster.runUntil(() -> cluster.told(id).isPresent(), 1000)).isTrue();
         return cluster.told(id).orElseThrow();
     }
 
-    private Charge charge() {
-        return cluster.log().state().maintenance().custody().charge();
+    private ManagementMode mode() {
+        return cluster.log().state().maintenance().management().mode();
     }
 }

@@ -5,11 +5,11 @@ import static io.slotkeeper.simulation.scenario.AskedOperations.spare;
 import static io.slotkeeper.simulation.scenario.TroubledShard.ID;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.slotkeeper.core.decide.Latecomers;
+import io.slotkeeper.core.decide.PendingReplicas;
 import io.slotkeeper.core.operation.OperationKind;
 import io.slotkeeper.core.record.ElectionKind;
-import io.slotkeeper.core.request.CustodyRequest;
-import io.slotkeeper.core.request.CustodyWish;
+import io.slotkeeper.core.request.ManagementRequest;
+import io.slotkeeper.core.request.ManagementAction;
 import io.slotkeeper.core.request.MaintenanceRequest;
 import io.slotkeeper.core.request.PromotionRequest;
 import io.slotkeeper.core.request.Request;
@@ -101,7 +101,7 @@ class RequestsInTroubleTest {
         run(3000);
 
         requestOf(given.wish()).ifPresent(cluster::request);
-        run(given.wish() == Wish.NONE_FOR_LONG ? Latecomers.STARTING_MILLIS : 2000);
+        run(given.wish() == Wish.NONE_FOR_LONG ? PendingReplicas.STARTING_MILLIS : 2000);
         heal(given.shard(), given.primaryHealsFirst());
         run(4000);
         heal(given.shard(), !given.primaryHealsFirst());
@@ -136,7 +136,7 @@ class RequestsInTroubleTest {
                 Optional.of(
                         request(OperationKind.ADD_REPLICA, ID, spare(cluster).name()));
             case MOVE -> Optional.of(request(OperationKind.MOVE, "s2"));
-            case RELEASE -> Optional.of(new CustodyRequest(CustodyWish.RELEASE, false));
+            case RELEASE -> Optional.of(new ManagementRequest(ManagementAction.RELEASE, false));
             case SWITCHOVER -> Optional.of(new PromotionRequest(ElectionKind.SWITCHOVER, ID, Optional.empty(), 5000));
             case DRAIN -> Optional.of(new MaintenanceRequest.Drain(primary.name(), 5000, false));
         };

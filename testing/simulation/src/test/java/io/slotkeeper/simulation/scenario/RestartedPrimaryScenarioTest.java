@@ -52,9 +52,9 @@ class RestartedPrimaryScenarioTest {
         assertThat(restarts(cluster)).isEmpty();
         long keys = primary.node().keys();
 
-        cluster.restartUnseen(primary, false);
+        cluster.restartUnnoticed(primary, false);
         cluster.run(5000);
-        cluster.restartUnseen(primary, true);
+        cluster.restartUnnoticed(primary, true);
         cluster.run(5000);
 
         assertThat(restarts(cluster)).hasSize(2).anyMatch(text -> text.contains("It has 0 keys, and had " + keys));
@@ -68,7 +68,7 @@ class RestartedPrimaryScenarioTest {
         assertThat(cluster.write(primary, 100)).isTrue();
         cluster.run(2000);
 
-        cluster.restartUnseen(primary, true);
+        cluster.restartUnnoticed(primary, true);
         cluster.run(10_000);
         cluster.failOverNatively(primary);
         cluster.run(10_000);
@@ -87,8 +87,8 @@ class RestartedPrimaryScenarioTest {
         cluster.run(2000);
         long keys = primary.node().keys();
 
-        cluster.redis().feedAtOnce();
-        cluster.restartUnseen(primary, true);
+        cluster.redis().allowFullSyncsAtStart();
+        cluster.restartUnnoticed(primary, true);
         cluster.run(10_000);
 
         assertThat(cluster.primaryOf("s1")).isSameAs(replica);
@@ -103,7 +103,7 @@ class RestartedPrimaryScenarioTest {
         assertThat(cluster.write(primary, 100)).isTrue();
         cluster.run(2000);
         cluster.crash(replica);
-        cluster.restartUnseen(primary, true);
+        cluster.restartUnnoticed(primary, true);
         cluster.start(replica, true);
         cluster.run(90_000);
         assertThat(restarts(cluster)).hasSize(1);
@@ -123,7 +123,7 @@ class RestartedPrimaryScenarioTest {
         assertThat(cluster.write(primary, 100)).isTrue();
         cluster.run(2000);
         cluster.crash(replica);
-        cluster.restartUnseen(primary, true);
+        cluster.restartUnnoticed(primary, true);
         cluster.start(replica, true);
         cluster.run(10_000);
         awaitEnd(cluster, accepted(cluster, request(OperationKind.REMOVE_SHARD, "s2")));
@@ -143,12 +143,12 @@ class RestartedPrimaryScenarioTest {
         FakeAgent heir = cluster.replicasOf("s1").get(0);
         assertThat(cluster.write(cluster.primaryOf("s1"), 100)).isTrue();
         cluster.run(2000);
-        cluster.restartUnseen(cluster.primaryOf("s1"), true);
+        cluster.restartUnnoticed(cluster.primaryOf("s1"), true);
         cluster.run(10_000);
         assertThat(cluster.primaryOf("s1")).isSameAs(heir);
 
         heir.stop();
-        heir.node().seemJustStarted();
+        heir.node().markAsJustStarted();
         heir.restart();
         cluster.run(10_000);
 

@@ -47,7 +47,7 @@ class ShardLossScenarioTest {
     }
 
     private static boolean isTaken(StagedCluster cluster) {
-        return cluster.log().state().maintenance().untaken().isEmpty()
+        return cluster.log().state().maintenance().unclaimedSlots().isEmpty()
                 && cluster.map().shards().stream()
                         .filter(shard -> shard.state() == ShardState.ACTIVE)
                         .allMatch(shard ->
@@ -119,7 +119,7 @@ class ShardLossScenarioTest {
         List<FakeAgent> lost = nodesOf(cluster, "s1");
         lost.forEach(agent -> {
             agent.stop();
-            agent.node().usurped = true;
+            agent.node().addressTaken = true;
         });
         cluster.crashTogether(lost);
         cluster.run(3000);

@@ -29,9 +29,9 @@ class ShortFileScenarioTest {
     void aReplicaWithWritesAfterTheNoteTakesOver(boolean whole) {
         long keys = writeAfterTheNote();
         if (whole) {
-            cluster.restartUnseen(primary, false);
+            cluster.restartUnnoticed(primary, false);
         } else {
-            cluster.restoreUnseen(primary);
+            cluster.restoreUnnoticed(primary);
         }
         assertThat(cluster.runUntil(() -> cluster.acceptsWrites(primary), 10_000))
                 .as("serves without a leader")
@@ -49,7 +49,7 @@ class ShortFileScenarioTest {
     @Test
     void aNewLeaderHearsTheReplicaBeforeItLetsThePrimaryServe() {
         long keys = writeAfterTheNote();
-        cluster.restoreUnseen(primary);
+        cluster.restoreUnnoticed(primary);
         cluster.run(5000);
         cluster.isolateFromCoordinators(replica);
         cluster.restartCoordinators();
@@ -66,7 +66,7 @@ class ShortFileScenarioTest {
 
     @Test
     void withoutSuchWritesThePrimaryGoesOnByItself() {
-        cluster.restartUnseen(primary, false);
+        cluster.restartUnnoticed(primary, false);
         cluster.run(5000);
         assertThat(cluster.write(primary, 3)).isTrue();
 
@@ -81,7 +81,7 @@ class ShortFileScenarioTest {
     void peopleAreAskedWhenItHasServedBeforeItsAgentWasBack() {
         long keys = writeAfterTheNote();
         primary.stop();
-        cluster.restartUnseen(primary, false);
+        cluster.restartUnnoticed(primary, false);
         cluster.run(5000);
         assertThat(cluster.write(primary, 3)).isTrue();
 
@@ -100,7 +100,7 @@ class ShortFileScenarioTest {
         assertThat(cluster.write(primary, 7)).isTrue();
         cluster.run(10);
         assertThat(replica.node().keys()).isEqualTo(primary.node().keys());
-        assertThat(replica.node().lineage).isEqualTo(primary.node().lineage);
+        assertThat(replica.node().history).isEqualTo(primary.node().history);
         return replica.node().keys();
     }
 }

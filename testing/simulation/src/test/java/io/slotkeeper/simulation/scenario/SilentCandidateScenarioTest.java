@@ -3,8 +3,8 @@ package io.slotkeeper.simulation.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slotkeeper.core.protocol.NodeRole;
-import io.slotkeeper.core.protocol.Order;
-import io.slotkeeper.core.protocol.OrderType;
+import io.slotkeeper.core.protocol.AgentCommand;
+import io.slotkeeper.core.protocol.CommandType;
 import io.slotkeeper.core.record.ElectionKind;
 import io.slotkeeper.core.record.HistoryEntry;
 import io.slotkeeper.core.request.PromotionRequest;
@@ -30,7 +30,7 @@ class SilentCandidateScenarioTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void anotherReplicaTakesOver(boolean leaderChanges) {
-        candidate.next(OrderType.PROMOTE, Reaction.LOST);
+        candidate.scheduleReaction(CommandType.PROMOTE, Reaction.LOST);
         cluster.crash(old);
         awaitOrder();
         loseHost(candidate);
@@ -45,7 +45,7 @@ class SilentCandidateScenarioTest {
 
     @Test
     void theOldPrimaryGoesOnAndKeepsItsWritesWhenTheCandidateWasPromotedUnheard() {
-        candidate.next(OrderType.PROMOTE, Reaction.DONE_BUT_REPLY_LOST);
+        candidate.scheduleReaction(CommandType.PROMOTE, Reaction.DONE_BUT_REPLY_LOST);
         List.of(old, other).forEach(node -> cluster.network().cutBothWays(candidate.name(), node.name()));
         cluster.coordinators().forEach(each -> cluster.network().cut(candidate.name(), each.name()));
         request(ElectionKind.FAILOVER);
@@ -64,7 +64,7 @@ class SilentCandidateScenarioTest {
 
     @Test
     void aPromotionThatAnotherReplicaHasFollowedCounts() {
-        candidate.next(OrderType.PROMOTE, Reaction.DONE_BUT_REPLY_LOST);
+        candidate.scheduleReaction(CommandType.PROMOTE, Reaction.DONE_BUT_REPLY_LOST);
         cluster.coordinators().forEach(each -> cluster.network().cut(candidate.name(), each.name()));
         cluster.crash(old);
         awaitOrder();
@@ -81,11 +81,11 @@ class SilentCandidateScenarioTest {
     void aReplicaThatHasFollowedTheCandidateAllAlongProvesNoPromotion() {
         other.node().follow(candidate.node().id());
         cluster.redis().release(Release.REDIS_7_2);
-        other.node().hearsPrimaryFirst = true;
-        other.next(OrderType.FOLLOW, Reaction.LOST);
+        other.node().receivesPrimaryFirst = true;
+        other.scheduleReaction(CommandType.FOLLOW, Reaction.LOST);
         cluster.redis().gossipSoon();
         cluster.run(20);
-        candidate.next(OrderType.PROMOTE, Reaction.LOST);
+        candidate.scheduleReaction(CommandType.PROMOTE, Reaction.LOST);
         cluster.crash(old);
         awaitOrder();
         cluster.coordinators().forEach(each -> cluster.network().cutBothWays(candidate.name(), each.name()));
@@ -98,7 +98,7 @@ class SilentCandidateScenarioTest {
 
     @Test
     void oneWhoseNodeAnswersIsNotGivenUp() {
-        candidate.next(OrderType.PROMOTE, Reaction.LOST);
+        candidate.scheduleReaction(CommandType.PROMOTE, Reaction.LOST);
         cluster.crash(old);
         awaitOrder();
         candidate.stop();
@@ -113,8 +113,8 @@ class SilentCandidateScenarioTest {
     @Test
     void theOnlyDataIsWaitedFor() {
         cluster.crash(other);
-        candidate.next(OrderType.PROMOTE, Reaction.LOST);
-        cluster.restartUnseen(old, true);
+        candidate.scheduleReaction(CommandType.PROMOTE, Reaction.LOST);
+        cluster.restartUnnoticed(old, true);
         awaitOrder();
         cluster.isolate(candidate);
 
@@ -127,7 +127,7 @@ class SilentCandidateScenarioTest {
 
     @Test
     void aSwitchoverOfWhichBothNodesAreLostEndsInAFailover() {
-        candidate.next(OrderType.PROMOTE, Reaction.LOST);
+        candidate.scheduleReaction(CommandType.PROMOTE, Reaction.LOST);
         request(ElectionKind.SWITCHOVER);
         awaitOrder();
         loseHost(candidate);
@@ -142,9 +142,9 @@ class SilentCandidateScenarioTest {
     }
 
     private void awaitOrder() {
-        assertThat(cluster.runUntil(() -> !cluster.sent(Order.Promote.class).isEmpty(), 4000))
+        assertThat(cluster.runUntil(() -> !cluster.sent(AgentCommand.Promote.class).isEmpty(), 4000))
                 .isTrue();
-        assertThat(cluster.sent(Order.Promote.class).get(0).agent()).isEqualTo(candidate.name());
+        assertThat(cluster.sent(AgentCommand.Promote.class).get(0).agent()).isEqualTo(candidate.name());
         cluster.run(1);
     }
 

@@ -2,12 +2,12 @@ package io.slotkeeper.simulation.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.slotkeeper.core.operation.MoveWindow;
+import io.slotkeeper.core.operation.SlotBatch;
 import io.slotkeeper.core.operation.Operation;
 import io.slotkeeper.core.operation.OperationKind;
 import io.slotkeeper.core.operation.OperationState;
-import io.slotkeeper.core.protocol.OrderType;
-import io.slotkeeper.core.protocol.SlotOrder;
+import io.slotkeeper.core.protocol.CommandType;
+import io.slotkeeper.core.protocol.SlotCommand;
 import io.slotkeeper.simulation.cluster.FakeAgent;
 import io.slotkeeper.simulation.cluster.Reaction;
 import io.slotkeeper.simulation.cluster.StagedCluster;
@@ -48,7 +48,7 @@ class SlotHandoverScenarioTest {
         await(this::hasSwitched, 20_000);
         List<FakeAgent> sources = List.of(source, cluster.primaryOf("s2"));
         for (FakeAgent agent : sources) {
-            agent.next(OrderType.SWITCH_SLOTS, Reaction.LOST);
+            agent.scheduleReaction(CommandType.SWITCH_SLOTS, Reaction.LOST);
             cluster.isolate(agent);
         }
         cluster.run(700);
@@ -68,15 +68,15 @@ class SlotHandoverScenarioTest {
     @Test
     void theNewOwnerIsNotAnnouncedUntilItsDataIsVerifiedAfterARestart() {
         FakeAgent target = cluster.primaryOf("s2");
-        List.of("s1", "s2").forEach(shard -> cluster.replicasOf(shard).get(0).next(OrderType.SET_SLOTS, Reaction.FAIL));
+        List.of("s1", "s2").forEach(shard -> cluster.replicasOf(shard).get(0).scheduleReaction(CommandType.SET_SLOTS, Reaction.FAIL));
         Operation move = AskedOperations.accepted(cluster, AskedOperations.request(OperationKind.MOVE, "s2"));
         await(() -> announcements(target) > 0, 20_000);
         long sent = announcements(target);
 
-        cluster.delayNext(OrderType.ALLOW_SYNC, 1500);
+        cluster.delayNext(CommandType.ALLOW_SYNC, 1500);
         target.node().disk.appendOnly(false);
         target.node().disk.save(target.node());
-        cluster.restartUnseen(target, false);
+        cluster.restartUnnoticed(target, false);
         await(() -> !target.node().syncHeld, 10_000);
 
         assertThat(announcements(target)).isEqualTo(sent);
@@ -85,14 +85,14 @@ class SlotHandoverScenarioTest {
 
     /** Counts the commands that name the new owner to nodes other than the source and the target. */
     private long announcements(FakeAgent target) {
-        return cluster.sent(SlotOrder.SetSlots.class).stream()
+        return cluster.sent(SlotCommand.SetSlots.class).stream()
                 .filter(send ->
                         !send.agent().equals(source.name()) && !send.agent().equals(target.name()))
                 .count();
     }
 
     private boolean hasSwitched() {
-        return cluster.log().state().operations().windows().anyMatch(w -> w.state() == MoveWindow.State.SWITCHED);
+        return cluster.log().state().operations().batches().anyMatch(w -> w.state() == SlotBatch.State.SWITCHED);
     }
 
     private void await(BooleanSupplier condition, long millis) {

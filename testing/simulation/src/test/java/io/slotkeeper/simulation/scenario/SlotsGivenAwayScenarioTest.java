@@ -3,12 +3,12 @@ package io.slotkeeper.simulation.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slotkeeper.core.operation.MoveSettings;
-import io.slotkeeper.core.operation.MoveWindow;
+import io.slotkeeper.core.operation.SlotBatch;
 import io.slotkeeper.core.operation.Operation;
 import io.slotkeeper.core.operation.OperationKind;
 import io.slotkeeper.core.plan.Placement;
-import io.slotkeeper.core.protocol.Order;
-import io.slotkeeper.core.protocol.OrderType;
+import io.slotkeeper.core.protocol.AgentCommand;
+import io.slotkeeper.core.protocol.CommandType;
 import io.slotkeeper.core.request.MaintenanceRequest;
 import io.slotkeeper.core.request.OperationRequest;
 import io.slotkeeper.core.slot.SlotSet;
@@ -38,7 +38,7 @@ class SlotsGivenAwayScenarioTest {
         List<String> lost = new ArrayList<>();
         cluster.redis().listen(new FakeRedisCluster.Listener() {
             @Override
-            public void lostSlots(FakeNode node, FakeNode winner) {
+            public void onSlotsLost(FakeNode node, FakeNode winner) {
                 if (node.slots.intersects(SLOTS) && winner == source.node()) {
                     lost.add(cluster.nameOf(node) + " loses slots to " + cluster.nameOf(winner));
                 }
@@ -73,19 +73,19 @@ class SlotsGivenAwayScenarioTest {
         FakeAgent source = cluster.primaryOf("s1");
         cluster.request(AskedOperations.request(OperationKind.MOVE, "s2"));
         assertThat(cluster.runUntil(() -> hasSwitched(cluster), 20_000)).isTrue();
-        source.next(OrderType.SWITCH_SLOTS, Reaction.LOST);
+        source.scheduleReaction(CommandType.SWITCH_SLOTS, Reaction.LOST);
         cluster.isolate(source);
         cluster.run(700);
 
         cluster.crash(cluster.primaryOf("s2"));
 
-        assertThat(cluster.runUntil(() -> !cluster.sent(Order.Promote.class).isEmpty(), 50))
+        assertThat(cluster.runUntil(() -> !cluster.sent(AgentCommand.Promote.class).isEmpty(), 50))
                 .isTrue();
-        assertThat(((Order.Promote) cluster.sent(Order.Promote.class)
+        assertThat(((AgentCommand.Promote) cluster.sent(AgentCommand.Promote.class)
                                 .get(0)
                                 .command()
-                                .order())
-                        .marks())
+                                .command())
+                        .slotStates())
                 .isEmpty();
         cluster.healNetwork();
         assertThat(cluster.runUntil(() -> !cluster.log().state().operations().hasLive(), 60_000))
@@ -99,15 +99,15 @@ class SlotsGivenAwayScenarioTest {
         StagedCluster cluster = StagedCluster.formed(2, 1);
         FakeAgent source = cluster.primaryOf("s1");
         cluster.request(AskedOperations.request(OperationKind.MOVE, "s2"));
-        source.next(OrderType.SWITCH_SLOTS, Reaction.LOST);
+        source.scheduleReaction(CommandType.SWITCH_SLOTS, Reaction.LOST);
         assertThat(cluster.runUntil(() -> hasSwitched(cluster), 20_000)).isTrue();
         cluster.run(10);
         cluster.loseLeader();
         source.stop();
-        cluster.restartUnseen(source, false);
+        cluster.restartUnnoticed(source, false);
         source.restart();
         cluster.run(2500);
-        source.next(OrderType.SWITCH_SLOTS, Reaction.LOST);
+        source.scheduleReaction(CommandType.SWITCH_SLOTS, Reaction.LOST);
         cluster.changeLeader();
 
         assertThat(cluster.runUntil(() -> cluster.primaryOf("s2").node().slots().contains(0), 10_000))
@@ -161,6 +161,6 @@ class SlotsGivenAwayScenarioTest {
     }
 
     private static boolean hasSwitched(StagedCluster cluster) {
-        return cluster.log().state().operations().windows().anyMatch(w -> w.state() == MoveWindow.State.SWITCHED);
+        return cluster.log().state().operations().batches().anyMatch(w -> w.state() == SlotBatch.State.SWITCHED);
     }
 }

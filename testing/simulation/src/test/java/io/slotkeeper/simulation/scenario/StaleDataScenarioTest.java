@@ -2,8 +2,8 @@ package io.slotkeeper.simulation.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.slotkeeper.core.protocol.Order;
-import io.slotkeeper.core.protocol.OrderType;
+import io.slotkeeper.core.protocol.AgentCommand;
+import io.slotkeeper.core.protocol.CommandType;
 import io.slotkeeper.core.record.ElectionKind;
 import io.slotkeeper.core.request.PromotionRequest;
 import io.slotkeeper.core.request.Result;
@@ -29,10 +29,10 @@ class StaleDataScenarioTest {
         cluster.dataInvariants().begin();
         primary.node().disk.appendOnly(false);
         primary.node().disk.save(primary.node());
-        int sent = cluster.sent(Order.AllowSync.class).size();
-        cluster.delayNext(OrderType.ALLOW_SYNC, COMMAND_DELAY_MILLIS);
-        cluster.restartUnseen(primary, false);
-        await(cluster, () -> cluster.sent(Order.AllowSync.class).size() > sent, 5000);
+        int sent = cluster.sent(AgentCommand.AllowSync.class).size();
+        cluster.delayNext(CommandType.ALLOW_SYNC, COMMAND_DELAY_MILLIS);
+        cluster.restartUnnoticed(primary, false);
+        await(cluster, () -> cluster.sent(AgentCommand.AllowSync.class).size() > sent, 5000);
 
         assertReplicaSurvivesAnEmptyRestart(cluster);
     }
@@ -51,10 +51,10 @@ class StaleDataScenarioTest {
         cluster.run(LINEAGE_UPDATE_MILLIS);
         cluster.changeLeader();
         await(cluster, () -> status(cluster).contains("To keep what"), 10_000);
-        int sent = cluster.sent(Order.AllowSync.class).size();
-        cluster.delayNext(OrderType.ALLOW_SYNC, COMMAND_DELAY_MILLIS);
+        int sent = cluster.sent(AgentCommand.AllowSync.class).size();
+        cluster.delayNext(CommandType.ALLOW_SYNC, COMMAND_DELAY_MILLIS);
         cluster.request(new PromotionRequest(ElectionKind.FAILOVER, "s1", Optional.of(primary.name()), 1000));
-        await(cluster, () -> cluster.sent(Order.AllowSync.class).size() > sent, 100);
+        await(cluster, () -> cluster.sent(AgentCommand.AllowSync.class).size() > sent, 100);
 
         assertReplicaSurvivesAnEmptyRestart(cluster);
     }
@@ -72,10 +72,10 @@ class StaleDataScenarioTest {
         }
         assertThat(cluster.write(primary, 20)).isTrue();
         cluster.run(LINEAGE_UPDATE_MILLIS);
-        cluster.delayNext(OrderType.PAUSE_WRITES, 300);
+        cluster.delayNext(CommandType.PAUSE_WRITES, 300);
         long request = cluster.request(
                 new PromotionRequest(ElectionKind.SWITCHOVER, "s1", Optional.of(candidate.name()), 1000));
-        await(cluster, () -> !cluster.sent(Order.PauseWrites.class).isEmpty(), 5000);
+        await(cluster, () -> !cluster.sent(AgentCommand.PauseWrites.class).isEmpty(), 5000);
 
         cluster.crashTogether(List.of(primary, candidate));
         cluster.start(primary, false);
@@ -101,8 +101,8 @@ class StaleDataScenarioTest {
         cluster.dataInvariants().begin();
         cluster.crash(former);
         await(cluster, () -> cluster.isActive("s1", 2), 1000);
-        cluster.delayNext(OrderType.ALLOW_SYNC, 60_000);
-        cluster.restoreUnseen(successor);
+        cluster.delayNext(CommandType.ALLOW_SYNC, 60_000);
+        cluster.restoreUnnoticed(successor);
         await(cluster, () -> cluster.acceptsWrites(successor), 5000);
         assertThat(cluster.write(successor, 7)).isTrue();
 
@@ -128,7 +128,7 @@ class StaleDataScenarioTest {
         FakeAgent replica = cluster.replicasOf("s1").get(0);
         cluster.loseLeader();
         cluster.run(10);
-        cluster.restartUnseen(primary, true);
+        cluster.restartUnnoticed(primary, true);
 
         cluster.run(2 * COMMAND_DELAY_MILLIS);
         assertThat(primary.node().syncHeld).as("full syncs are still blocked").isTrue();

@@ -38,11 +38,11 @@ class StarvationTest {
             StagedCluster cluster = StagedCluster.formed(3, 1);
             List<String> runs = runs(cluster);
             cluster.agents()
-                    .forEach(agent -> new Starvation(cluster, random, agentMillis, LASTS_MILLIS).hit(agent.process()));
-            cluster.coordinators().forEach(coordinator -> new Starvation(cluster, random, leaderMillis, LASTS_MILLIS)
-                    .hit(coordinator.process()));
+                    .forEach(agent -> new CpuStarvation(cluster, random, agentMillis, LASTS_MILLIS).applyTo(agent.process()));
+            cluster.coordinators().forEach(coordinator -> new CpuStarvation(cluster, random, leaderMillis, LASTS_MILLIS)
+                    .applyTo(coordinator.process()));
             cluster.agents()
-                    .forEach(agent -> new Starvation(cluster, random, nodeMillis, LASTS_MILLIS).hit(agent.node()));
+                    .forEach(agent -> new CpuStarvation(cluster, random, nodeMillis, LASTS_MILLIS).applyTo(agent.node()));
             long before = refused;
             for (int i = 0; i < LASTS_MILLIS / LOOK_MILLIS; i++) {
                 cluster.run(LOOK_MILLIS);

@@ -8,7 +8,7 @@ import io.slotkeeper.core.options.WriteSafety;
 import io.slotkeeper.core.plan.ClusterSettings;
 import io.slotkeeper.core.protocol.FenceValue;
 import io.slotkeeper.core.protocol.NodeRole;
-import io.slotkeeper.core.protocol.Order;
+import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.record.ElectionKind;
 import io.slotkeeper.core.record.HistoryEntry;
 import io.slotkeeper.core.request.PromotionRequest;
@@ -83,7 +83,7 @@ class StrictWritesScenarioTest {
         cluster.run(10_000);
 
         assertThat(need(cluster.primaryOf("s1"))).isEqualTo(1);
-        assertThat(cluster.sent(Order.RequireReplicas.class)).isEmpty();
+        assertThat(cluster.sent(AgentCommand.RequireReplicas.class)).isEmpty();
     }
 
     @Test
@@ -168,7 +168,7 @@ class StrictWritesScenarioTest {
         cluster.run(10_000);
 
         assertThat(cluster.write("s1", 1)).isTrue();
-        assertThat(cluster.sent(Order.RequireReplicas.class)).isEmpty();
+        assertThat(cluster.sent(AgentCommand.RequireReplicas.class)).isEmpty();
     }
 
     @Test

@@ -7,8 +7,8 @@ import io.slotkeeper.core.map.ShardState;
 import io.slotkeeper.core.protocol.FormerPrimary;
 import io.slotkeeper.core.protocol.LeaseTiming;
 import io.slotkeeper.core.protocol.NodeRole;
-import io.slotkeeper.core.protocol.Order;
-import io.slotkeeper.core.protocol.OrderType;
+import io.slotkeeper.core.protocol.AgentCommand;
+import io.slotkeeper.core.protocol.CommandType;
 import io.slotkeeper.core.record.ElectionAborted;
 import io.slotkeeper.core.record.ElectionKind;
 import io.slotkeeper.core.record.PrimaryElected;
@@ -50,10 +50,10 @@ class SwitchoverScenarioTest {
         assertThat(cluster.runUntil(() -> cluster.answer(request).isPresent(), 50))
                 .isTrue();
 
-        assertThat(orders())
+        assertThat(commands())
                 .containsExactly(
-                        new Order.PauseWrites(1000),
-                        new Order.Promote(
+                        new AgentCommand.PauseWrites(1000),
+                        new AgentCommand.Promote(
                                 cluster.shard("s1").slots(),
                                 SlotSet.all().minus(cluster.shard("s1").slots()),
                                 offset,
@@ -62,7 +62,7 @@ class SwitchoverScenarioTest {
                                 LeaseTiming.defaults(),
                                 List.of(),
                                 List.of(new FormerPrimary(old.node().id(), 1))),
-                        new Order.ResumeWrites(true));
+                        new AgentCommand.ResumeWrites(true));
         PromotionResult.Promoted promoted =
                 (PromotionResult.Promoted) cluster.answer(request).orElseThrow();
         assertThat(promoted.primary().agent()).isEqualTo(replica.name());
@@ -114,13 +114,13 @@ class SwitchoverScenarioTest {
     /** Its offsets begin anew, and a link that is cut looks as if it was up for long. */
     @Test
     void aPrimaryThatRestartedMeanwhileKeepsWhatItsReplicaDoesNotHave() {
-        cluster.delayNext(OrderType.PAUSE_WRITES, 100);
+        cluster.delayNext(CommandType.PAUSE_WRITES, 100);
         long request = cluster.request(SWITCHOVER);
-        assertThat(cluster.runUntil(() -> !cluster.sent(Order.PauseWrites.class).isEmpty(), 50))
+        assertThat(cluster.runUntil(() -> !cluster.sent(AgentCommand.PauseWrites.class).isEmpty(), 50))
                 .isTrue();
         cluster.network().cutBothWays(old.name(), replica.name());
         assertThat(cluster.write("s1", 7)).isTrue();
-        cluster.restartUnseen(old, false);
+        cluster.restartUnnoticed(old, false);
 
         assertThat(cluster.runUntil(() -> cluster.answer(request).isPresent(), 1000))
                 .isTrue();
@@ -136,29 +136,29 @@ class SwitchoverScenarioTest {
     @Test
     void theDeadlineIsConservativeOnTheAgentsClock() {
         cluster.request(SWITCHOVER);
-        cluster.runUntil(() -> !cluster.sent(Order.PauseWrites.class).isEmpty(), 50);
+        cluster.runUntil(() -> !cluster.sent(AgentCommand.PauseWrites.class).isEmpty(), 50);
         long pausedAt = cluster.nanos();
-        cluster.runUntil(() -> !cluster.sent(Order.Promote.class).isEmpty(), 50);
+        cluster.runUntil(() -> !cluster.sent(AgentCommand.Promote.class).isEmpty(), 50);
 
         long clockAhead = replica.clockNanos() - cluster.nanos();
         long pauseEndsOnAgentsClock = pausedAt + clockAhead + 1_000_000_000L;
-        assertThat(cluster.sent(Order.Promote.class).get(0).command().guard().notAfterNanos())
+        assertThat(cluster.sent(AgentCommand.Promote.class).get(0).command().guard().notAfterNanos())
                 .isBetween(pauseEndsOnAgentsClock - 55_000_000L, pauseEndsOnAgentsClock - 50_000_000L);
     }
 
     @ParameterizedTest
     @EnumSource(names = {"FAIL", "DONE_BUT_UNKNOWN", "LOST", "UNDELIVERED", "REFUSE_STALE"})
     void failedPauseIsUndone(Reaction reaction) {
-        old.next(OrderType.PAUSE_WRITES, reaction);
+        old.scheduleReaction(CommandType.PAUSE_WRITES, reaction);
 
         assertRefused(cluster.request(SWITCHOVER), RefusalCode.PRIMARY_DOWN, "PAUSE_FAILED");
-        assertThat(cluster.sent(Order.Promote.class)).isEmpty();
+        assertThat(cluster.sent(AgentCommand.Promote.class)).isEmpty();
     }
 
     @ParameterizedTest
     @EnumSource(names = {"FAIL", "REFUSE_LATE", "UNDELIVERED", "UNDONE_AND_UNKNOWN", "LOST"})
     void promotionThatDidNotHappenIsUndone(Reaction reaction) {
-        replica.next(OrderType.PROMOTE, reaction);
+        replica.scheduleReaction(CommandType.PROMOTE, reaction);
 
         assertRefused(cluster.request(SWITCHOVER), RefusalCode.TIMED_OUT, "SWITCHOVER_TIMED_OUT");
     }
@@ -166,7 +166,7 @@ class SwitchoverScenarioTest {
     @ParameterizedTest
     @EnumSource(names = {"DONE_BUT_UNKNOWN", "DONE_BUT_REPLY_LOST"})
     void promotionThatHappenedUnnoticedIsFinished(Reaction reaction) {
-        replica.next(OrderType.PROMOTE, reaction);
+        replica.scheduleReaction(CommandType.PROMOTE, reaction);
 
         long request = cluster.request(SWITCHOVER);
         assertThat(cluster.runUntil(() -> cluster.answer(request).isPresent(), 3000))
@@ -179,11 +179,11 @@ class SwitchoverScenarioTest {
 
     @Test
     void theCheckUsesTheNextEpochSoThatNoDelayedPromotionFollows() {
-        replica.next(OrderType.PROMOTE, Reaction.LOST);
+        replica.scheduleReaction(CommandType.PROMOTE, Reaction.LOST);
         cluster.request(SWITCHOVER);
         cluster.run(1100);
 
-        assertThat(cluster.sent(Order.Report.class)).anySatisfy(sent -> {
+        assertThat(cluster.sent(AgentCommand.Report.class)).anySatisfy(sent -> {
             assertThat(sent.agent()).isEqualTo(replica.name());
             assertThat(sent.command().guard().shard()).isEqualTo("s1");
             assertThat(sent.command().guard().epoch()).isEqualTo(3);
@@ -192,7 +192,7 @@ class SwitchoverScenarioTest {
 
     @Test
     void primaryThatDiesDuringTheSwitchoverIsFailedOverAtOnce() {
-        old.next(OrderType.PAUSE_WRITES, Reaction.LOST);
+        old.scheduleReaction(CommandType.PAUSE_WRITES, Reaction.LOST);
         long request = cluster.request(SWITCHOVER);
         cluster.run(5);
 
@@ -207,7 +207,7 @@ class SwitchoverScenarioTest {
 
     @Test
     void candidateThatDiesDuringTheSwitchoverLeavesTheOldPrimaryInPlace() {
-        replica.next(OrderType.PROMOTE, Reaction.LOST);
+        replica.scheduleReaction(CommandType.PROMOTE, Reaction.LOST);
         long request = cluster.request(SWITCHOVER);
         cluster.run(5);
 
@@ -221,7 +221,7 @@ class SwitchoverScenarioTest {
 
     @Test
     void candidateThatIsPromotedAndDiesIsReplacedAgain() {
-        replica.next(OrderType.PROMOTE, Reaction.DONE_BUT_REPLY_LOST);
+        replica.scheduleReaction(CommandType.PROMOTE, Reaction.DONE_BUT_REPLY_LOST);
         cluster.request(SWITCHOVER);
         cluster.run(30);
         cluster.crash(replica);
@@ -234,9 +234,9 @@ class SwitchoverScenarioTest {
     @ParameterizedTest
     @EnumSource(names = {"LOST", "DONE_BUT_REPLY_LOST", "OBEY"})
     void newLeaderEndsASwitchoverInItsPause(Reaction reaction) {
-        old.next(OrderType.PAUSE_WRITES, reaction);
+        old.scheduleReaction(CommandType.PAUSE_WRITES, reaction);
         cluster.request(SWITCHOVER);
-        assertThat(cluster.runUntil(() -> !cluster.sent(Order.PauseWrites.class).isEmpty(), 50))
+        assertThat(cluster.runUntil(() -> !cluster.sent(AgentCommand.PauseWrites.class).isEmpty(), 50))
                 .isTrue();
 
         cluster.changeLeader();
@@ -250,9 +250,9 @@ class SwitchoverScenarioTest {
     @ParameterizedTest
     @EnumSource(names = {"LOST", "DONE_BUT_REPLY_LOST", "OBEY"})
     void newLeaderEndsASwitchoverInItsPromotion(Reaction reaction) {
-        replica.next(OrderType.PROMOTE, reaction);
+        replica.scheduleReaction(CommandType.PROMOTE, reaction);
         cluster.request(SWITCHOVER);
-        assertThat(cluster.runUntil(() -> !cluster.sent(Order.Promote.class).isEmpty(), 50))
+        assertThat(cluster.runUntil(() -> !cluster.sent(AgentCommand.Promote.class).isEmpty(), 50))
                 .isTrue();
         cluster.run(1);
 
@@ -265,10 +265,10 @@ class SwitchoverScenarioTest {
 
     @Test
     void newLeaderEndsASwitchoverInItsResumption() {
-        old.next(OrderType.RESUME_WRITES, Reaction.LOST);
+        old.scheduleReaction(CommandType.RESUME_WRITES, Reaction.LOST);
         cluster.request(SWITCHOVER);
         assertThat(cluster.runUntil(
-                        () -> !cluster.sent(Order.ResumeWrites.class).isEmpty(), 50))
+                        () -> !cluster.sent(AgentCommand.ResumeWrites.class).isEmpty(), 50))
                 .isTrue();
 
         cluster.changeLeader();
@@ -283,7 +283,7 @@ class SwitchoverScenarioTest {
     @ParameterizedTest
     @EnumSource(names = {"OBEY", "DONE_BUT_REPLY_LOST", "FAIL", "LOST"})
     void agentThatDiesWhileItsPrimaryIsPausedLeavesOneWriter(Reaction promotion) {
-        replica.next(OrderType.PROMOTE, promotion);
+        replica.scheduleReaction(CommandType.PROMOTE, promotion);
         cluster.request(SWITCHOVER);
         assertThat(cluster.runUntil(() -> old.node().isPaused(cluster.nanos()), 50))
                 .isTrue();
@@ -322,7 +322,7 @@ class SwitchoverScenarioTest {
         cluster.request(SWITCHOVER);
         cluster.run(5000);
 
-        assertThat(orders()).hasSize(3);
+        assertThat(commands()).hasSize(3);
     }
 
     private void assertRefused(long request, RefusalCode code, String abort) {
@@ -334,19 +334,19 @@ class SwitchoverScenarioTest {
                         .filter(ElectionAborted.class::isInstance)
                         .map(record -> ((ElectionAborted) record).code()))
                 .containsExactly(abort);
-        assertThat(cluster.sent(Order.ResumeWrites.class))
+        assertThat(cluster.sent(AgentCommand.ResumeWrites.class))
                 .last()
-                .satisfies(sent -> assertThat(sent.command().order()).isEqualTo(new Order.ResumeWrites(false)));
+                .satisfies(sent -> assertThat(sent.command().command()).isEqualTo(new AgentCommand.ResumeWrites(false)));
         assertThat(cluster.primaryOf("s1")).isEqualTo(old);
         assertThat(cluster.allActive()).isTrue();
         assertThat(cluster.write("s1", 1)).as("writable again").isTrue();
     }
 
-    private List<Order> orders() {
+    private List<AgentCommand> commands() {
         return cluster.effects(Effect.Send.class)
-                .map(send -> send.command().order())
+                .map(send -> send.command().command())
                 .filter(o ->
-                        o instanceof Order.PauseWrites || o instanceof Order.Promote || o instanceof Order.ResumeWrites)
+                        o instanceof AgentCommand.PauseWrites || o instanceof AgentCommand.Promote || o instanceof AgentCommand.ResumeWrites)
                 .toList();
     }
 }

@@ -63,8 +63,8 @@ record TroubledShard(Host primary, Host replica, boolean unheard) {
                 case WELL -> {}
                 case HUNG -> cluster.hang(victim, true);
                 case DOWN, DOWN_AND_EMPTY -> cluster.crash(victim);
-                case BACK, BACK_EMPTY -> cluster.restartUnseen(victim, server == Server.BACK_EMPTY);
-                case BACK_WITH_LESS -> cluster.restoreUnseen(victim);
+                case BACK, BACK_EMPTY -> cluster.restartUnnoticed(victim, server == Server.BACK_EMPTY);
+                case BACK_WITH_LESS -> cluster.restoreUnnoticed(victim);
             }
         }
 

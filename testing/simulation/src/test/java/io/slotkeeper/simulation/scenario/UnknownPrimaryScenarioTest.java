@@ -2,7 +2,7 @@ package io.slotkeeper.simulation.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.slotkeeper.core.protocol.OrderType;
+import io.slotkeeper.core.protocol.CommandType;
 import io.slotkeeper.simulation.cluster.FakeAgent;
 import io.slotkeeper.simulation.cluster.Reaction;
 import io.slotkeeper.simulation.cluster.StagedCluster;
@@ -20,8 +20,8 @@ class UnknownPrimaryScenarioTest {
         cluster.makeClaimant(former, 100, 0);
         // The former primary keeps its claim for the whole test.
         for (int i = 0; i < 100; i++) {
-            former.next(OrderType.YIELD, Reaction.FAIL);
-            former.next(OrderType.DISOWN_SLOTS, Reaction.FAIL);
+            former.scheduleReaction(CommandType.YIELD, Reaction.FAIL);
+            former.scheduleReaction(CommandType.DISOWN_SLOTS, Reaction.FAIL);
         }
         replica.node().known.remove(primary.node().id());
         cluster.network().cutBothWays(former.name(), primary.name());

@@ -11,9 +11,9 @@ import io.slotkeeper.core.operation.Operation;
 import io.slotkeeper.core.operation.OperationKind;
 import io.slotkeeper.core.operation.OperationState;
 import io.slotkeeper.core.protocol.OpenSlotGroup;
-import io.slotkeeper.core.protocol.Order;
-import io.slotkeeper.core.protocol.OrderType;
-import io.slotkeeper.core.protocol.SlotOrder;
+import io.slotkeeper.core.protocol.AgentCommand;
+import io.slotkeeper.core.protocol.CommandType;
+import io.slotkeeper.core.protocol.SlotCommand;
 import io.slotkeeper.core.record.ElectionKind;
 import io.slotkeeper.core.request.MaintenanceRequest;
 import io.slotkeeper.core.request.OperationRequest;
@@ -95,7 +95,7 @@ class ValkeyScenarioTest {
         Operation move = move();
         cluster.run(3000);
 
-        accepted(cluster, new OperationRequest.Steer(move.id(), OperationRequest.Action.ABORT, 0));
+        accepted(cluster, new OperationRequest.Control(move.id(), OperationRequest.Action.ABORT, 0));
         assertThat(awaitEnd(cluster, move)).isEqualTo(OperationState.ABORTED);
         String name = cluster.nodeOf(former).agent();
         assertThat(awaitEnd(cluster, accepted(cluster, request(OperationKind.REMOVE_REPLICA, "", name))))
@@ -119,7 +119,7 @@ class ValkeyScenarioTest {
         cluster.run(5000);
 
         assertThat(former.node().slots()).isEqualTo(SlotSet.empty());
-        assertThat(cluster.sent(Order.Disclaim.class)).hasSize(1);
+        assertThat(cluster.sent(AgentCommand.DropSlotClaims.class)).hasSize(1);
         assertThat(successor.slots()).isEqualTo(slots);
     }
 
@@ -140,8 +140,8 @@ class ValkeyScenarioTest {
         cluster.start(former, false);
         cluster.run(1000);
 
-        assertThat(cluster.sent(Order.Retire.class)).as("it was attended to").isNotEmpty();
-        assertThat(cluster.sent(Order.Disclaim.class)).isEmpty();
+        assertThat(cluster.sent(AgentCommand.Retire.class)).as("it was attended to").isNotEmpty();
+        assertThat(cluster.sent(AgentCommand.DropSlotClaims.class)).isEmpty();
         assertThat(former.node().slots()).isEqualTo(moved);
     }
 
@@ -150,9 +150,9 @@ class ValkeyScenarioTest {
     void aFormerSourceKeepsItsClaimUntilNobodyImportsFromIt() {
         FakeAgent former = cluster.replicasOf("s1").get(0);
         FakeAgent target = cluster.primaryOf("s2");
-        target.next(OrderType.PURGE_SLOTS, Reaction.LOST);
+        target.scheduleReaction(CommandType.PURGE_SLOTS, Reaction.LOST);
         Operation move = move();
-        cluster.runUntil(() -> !cluster.sent(SlotOrder.PurgeSlots.class).isEmpty(), 2000);
+        cluster.runUntil(() -> !cluster.sent(SlotCommand.PurgeSlots.class).isEmpty(), 2000);
         target.node().openSlots = List.of(new OpenSlotGroup(
                 OpenSlotGroup.Direction.IMPORTING, former.node().id(), SlotSet.parse("0-9")));
         cluster.run(500);
@@ -165,8 +165,8 @@ class ValkeyScenarioTest {
         cluster.run(4000);
 
         assertThat(former.node().isFenced()).isTrue();
-        assertThat(cluster.sent(Order.Yield.class)).isEmpty();
-        assertThat(cluster.sent(SlotOrder.PurgeSlots.class))
+        assertThat(cluster.sent(AgentCommand.Yield.class)).isEmpty();
+        assertThat(cluster.sent(SlotCommand.PurgeSlots.class))
                 .as("the marks are taken away meanwhile")
                 .hasSize(2);
 
@@ -187,14 +187,14 @@ class ValkeyScenarioTest {
             cluster.run(2000);
         }
 
-        assertThat(cluster.effects(Effect.Note.class).filter(note -> note.code().equals("NODE_MISSING")))
+        assertThat(cluster.effects(Effect.ReportEvent.class).filter(note -> note.code().equals("NODE_MISSING")))
                 .hasSize(1);
     }
 
     @Test
     void aFormerPrimaryThatAllKeepForgettingGetsNoSwitchoverAndMovesNoSlots() {
         FakeAgent former = cluster.primaryOf("s2");
-        former.next(OrderType.SET_SLOTS, Reaction.LOST);
+        former.scheduleReaction(CommandType.SET_SLOTS, Reaction.LOST);
         Operation move = move();
         crash(former);
         cluster.start(former, false);
@@ -246,7 +246,7 @@ class ValkeyScenarioTest {
 
         assertThat(cluster.runUntil(() -> replica.node().openSlots().isEmpty(), 5000))
                 .isTrue();
-        assertThat(cluster.sent(SlotOrder.CloseSlots.class)).hasSize(1);
+        assertThat(cluster.sent(SlotCommand.CloseSlots.class)).hasSize(1);
     }
 
     @Test
@@ -255,7 +255,7 @@ class ValkeyScenarioTest {
         mark(cluster.replicasOf("s2").get(0), "7");
         cluster.run(4000);
 
-        assertThat(cluster.sent(SlotOrder.CloseSlots.class)).isEmpty();
+        assertThat(cluster.sent(SlotCommand.CloseSlots.class)).isEmpty();
     }
 
     @Test
@@ -264,7 +264,7 @@ class ValkeyScenarioTest {
         mark(cluster.replicasOf("s2").get(0), "7");
         cluster.run(10_000);
 
-        assertThat(cluster.sent(SlotOrder.CloseSlots.class)).isEmpty();
+        assertThat(cluster.sent(SlotCommand.CloseSlots.class)).isEmpty();
     }
 
     private Operation move() {

@@ -3,7 +3,7 @@ package io.slotkeeper.simulation.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slotkeeper.core.protocol.NodeCondition;
-import io.slotkeeper.core.protocol.Order;
+import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.WriteObstacle;
 import io.slotkeeper.core.record.HistoryEntry;
 import io.slotkeeper.core.record.Maintenance;
@@ -28,7 +28,7 @@ class WriteReliefScenarioTest {
         assertThat(cluster.isReady()).isFalse();
         assertThat(cluster.runUntil(() -> !cluster.primaryOf("s1").equals(old), 4000))
                 .isTrue();
-        assertThat(cluster.sent(Order.PauseWrites.class)).as("a switchover").isNotEmpty();
+        assertThat(cluster.sent(AgentCommand.PauseWrites.class)).as("a switchover").isNotEmpty();
         cluster.run(1000);
         assertThat(cluster.isReady()).isTrue();
         assertThat(cluster.log().state().history())
@@ -50,7 +50,7 @@ class WriteReliefScenarioTest {
         StagedCluster cluster = StagedCluster.formed(1, 1);
         tell(cluster.primaryOf("s1"), Optional.of(WriteObstacle.MEMORY_FULL));
         cluster.run(30_000);
-        assertThat(cluster.sent(Order.PauseWrites.class)).isEmpty();
+        assertThat(cluster.sent(AgentCommand.PauseWrites.class)).isEmpty();
         assertThat(cluster.isReady()).isFalse();
     }
 
@@ -60,7 +60,7 @@ class WriteReliefScenarioTest {
         cluster.request(new MaintenanceRequest.Pause(Maintenance.CLUSTER, 600_000, ""));
         tell(cluster.primaryOf("s1"), Optional.of(WriteObstacle.LOG_FAILS));
         cluster.run(30_000);
-        assertThat(cluster.sent(Order.PauseWrites.class)).isEmpty();
+        assertThat(cluster.sent(AgentCommand.PauseWrites.class)).isEmpty();
     }
 
     private static void tell(FakeAgent agent, Optional<WriteObstacle> obstacle) {

@@ -137,7 +137,7 @@ public final class CheckingClient implements AutoCloseable {
     @Override
     public String toString() {
         return answers + " right answers, " + failures + " failures"
-                + firstFailure().map(why -> " (" + why + ")").orElse("") + ", wrong " + wrong + ", unexpected "
+                + firstFailure().map(reason -> " (" + reason + ")").orElse("") + ", wrong " + wrong + ", unexpected "
                 + unexpected;
     }
 
@@ -167,7 +167,7 @@ public final class CheckingClient implements AutoCloseable {
                 // An earlier client may have left unknown values under the same keys.
                 keys.forEach(key -> possible.put(key, null));
                 while (!stopped) {
-                    turn(keys.get(random.nextInt(keys.size())));
+                    runRandomOperation(keys.get(random.nextInt(keys.size())));
                     if (pauseNanos > 0) {
                         // This sleep paces the load.
                         LockSupport.parkNanos(pauseNanos);
@@ -181,7 +181,7 @@ public final class CheckingClient implements AutoCloseable {
             }
         }
 
-        private void turn(String key) {
+        private void runRandomOperation(String key) {
             int dice = random.nextInt(10);
             if (possible.get(key) == null || dice < 4) {
                 String value = Long.toString(++counter) + "-" + "v".repeat(random.nextInt(200));
@@ -212,15 +212,15 @@ public final class CheckingClient implements AutoCloseable {
             }
             Optional<String> value = reply.get().equals(NIL) ? Optional.empty() : Optional.of((String) reply.get());
             if (!expected.contains(value)) {
-                wrong.add(System.currentTimeMillis() + " " + key + " is " + brief(value) + " and must be one of "
-                        + expected.stream().map(Worker::brief).toList());
+                wrong.add(System.currentTimeMillis() + " " + key + " is " + abbreviate(value) + " and must be one of "
+                        + expected.stream().map(Worker::abbreviate).toList());
                 possible.put(key, null);
             } else {
                 answers.incrementAndGet();
             }
         }
 
-        private static String brief(Optional<String> value) {
+        private static String abbreviate(Optional<String> value) {
             return value.map(text -> text.substring(0, Math.min(12, text.length())))
                     .orElse("missing");
         }
@@ -259,7 +259,7 @@ public final class CheckingClient implements AutoCloseable {
                     discard(node, slot);
                     return failed(node + ": " + down.getMessage());
                 } catch (JedisDataException refused) {
-                    if (!isOfAFailover(refused.getMessage())) {
+                    if (!isFailoverError(refused.getMessage())) {
                         unexpected.add(key + ": " + refused.getMessage());
                     }
                     owners.remove(slot);
@@ -270,8 +270,8 @@ public final class CheckingClient implements AutoCloseable {
             return failed("redirected " + REDIRECTIONS + " times for slot " + slot + ", last to " + node);
         }
 
-        private Optional<Object> failed(String why) {
-            firstFailure.compareAndSet(null, why);
+        private Optional<Object> failed(String reason) {
+            firstFailure.compareAndSet(null, reason);
             failures.incrementAndGet();
             Pause.millis(5);
             return Optional.empty();
@@ -285,7 +285,7 @@ public final class CheckingClient implements AutoCloseable {
             owners.remove(slot);
         }
 
-        private static boolean isOfAFailover(String message) {
+        private static boolean isFailoverError(String message) {
             return message.startsWith("CLUSTERDOWN")
                     || message.startsWith("NOREPLICAS")
                     || message.startsWith("LOADING")

@@ -41,14 +41,14 @@ public final class LossCheck {
         int[] writers = history.acks().stream().mapToInt(Ack::writer).distinct().toArray();
         for (Deposed each : deposed) {
             for (int writer : writers) {
-                unexplained.removeAll(lostEnd(history, writer, each, lost));
+                unexplained.removeAll(lostSuffix(history, writer, each, lost));
             }
         }
         return unexplained;
     }
 
     /** Returns the unbroken run of lost writes at the end of one writer's writes to the node. */
-    private static Set<Ack> lostEnd(History history, int writer, Deposed deposed, Set<Ack> lost) {
+    private static Set<Ack> lostSuffix(History history, int writer, Deposed deposed, Set<Ack> lost) {
         Set<Ack> end = new HashSet<>();
         List<Ack> before = history.acks().stream()
                 .filter(ack -> ack.writer() == writer

@@ -29,7 +29,7 @@ public final class OwnerChanges {
 
     /** Analyses the acknowledged writes of one shard. They may come from several clients that share a clock. */
     public static OwnerChanges of(List<Ack> acks) {
-        return new OwnerChanges(longestRow(acks));
+        return new OwnerChanges(longestChain(acks));
     }
 
     /** Returns the number of changes; 0 if one node accepted all writes. */
@@ -46,15 +46,15 @@ public final class OwnerChanges {
     }
 
     /** The longest chain that ends with a write, with its length and its prefix. */
-    private record Row(Ack last, Row before, int length) {}
+    private record Chain(Ack last, Chain before, int length) {}
 
     /**
      * Processes all requests and acknowledgements in time order. A request can extend only chains whose last write is
      * already acknowledged.
      */
-    private static List<Ack> longestRow(List<Ack> acks) {
-        Map<HostAndPort, Row> longest = new HashMap<>();
-        Map<Ack, Row> sent = new HashMap<>();
+    private static List<Ack> longestChain(List<Ack> acks) {
+        Map<HostAndPort, Chain> longest = new HashMap<>();
+        Map<Ack, Chain> sent = new HashMap<>();
         for (Moment moment : moments(acks)) {
             Ack ack = moment.ack();
             if (moment.sending()) {
@@ -65,24 +65,24 @@ public final class OwnerChanges {
             }
         }
         return longest.values().stream()
-                .max(Comparator.comparingInt(Row::length))
+                .max(Comparator.comparingInt(Chain::length))
                 .map(OwnerChanges::writes)
                 .orElse(List.of());
     }
 
-    private static Row extend(Ack ack, Map<HostAndPort, Row> longest) {
-        Row best = longest.getOrDefault(ack.node(), new Row(ack, null, 1));
-        for (Map.Entry<HostAndPort, Row> other : longest.entrySet()) {
+    private static Chain extend(Ack ack, Map<HostAndPort, Chain> longest) {
+        Chain best = longest.getOrDefault(ack.node(), new Chain(ack, null, 1));
+        for (Map.Entry<HostAndPort, Chain> other : longest.entrySet()) {
             if (!other.getKey().equals(ack.node()) && other.getValue().length() >= best.length()) {
-                best = new Row(ack, other.getValue(), other.getValue().length() + 1);
+                best = new Chain(ack, other.getValue(), other.getValue().length() + 1);
             }
         }
         return best;
     }
 
-    private static List<Ack> writes(Row row) {
+    private static List<Ack> writes(Chain chain) {
         Deque<Ack> writes = new ArrayDeque<>();
-        for (Row each = row; each != null; each = each.before()) {
+        for (Chain each = chain; each != null; each = each.before()) {
             writes.addFirst(each.last());
         }
         return List.copyOf(writes);

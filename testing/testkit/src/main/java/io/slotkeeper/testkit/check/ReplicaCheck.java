@@ -19,11 +19,11 @@ public final class ReplicaCheck {
 
     /** Returns the sorted keys that are missing on one node or have different values. */
     public static List<String> differences(HostAndPort primary, HostAndPort replica) {
-        Map<String, Object> here = content(primary);
-        Map<String, Object> there = content(replica);
-        TreeSet<String> different = new TreeSet<>(here.keySet());
-        different.addAll(there.keySet());
-        different.removeIf(key -> Objects.equals(here.get(key), there.get(key)));
+        Map<String, Object> onPrimary = content(primary);
+        Map<String, Object> onReplica = content(replica);
+        TreeSet<String> different = new TreeSet<>(onPrimary.keySet());
+        different.addAll(onReplica.keySet());
+        different.removeIf(key -> Objects.equals(onPrimary.get(key), onReplica.get(key)));
         return List.copyOf(different);
     }
 

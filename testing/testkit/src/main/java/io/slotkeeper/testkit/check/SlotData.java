@@ -37,12 +37,12 @@ public final class SlotData implements AutoCloseable {
     private static final long EXPIRY_SECONDS = 100_000;
     private static final int KINDS = 7;
     /** Small enough that the TTLs of a batch are read at almost the same time. */
-    private static final int READ_TOGETHER = 250;
+    private static final int READ_BATCH_SIZE = 250;
 
     private static final CommandObjects COMMANDS = new ClusterCommandObjects(RedisProtocol.RESP3);
 
     private UnifiedJedis cluster;
-    private final Map<String, Held> written = new LinkedHashMap<>();
+    private final Map<String, KeyContents> written = new LinkedHashMap<>();
     private long expiryToleranceMillis = EXPIRY_TOLERANCE_MILLIS;
 
     /**
@@ -52,8 +52,8 @@ public final class SlotData implements AutoCloseable {
      * @param value the value, in an order that does not depend on the server
      * @param expiryMillis the expiry time in milliseconds since 1970; -1 for none
      */
-    public record Held(String type, String value, long expiryMillis) {
-        boolean sameAs(Held other, long toleranceMillis) {
+    public record KeyContents(String type, String value, long expiryMillis) {
+        boolean sameAs(KeyContents other, long toleranceMillis) {
             boolean bothForEver = expiryMillis < 0 && other.expiryMillis < 0;
             boolean close = expiryMillis >= 0
                     && other.expiryMillis >= 0
@@ -89,7 +89,7 @@ public final class SlotData implements AutoCloseable {
     }
 
     /** Sets the tolerance for comparing expiry times. */
-    public void letKeysLiveLonger(Duration tolerance) {
+    public void setExpiryTolerance(Duration tolerance) {
         expiryToleranceMillis = tolerance.toMillis();
     }
 
@@ -165,9 +165,9 @@ public final class SlotData implements AutoCloseable {
 
     private List<String> differences(UnifiedJedis from) {
         List<String> differences = new ArrayList<>();
-        Map<String, Held> found = read(from, List.copyOf(written.keySet()));
+        Map<String, KeyContents> found = read(from, List.copyOf(written.keySet()));
         written.forEach((key, before) -> {
-            Held after = found.get(key);
+            KeyContents after = found.get(key);
             if (!before.sameAs(after, expiryToleranceMillis)) {
                 differences.add(key + ": was " + before + ", is " + after);
             }
@@ -180,10 +180,10 @@ public final class SlotData implements AutoCloseable {
         return written.size();
     }
 
-    private static Map<String, Held> read(UnifiedJedis from, List<String> all) {
-        Map<String, Held> found = new LinkedHashMap<>();
-        for (int first = 0; first < all.size(); first += READ_TOGETHER) {
-            List<String> keys = all.subList(first, Math.min(all.size(), first + READ_TOGETHER));
+    private static Map<String, KeyContents> read(UnifiedJedis from, List<String> all) {
+        Map<String, KeyContents> found = new LinkedHashMap<>();
+        for (int first = 0; first < all.size(); first += READ_BATCH_SIZE) {
+            List<String> keys = all.subList(first, Math.min(all.size(), first + READ_BATCH_SIZE));
             List<Object> types =
                     Batches.run(from, keys.stream().map(COMMANDS::type).toList());
             List<Object> values = Batches.run(
@@ -198,7 +198,7 @@ public final class SlotData implements AutoCloseable {
                 long left = (Long) times.get(i);
                 found.put(
                         keys.get(i),
-                        new Held((String) types.get(i), ordered(values.get(i)), left < 0 ? left : now + left));
+                        new KeyContents((String) types.get(i), ordered(values.get(i)), left < 0 ? left : now + left));
             }
         }
         return found;

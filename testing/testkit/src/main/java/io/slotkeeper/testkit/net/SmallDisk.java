@@ -50,10 +50,10 @@ public final class SmallDisk implements AutoCloseable {
             Process holder = ProcessReaper.start(
                     new ProcessBuilder("unshare", "--mount", "--propagation", "private", "sh", "-c", mount)
                             .redirectErrorStream(true));
-            String said = holder.inputReader(StandardCharsets.UTF_8).readLine();
-            if (!MOUNTED.equals(said)) {
+            String firstLine = holder.inputReader(StandardCharsets.UTF_8).readLine();
+            if (!MOUNTED.equals(firstLine)) {
                 holder.destroyForcibly();
-                throw new NetworkException("A file system in memory cannot be mounted (" + said
+                throw new NetworkException("A file system in memory cannot be mounted (" + firstLine
                         + "). Run as root, in a container with --privileged or the capability SYS_ADMIN.");
             }
             return new SmallDisk(holder);

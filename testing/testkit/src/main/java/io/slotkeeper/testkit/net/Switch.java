@@ -23,10 +23,10 @@ final class Switch {
     private static final String DISABLED = "0";
     private static final String FORWARDING = "3";
     /** A MAC address that no interface has, so frames to it are lost. */
-    private static final String NOBODY = "02:00:00:00:00:01";
+    private static final String UNUSED_MAC = "02:00:00:00:00:01";
 
     private final String namespace;
-    private final Set<Host> losing = new HashSet<>();
+    private final Set<Host> hostsWithLoss = new HashSet<>();
 
     Switch(String namespace) {
         this.namespace = namespace;
@@ -79,23 +79,23 @@ final class Switch {
         giveAddress(after);
     }
 
-    long cut(Collection<Host> alone) {
-        return batch(List.of("bridge", "-n", namespace), alone, host -> setState(host, DISABLED));
+    long cut(Collection<Host> isolated) {
+        return batch(List.of("bridge", "-n", namespace), isolated, host -> setState(host, DISABLED));
     }
 
     long island(Collection<Host> together) {
         return batch(List.of("ip", "-n", namespace), together, host -> setMaster(host, ISLAND));
     }
 
-    long cutIn(Host deaf) {
+    long cutIn(Host receiver) {
         long begin = System.nanoTime();
-        Shell.run(List.of("tc", "-n", namespace, "qdisc", "replace", "dev", port(deaf), "root", "pfifo", "limit", "0"));
+        Shell.run(List.of("tc", "-n", namespace, "qdisc", "replace", "dev", port(receiver), "root", "pfifo", "limit", "0"));
         return begin;
     }
 
-    long cutOut(Host mute) {
+    long cutOut(Host sender) {
         long begin = System.nanoTime();
-        Shell.run(mute.tool("tc", "qdisc", "replace", "dev", mute.device(), "root", "pfifo", "limit", "0"));
+        Shell.run(sender.tool("tc", "qdisc", "replace", "dev", sender.device(), "root", "pfifo", "limit", "0"));
         return begin;
     }
 
@@ -103,7 +103,7 @@ final class Switch {
         batch(
                 sender.tool("ip"),
                 receivers,
-                receiver -> "neigh replace " + receiver.address() + " lladdr " + NOBODY + " dev " + sender.device()
+                receiver -> "neigh replace " + receiver.address() + " lladdr " + UNUSED_MAC + " dev " + sender.device()
                         + " nud permanent");
     }
 
@@ -117,7 +117,7 @@ final class Switch {
     long lose(int percent, Collection<Host> hosts) {
         long begin = System.nanoTime();
         for (Host host : hosts) {
-            losing.add(host);
+            hostsWithLoss.add(host);
             nft(
                     host,
                     "table inet " + FILTER + " { chain in { type filter hook input priority 0; "
@@ -131,8 +131,8 @@ final class Switch {
     }
 
     void heal(Collection<Host> hosts) {
-        losing.forEach(host -> nft(host, "delete table inet " + FILTER));
-        losing.clear();
+        hostsWithLoss.forEach(host -> nft(host, "delete table inet " + FILTER));
+        hostsWithLoss.clear();
         for (Host host : hosts) {
             // Deleting a missing qdisc fails, which is fine: the default queue is in place then.
             Shell.attempt(List.of("tc", "-n", namespace, "qdisc", "del", "dev", port(host), "root"));
@@ -167,8 +167,8 @@ final class Switch {
         Shell.run(words(List.of("ip", "-n", namespace), "", words));
     }
 
-    private static List<String> words(List<String> tool, String sentence, String... more) {
-        return Stream.of(tool.stream(), Arrays.stream(sentence.split(" ", 0)), Arrays.stream(more))
+    private static List<String> words(List<String> tool, String arguments, String... more) {
+        return Stream.of(tool.stream(), Arrays.stream(arguments.split(" ", 0)), Arrays.stream(more))
                 .flatMap(each -> each)
                 .filter(word -> !word.isEmpty())
                 .toList();

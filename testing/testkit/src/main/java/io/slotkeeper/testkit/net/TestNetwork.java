@@ -28,14 +28,14 @@ public final class TestNetwork implements AutoCloseable {
     private final Subnet subnet;
     private final Map<String, Host> hosts = new LinkedHashMap<>();
     private final List<Host> retired = new ArrayList<>();
-    private final Switch wires;
+    private final Switch networkSwitch;
     private final Thread hook = new Thread(this::remove, "slotkeeper-network");
     private int nextAddress;
     private boolean closed;
 
     private TestNetwork(Subnet subnet) {
         this.subnet = subnet;
-        this.wires = new Switch(subnet.name("switch"));
+        this.networkSwitch = new Switch(subnet.name("switch"));
     }
 
     /** Returns why test networks cannot be created here; empty if they can. The result is cached. */
@@ -81,7 +81,7 @@ public final class TestNetwork implements AutoCloseable {
     }
 
     private synchronized void build(List<String> names) {
-        wires.create();
+        networkSwitch.create();
         nextAddress = names.size() + 2;
         connect(new Host(OUTSIDE, subnet.address(1), Optional.empty(), subnet.outsideDevice()));
         for (int i = 0; i < names.size(); i++) {
@@ -92,7 +92,7 @@ public final class TestNetwork implements AutoCloseable {
     }
 
     private void connect(Host host) {
-        wires.connect(host);
+        networkSwitch.connect(host);
         hosts.put(host.name(), host);
     }
 
@@ -124,23 +124,23 @@ public final class TestNetwork implements AutoCloseable {
     // --- Faults ---------------------------------------------------------------------------------------------------
 
     /** Isolates each of these hosts from all other hosts, in both directions. */
-    public synchronized long cut(Host... alone) {
-        return wires.cut(List.of(alone));
+    public synchronized long cut(Host... isolated) {
+        return networkSwitch.cut(List.of(isolated));
     }
 
     /** Partitions these hosts from the rest. They can still reach each other. */
     public synchronized long island(Collection<Host> together) {
-        return wires.island(together);
+        return networkSwitch.island(together);
     }
 
     /** Drops all packets to a host. Its outgoing packets still arrive. */
-    public synchronized long cutIn(Host deaf) {
-        return wires.cutIn(deaf);
+    public synchronized long cutIn(Host receiver) {
+        return networkSwitch.cutIn(receiver);
     }
 
     /** Drops all packets from a host. It still receives packets. */
-    public synchronized long cutOut(Host mute) {
-        return wires.cutOut(mute);
+    public synchronized long cutOut(Host sender) {
+        return networkSwitch.cutOut(sender);
     }
 
     /** Drops all packets between two groups of hosts, in both directions. */
@@ -153,13 +153,13 @@ public final class TestNetwork implements AutoCloseable {
     /** Drops the packets from one group of hosts to another. The other direction still works. */
     public synchronized long cutTowards(Collection<Host> from, Collection<Host> to) {
         long begin = System.nanoTime();
-        from.forEach(sender -> wires.misdirect(sender, to));
+        from.forEach(sender -> networkSwitch.misdirect(sender, to));
         return begin;
     }
 
     /** Applies a link quality to the host's packets in both directions, replacing any earlier one. */
     public synchronized void setQuality(Host host, LinkQuality quality) {
-        wires.setQuality(host, quality);
+        networkSwitch.setQuality(host, quality);
     }
 
     /**
@@ -169,7 +169,7 @@ public final class TestNetwork implements AutoCloseable {
      * @throws NetworkException if {@code nft} is missing; see {@link NetworkSupport#nftablesMissing}
      */
     public synchronized long lose(int percent, Collection<Host> hosts) {
-        return wires.lose(percent, hosts);
+        return networkSwitch.lose(percent, hosts);
     }
 
     /**
@@ -183,17 +183,17 @@ public final class TestNetwork implements AutoCloseable {
             throw new IllegalArgumentException("Host " + name + " cannot get another address.");
         }
         Host after = new Host(name, subnet.address(nextAddress++), before.namespace(), before.device());
-        wires.readdress(before, after);
+        networkSwitch.readdress(before, after);
         hosts.put(name, after);
         retired.add(before);
         // Without these entries ARP would fail, and the sender would get "no route to host" after 3 s.
-        hosts.values().forEach(sender -> wires.misdirect(sender, retired));
+        hosts.values().forEach(sender -> networkSwitch.misdirect(sender, retired));
         return after;
     }
 
     /** Ends all faults. Open connections recover with their next TCP retransmission. */
     public synchronized void heal() {
-        wires.heal(hosts.values());
+        networkSwitch.heal(hosts.values());
     }
 
     /** Removes all hosts. */

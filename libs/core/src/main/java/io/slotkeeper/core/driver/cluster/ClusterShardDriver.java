@@ -1,6 +1,6 @@
 package io.slotkeeper.core.driver.cluster;
 
-import io.slotkeeper.core.analysis.NodeSight;
+import io.slotkeeper.core.analysis.ObservedNode;
 import io.slotkeeper.core.analysis.ShardView;
 import io.slotkeeper.core.context.LoopContext;
 import io.slotkeeper.core.driver.ShardDriver;
@@ -8,8 +8,8 @@ import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.map.ShardState;
 import io.slotkeeper.core.protocol.NodeRole;
-import io.slotkeeper.core.protocol.NodeView;
-import io.slotkeeper.core.protocol.Order;
+import io.slotkeeper.core.protocol.ReportedNodeState;
+import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.record.Election;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -17,11 +17,11 @@ import java.util.OptionalLong;
 /** The {@link ShardDriver} for Redis Cluster. */
 public final class ClusterShardDriver implements ShardDriver {
     private final LoopContext context;
-    private final PromoteOrders promoteOrders;
+    private final PromoteCommands promoteCommands;
 
     public ClusterShardDriver(LoopContext context) {
         this.context = context;
-        this.promoteOrders = new PromoteOrders(context);
+        this.promoteCommands = new PromoteCommands(context);
     }
 
     /**
@@ -37,7 +37,7 @@ public final class ClusterShardDriver implements ShardDriver {
         }
         long claim = highest.getAsLong();
         return Optional.of(new Preparation(
-                new Order.BumpEpoch(claim), () -> context.configEpochs().markOutranked(claim)));
+                new AgentCommand.BumpEpoch(claim), () -> context.configEpochs().markExceeded(claim)));
     }
 
     /**
@@ -45,10 +45,10 @@ public final class ClusterShardDriver implements ShardDriver {
      * the promotion, and since Redis 7.2 no other node would either. Clients would be redirected to a fenced node.
      */
     @Override
-    public Optional<String> switchoverObstacle(ShardView view, NodeSight replica) {
-        int known = view.primary().view().map(NodeView::knownNodes).orElse(0);
-        boolean unknown = replica.view().filter(v -> v.knownNodes() > known).isPresent() && known < nodesThatAreUp();
-        return unknown || context.isBanned(replica.node())
+    public Optional<String> switchoverObstacle(ShardView view, ObservedNode replica) {
+        int known = view.primary().reportedState().map(ReportedNodeState::knownNodes).orElse(0);
+        boolean unknown = replica.reportedState().filter(v -> v.knownNodes() > known).isPresent() && known < nodesThatAreUp();
+        return unknown || context.isBlacklisted(replica.node())
                 ? Optional.of("its primary may have forgotten it (CLUSTER FORGET); the two nodes meet again within a minute")
                 : Optional.empty();
     }
@@ -57,19 +57,19 @@ public final class ClusterShardDriver implements ShardDriver {
         return context.state().map().shards().stream()
                 .filter(shard -> shard.state() != ShardState.LOST)
                 .flatMap(Shard::nodes)
-                .filter(node -> context.sight(node).isUp())
+                .filter(node -> context.observed(node).isUp())
                 .count();
     }
 
     @Override
-    public Order promote(Shard shard, Election election, long minOffset, String history, String harmlessRun) {
-        return promoteOrders.build(shard, election, minOffset, history, harmlessRun);
+    public AgentCommand promote(Shard shard, Election election, long minOffset, String history, String harmlessRunId) {
+        return promoteCommands.build(shard, election, minOffset, history, harmlessRunId);
     }
 
     /** Gossip demotes the old primary, so its agent only waits for that. */
     @Override
-    public Order demote(Node successor) {
-        return new Order.ResumeWrites(true);
+    public AgentCommand demote(Node successor) {
+        return new AgentCommand.ResumeWrites(true);
     }
 
     @Override
@@ -78,8 +78,8 @@ public final class ClusterShardDriver implements ShardDriver {
     }
 
     @Override
-    public Order fence() {
-        return new Order.Fence();
+    public AgentCommand fence() {
+        return new AgentCommand.Fence();
     }
 
     /**
@@ -87,8 +87,8 @@ public final class ClusterShardDriver implements ShardDriver {
      * must give up its claim before they meet again.
      */
     @Override
-    public Order isolate(Node candidate) {
-        return new Order.Forget(context.state().map().shards().stream()
+    public AgentCommand isolate(Node candidate) {
+        return new AgentCommand.Forget(context.state().map().shards().stream()
                 .flatMap(Shard::nodes)
                 .map(Node::id)
                 .filter(id -> !id.equals(candidate.id()))
@@ -96,24 +96,24 @@ public final class ClusterShardDriver implements ShardDriver {
     }
 
     @Override
-    public boolean acceptsWrites(Shard shard, NodeView primary) {
+    public boolean acceptsWrites(Shard shard, ReportedNodeState primary) {
         return primary.slots().intersects(shard.slots()) && !primary.fenced();
     }
 
     @Override
-    public boolean ownsShard(Shard shard, NodeView primary) {
+    public boolean ownsShard(Shard shard, ReportedNodeState primary) {
         return context.ownsSlotsOf(shard, primary);
     }
 
     @Override
-    public boolean isServing(NodeView primary) {
+    public boolean isServing(ReportedNodeState primary) {
         return primary.clusterOk();
     }
 
     /** Accepts ownership of one slot of the shard as proof. A repair assigns any other slots later. */
     @Override
-    public boolean isPromoted(Shard shard, NodeView candidate) {
-        return candidate.isPrimaryOf(promoteOrders.due(shard));
+    public boolean isPromoted(Shard shard, ReportedNodeState candidate) {
+        return candidate.isPrimaryOf(promoteCommands.expectedSlots(shard));
     }
 
     /**
@@ -121,32 +121,32 @@ public final class ClusterShardDriver implements ShardDriver {
      * current primary, or a lower one.
      */
     @Override
-    public boolean followsNewerPrimary(ShardView view, NodeSight follower) {
-        long heard = follower.view().orElseThrow().configEpoch();
+    public boolean followsNewerPrimary(ShardView view, ObservedNode follower) {
+        long followerEpoch = follower.reportedState().orElseThrow().configEpoch();
         return follower.id().equals(view.primary().id())
                 || view.primary()
-                        .view()
-                        .filter(old -> old.role() == NodeRole.PRIMARY && old.configEpoch() >= heard)
+                        .reportedState()
+                        .filter(old -> old.role() == NodeRole.PRIMARY && old.configEpoch() >= followerEpoch)
                         .isEmpty();
     }
 
     @Override
-    public Optional<NodeSight> unelectedPrimary(ShardView view) {
+    public Optional<ObservedNode> unelectedPrimary(ShardView view) {
         return UnelectedPrimary.of(context, view);
     }
 
     @Override
-    public String fateOfPrimary(ShardView view) {
-        return UnelectedPrimary.fateOfPrimary(view);
+    public String describeReplacedPrimary(ShardView view) {
+        return UnelectedPrimary.describeReplacedPrimary(view);
     }
 
     @Override
-    public boolean isLeaderless(ShardView view) {
-        return Leaderless.holds(view);
+    public boolean hasNoPrimary(ShardView view) {
+        return MissingPrimary.isDetected(view);
     }
 
     @Override
-    public boolean canTakeOver(NodeSight node) {
-        return !Leaderless.cannotTakeOver(node);
+    public boolean canTakeOver(ObservedNode node) {
+        return !MissingPrimary.cannotTakeOver(node);
     }
 }

@@ -1,7 +1,7 @@
 package io.slotkeeper.core.driver.cluster;
 
-import io.slotkeeper.core.protocol.Order;
-import io.slotkeeper.core.protocol.SlotMark;
+import io.slotkeeper.core.protocol.AgentCommand;
+import io.slotkeeper.core.protocol.SlotStateChange;
 import io.slotkeeper.core.slot.SlotSet;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,13 +12,13 @@ import java.util.Optional;
  * it in addition. A takeover transfers the slots that the replica believes its primary owns, and that belief may be
  * outdated because gossip is delayed.
  *
- * @param order the promote command, which lists the slots of this shard and of all other shards
- * @param ofPrimary the slots that the replica believes its primary owns; empty if its {@code CLUSTER NODES} lists no
+ * @param command the promote command, which lists the slots of this shard and of all other shards
+ * @param primarySlots the slots that the replica believes its primary owns; empty if its {@code CLUSTER NODES} lists no
  *     primary for it
- * @param ofUpperPrimary if the replica still sees its primary as a replica, the slots of that node's primary
+ * @param upstreamPrimarySlots if the replica still sees its primary as a replica, the slots of that node's primary
  * @param claims the slots of each node, according to the replica
  */
-public record Takeover(Order.Promote order, Optional<SlotSet> ofPrimary, SlotSet ofUpperPrimary, List<SlotSet> claims) {
+public record Takeover(AgentCommand.Promote command, Optional<SlotSet> primarySlots, SlotSet upstreamPrimarySlots, List<SlotSet> claims) {
     public Takeover {
         claims = List.copyOf(claims);
     }
@@ -27,8 +27,8 @@ public record Takeover(Order.Promote order, Optional<SlotSet> ofPrimary, SlotSet
      * Returns the slots of other shards that the replica would claim with a higher config epoch. Their owner would
      * delete its keys.
      */
-    public SlotSet foreign() {
-        return brought().intersect(order.others());
+    public SlotSet foreignSlots() {
+        return transferred().intersect(command.otherShardsSlots());
     }
 
     /**
@@ -43,16 +43,16 @@ public record Takeover(Order.Promote order, Optional<SlotSet> ofPrimary, SlotSet
      *   <li>newly migrated to the shard, and given up by its source.
      * </ul>
      */
-    public SlotSet added() {
-        boolean untold = ofPrimary.isPresent() && !brought().intersects(order.slots());
-        SlotSet free = order.slots();
+    public SlotSet slotsToAdd() {
+        boolean unannounced = primarySlots.isPresent() && !transferred().intersects(command.slots());
+        SlotSet free = command.slots();
         for (SlotSet claim : claims) {
-            if (!untold || claim.intersects(order.others())) {
+            if (!unannounced || claim.intersects(command.otherShardsSlots())) {
                 free = free.minus(claim);
             }
         }
-        SlotSet handedOver = marked(SlotMark.Kind.NODE).minus(brought());
-        return free.union(ofUpperPrimary.union(handedOver).intersect(order.slots()));
+        SlotSet handedOver = slotsInState(SlotStateChange.Kind.NODE).minus(transferred());
+        return free.union(upstreamPrimarySlots.union(handedOver).intersect(command.slots()));
     }
 
     /**
@@ -61,13 +61,13 @@ public record Takeover(Order.Promote order, Optional<SlotSet> ofPrimary, SlotSet
      * would delete them. A replica has the IMPORTING state only if its primary knew it and was replicating to it when
      * the state was set.
      */
-    public SlotSet awaited() {
-        SlotSet imported = marked(SlotMark.Kind.IMPORTING);
+    public SlotSet awaitedSlots() {
+        SlotSet imported = slotsInState(SlotStateChange.Kind.IMPORTING);
         if (imported.isEmpty()) {
             return imported;
         }
-        SlotSet own = order.slots().isEmpty() ? imported.minus(order.others()) : imported.intersect(order.slots());
-        return own.intersect(claimed()).minus(brought()).minus(added());
+        SlotSet own = command.slots().isEmpty() ? imported.minus(command.otherShardsSlots()) : imported.intersect(command.slots());
+        return own.intersect(claimed()).minus(transferred()).minus(slotsToAdd());
     }
 
     /**
@@ -77,27 +77,27 @@ public record Takeover(Order.Promote order, Optional<SlotSet> ofPrimary, SlotSet
      *
      * @param open the slots for which the replica has an IMPORTING or MIGRATING state
      */
-    public SlotSet unmarked(SlotSet open) {
-        return marked(SlotMark.Kind.IMPORTING).minus(open).minus(brought()).minus(added());
+    public SlotSet slotsWithoutState(SlotSet open) {
+        return slotsInState(SlotStateChange.Kind.IMPORTING).minus(open).minus(transferred()).minus(slotsToAdd());
     }
 
     /** Returns the slot states of the command, without IMPORTING states for slots that the replica will own. */
-    public List<SlotMark> marks() {
-        List<SlotMark> marks = new ArrayList<>();
-        for (SlotMark mark : order.marks()) {
-            SlotSet slots = mark.kind() == SlotMark.Kind.IMPORTING
-                    ? mark.slots().minus(brought()).minus(added())
+    public List<SlotStateChange> slotStates() {
+        List<SlotStateChange> slotStates = new ArrayList<>();
+        for (SlotStateChange mark : command.slotStates()) {
+            SlotSet slots = mark.kind() == SlotStateChange.Kind.IMPORTING
+                    ? mark.slots().minus(transferred()).minus(slotsToAdd())
                     : mark.slots();
             if (!slots.isEmpty()) {
-                marks.add(new SlotMark(mark.kind(), slots, mark.node()));
+                slotStates.add(new SlotStateChange(mark.kind(), slots, mark.node()));
             }
         }
-        return marks;
+        return slotStates;
     }
 
-    private SlotSet marked(SlotMark.Kind kind) {
+    private SlotSet slotsInState(SlotStateChange.Kind kind) {
         SlotSet slots = SlotSet.empty();
-        for (SlotMark mark : order.marks()) {
+        for (SlotStateChange mark : command.slotStates()) {
             slots = mark.kind() == kind ? slots.union(mark.slots()) : slots;
         }
         return slots;
@@ -108,20 +108,20 @@ public record Takeover(Order.Promote order, Optional<SlotSet> ofPrimary, SlotSet
     }
 
     /**
-     * Returns the slots of {@link #added} that another node owns in the replica's view. They need {@code CLUSTER
+     * Returns the slots of {@link #slotsToAdd} that another node owns in the replica's view. They need {@code CLUSTER
      * DELSLOTS} first.
      */
-    public SlotSet disowned() {
-        SlotSet added = added();
-        return added.isEmpty() ? added : claimed().intersect(added);
+    public SlotSet slotsToUnassign() {
+        SlotSet slotsToAdd = slotsToAdd();
+        return slotsToAdd.isEmpty() ? slotsToAdd : claimed().intersect(slotsToAdd);
     }
 
     /**
      * Returns whether the replica would become a primary without any of the shard's slots. Such a node could only
      * delete its keys.
      */
-    public boolean isInVain() {
-        return !order.slots().isEmpty() && !brought().intersects(order.slots()) && added().isEmpty();
+    public boolean gainsNoSlots() {
+        return !command.slots().isEmpty() && !transferred().intersects(command.slots()) && slotsToAdd().isEmpty();
     }
 
     /**
@@ -130,10 +130,10 @@ public record Takeover(Order.Promote order, Optional<SlotSet> ofPrimary, SlotSet
      * the keys of all slots that it lost.
      */
     public boolean isPartial() {
-        return brought().intersects(order.slots()) && !brought().containsAll(order.slots());
+        return transferred().intersects(command.slots()) && !transferred().containsAll(command.slots());
     }
 
-    private SlotSet brought() {
-        return ofPrimary.orElse(SlotSet.empty());
+    private SlotSet transferred() {
+        return primarySlots.orElse(SlotSet.empty());
     }
 }

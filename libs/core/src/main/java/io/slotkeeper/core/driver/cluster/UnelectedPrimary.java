@@ -1,16 +1,16 @@
 package io.slotkeeper.core.driver.cluster;
 
-import io.slotkeeper.core.analysis.Evidence;
-import io.slotkeeper.core.analysis.NodeSight;
+import io.slotkeeper.core.analysis.ShardConditions;
+import io.slotkeeper.core.analysis.ObservedNode;
 import io.slotkeeper.core.analysis.ShardView;
 import io.slotkeeper.core.context.LoopContext;
 import io.slotkeeper.core.detect.AgentSession;
 import io.slotkeeper.core.map.Shard;
-import io.slotkeeper.core.operation.MoveWindow;
+import io.slotkeeper.core.operation.SlotBatch;
 import io.slotkeeper.core.protocol.DataReport;
-import io.slotkeeper.core.protocol.Lineage;
+import io.slotkeeper.core.protocol.ReplicationHistory;
 import io.slotkeeper.core.protocol.NodeRole;
-import io.slotkeeper.core.protocol.NodeView;
+import io.slotkeeper.core.protocol.ReportedNodeState;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -22,12 +22,12 @@ import java.util.stream.Stream;
 final class UnelectedPrimary {
     private UnelectedPrimary() {}
 
-    static Optional<NodeSight> of(LoopContext context, ShardView view) {
+    static Optional<ObservedNode> of(LoopContext context, ShardView view) {
         if (view.primary().isUpAs(NodeRole.REPLICA)) {
-            return followedBy(view);
+            return primaryFollowedByOldPrimary(view);
         }
-        if (view.primary().isGone() && view.anyReplica(replica -> Evidence.claims(view, replica))) {
-            return view.primary().view().flatMap(last -> heirOf(context, view, last));
+        if (view.primary().isDown() && view.anyReplica(replica -> ShardConditions.claims(view, replica))) {
+            return view.primary().reportedState().flatMap(last -> successorOf(context, view, last));
         }
         return isLeftWithoutSlots(view) ? takerOfSlots(context, view) : Optional.empty();
     }
@@ -39,64 +39,64 @@ final class UnelectedPrimary {
      */
     private static boolean isLeftWithoutSlots(ShardView view) {
         return view.primary().isUpAs(NodeRole.PRIMARY)
-                && view.primary().view().orElseThrow().slots().isEmpty();
+                && view.primary().reportedState().orElseThrow().slots().isEmpty();
     }
 
-    private static Optional<NodeSight> followedBy(ShardView view) {
+    private static Optional<ObservedNode> primaryFollowedByOldPrimary(ShardView view) {
         return view.primary()
-                .view()
-                .flatMap(NodeView::primary)
+                .reportedState()
+                .flatMap(ReportedNodeState::primary)
                 .flatMap(view::replica)
                 .filter(replica -> replica.isUp()
-                        && replica.view()
+                        && replica.reportedState()
                                 .filter(v -> v.isPrimaryOf(view.shard().slots()))
                                 .isPresent());
     }
 
-    private static Optional<NodeSight> takerOfSlots(LoopContext context, ShardView view) {
-        NodeView loser = view.primary().view().orElseThrow();
-        return outranking(view, loser)
+    private static Optional<ObservedNode> takerOfSlots(LoopContext context, ShardView view) {
+        ReportedNodeState loser = view.primary().reportedState().orElseThrow();
+        return claimantsWithHigherEpoch(view, loser)
                 .filter(node -> wasReplicaOf(context, node, loser))
                 .findFirst();
     }
 
-    private static Stream<NodeSight> outranking(ShardView view, NodeView loser) {
+    private static Stream<ObservedNode> claimantsWithHigherEpoch(ShardView view, ReportedNodeState loser) {
         return view.replicas().stream()
                 .filter(node ->
-                        Evidence.claims(view, node) && node.view().orElseThrow().configEpoch() > loser.configEpoch());
+                        ShardConditions.claims(view, node) && node.reportedState().orElseThrow().configEpoch() > loser.configEpoch());
     }
 
     /**
      * Returns the successor of a primary that is down, but only if it is not known to lack any writes. The old primary
      * may still come back with its data.
      */
-    private static Optional<NodeSight> heirOf(LoopContext context, ShardView view, NodeView dead) {
-        return outranking(view, dead)
+    private static Optional<ObservedNode> successorOf(LoopContext context, ShardView view, ReportedNodeState dead) {
+        return claimantsWithHigherEpoch(view, dead)
                 .filter(node -> wasReplicaOf(context, node, dead))
                 .filter(node -> knowSameElections(node, view.primary()) && hadAllWrites(view, node))
                 .findFirst()
-                .filter(node -> !hasSlotsOnTheMove(context, view.shard()));
+                .filter(node -> !hasMigratingSlots(context, view.shard()));
     }
 
     /**
      * Compares the other nodes with the offset at which the successor took over. Later writes to the successor do not
      * make up for missed ones.
      */
-    private static boolean hadAllWrites(ShardView view, NodeSight heir) {
-        long fork = heir.data().orElseThrow().startOffset();
-        return !view.anyNode(other -> view.lagBytes(other) >= 0 && other.offset() > fork);
+    private static boolean hadAllWrites(ShardView view, ObservedNode successor) {
+        long takeoverOffset = successor.data().orElseThrow().startOffset();
+        return !view.anyNode(other -> view.lagBytes(other) >= 0 && other.offset() > takeoverOffset);
     }
 
     /**
      * Returns whether slots are migrating from or to the shard. Only a promote command passes on their IMPORTING or
      * MIGRATING state.
      */
-    private static boolean hasSlotsOnTheMove(LoopContext context, Shard shard) {
-        return !InheritedMarks.of(context, shard).isEmpty()
+    private static boolean hasMigratingSlots(LoopContext context, Shard shard) {
+        return !InheritedSlotStates.of(context, shard).isEmpty()
                 || context.state()
                         .operations()
-                        .windows()
-                        .map(MoveWindow::move)
+                        .batches()
+                        .map(SlotBatch::move)
                         .anyMatch(move ->
                                 move.from().equals(shard.id()) || move.to().equals(shard.id()));
     }
@@ -105,20 +105,20 @@ final class UnelectedPrimary {
      * Returns whether both replication histories end with the same elections. This is false for an aborted candidate
      * whose old primary has kept serving.
      */
-    private static boolean knowSameElections(NodeSight one, NodeSight other) {
+    private static boolean knowSameElections(ObservedNode one, ObservedNode other) {
         return one.data().isPresent()
                 && other.data().isPresent()
-                && lineage(one).election() == lineage(other).election()
-                && lineage(one).newestElection() == lineage(other).newestElection();
+                && history(one).election() == history(other).election()
+                && history(one).newestElection() == history(other).newestElection();
     }
 
-    private static Lineage lineage(NodeSight node) {
-        return node.data().flatMap(DataReport::lineage).orElse(Lineage.NONE);
+    private static ReplicationHistory history(ObservedNode node) {
+        return node.data().flatMap(DataReport::history).orElse(ReplicationHistory.NONE);
     }
 
     /** Describes the state of the primary in the slot map, as the end of a sentence about that node. */
-    static String fateOfPrimary(ShardView view) {
-        if (view.primary().isGone()) {
+    static String describeReplacedPrimary(ShardView view) {
+        if (view.primary().isDown()) {
             return "is down.";
         }
         return isLeftWithoutSlots(view) ? "has lost its slots." : "is now its replica.";
@@ -128,9 +128,9 @@ final class UnelectedPrimary {
      * Returns whether the node's current process has replicated from the primary. This rules out a former primary that
      * has won by gossip and holds older data.
      */
-    private static boolean wasReplicaOf(LoopContext context, NodeSight node, NodeView primary) {
+    private static boolean wasReplicaOf(LoopContext context, ObservedNode node, ReportedNodeState primary) {
         return context.sessionOf(node.node())
-                .flatMap(AgentSession::former)
+                .flatMap(AgentSession::previousState)
                 .filter(before -> before.runId().equals(node.runId())
                         && before.replicationId().equals(primary.replicationId()))
                 .isPresent();

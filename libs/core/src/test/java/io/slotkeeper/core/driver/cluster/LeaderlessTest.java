@@ -3,12 +3,12 @@ package io.slotkeeper.core.driver.cluster;
 import static io.slotkeeper.core.analysis.Views.following;
 import static io.slotkeeper.core.analysis.Views.gone;
 import static io.slotkeeper.core.analysis.Views.shard;
-import static io.slotkeeper.core.analysis.Views.sight;
+import static io.slotkeeper.core.analysis.Views.observed;
 import static io.slotkeeper.core.analysis.Views.silent;
 import static io.slotkeeper.core.analysis.Views.up;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.slotkeeper.core.analysis.NodeSight;
+import io.slotkeeper.core.analysis.ObservedNode;
 import io.slotkeeper.core.fixture.Samples;
 import io.slotkeeper.core.protocol.ProcessState;
 import org.junit.jupiter.api.Test;
@@ -17,42 +17,42 @@ import org.junit.jupiter.api.Test;
 class LeaderlessTest {
     @Test
     void notWhileThePrimaryIsOne() {
-        assertThat(Leaderless.holds(shard(up(1), up(2), gone(3)))).isFalse();
+        assertThat(MissingPrimary.isDetected(shard(up(1), up(2), gone(3)))).isFalse();
     }
 
     @Test
     void whenItFollowsANodeThatIsGone() {
-        assertThat(Leaderless.holds(shard(replica(1, 3, false), up(2), gone(3))))
+        assertThat(MissingPrimary.isDetected(shard(replica(1, 3, false), up(2), gone(3))))
                 .isTrue();
     }
 
     @Test
     void notWhileAnotherNodeOwnsSlots() {
-        NodeSight owner = sight(2, ProcessState.UP, Samples.primaryView(2));
+        ObservedNode owner = observed(2, ProcessState.UP, Samples.primaryView(2));
 
-        assertThat(Leaderless.holds(shard(replica(1, 3, false), owner, gone(3))))
+        assertThat(MissingPrimary.isDetected(shard(replica(1, 3, false), owner, gone(3))))
                 .isFalse();
     }
 
     @Test
     void notWhenItFollowsANodeThatIsNotHeard() {
-        assertThat(Leaderless.holds(shard(replica(1, 3, false), up(2), silent(3, null))))
+        assertThat(MissingPrimary.isDetected(shard(replica(1, 3, false), up(2), silent(3, null))))
                 .isFalse();
     }
 
     @Test
     void aLostHostDoesNotCountWhenTheWinnerIsAReplica() {
-        assertThat(Leaderless.holds(shard(replica(1, 2, false), replica(2, 3, false), silent(3, null))))
+        assertThat(MissingPrimary.isDetected(shard(replica(1, 2, false), replica(2, 3, false), silent(3, null))))
                 .isTrue();
     }
 
     @Test
     void unlessSomebodyReplicatesFromIt() {
-        assertThat(Leaderless.holds(shard(replica(1, 2, false), replica(2, 3, true), silent(3, null))))
+        assertThat(MissingPrimary.isDetected(shard(replica(1, 2, false), replica(2, 3, true), silent(3, null))))
                 .isFalse();
     }
 
-    private static NodeSight replica(int number, int primary, boolean linkUp) {
-        return sight(number, ProcessState.UP, following(number, primary, linkUp, true));
+    private static ObservedNode replica(int number, int primary, boolean linkUp) {
+        return observed(number, ProcessState.UP, following(number, primary, linkUp, true));
     }
 }

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.protocol.LeaseTiming;
-import io.slotkeeper.core.protocol.Order;
-import io.slotkeeper.core.protocol.SlotMark;
+import io.slotkeeper.core.protocol.AgentCommand;
+import io.slotkeeper.core.protocol.SlotStateChange;
 import io.slotkeeper.core.slot.SlotSet;
 import java.util.List;
 import java.util.Optional;
@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class TakeoverTest {
     /** The shard has slots 0-99, the others 100-199. */
-    private static final Order.Promote ORDER = new Order.Promote(
+    private static final AgentCommand.Promote ORDER = new AgentCommand.Promote(
             SlotSet.parse("0-99"), SlotSet.parse("100-199"), 0, "", "", LeaseTiming.defaults(), List.of(), List.of());
 
     @ParameterizedTest(name = "{0}")
@@ -45,10 +45,10 @@ class TakeoverTest {
                 slots(upper),
                 Stream.of(claims.split(" ", -1)).map(SlotSet::parse).toList());
 
-        assertThat(takeover.foreign()).isEqualTo(slots(foreign));
-        assertThat(takeover.added()).isEqualTo(slots(added));
-        assertThat(takeover.disowned()).isEqualTo(slots(disowned));
-        assertThat(takeover.isInVain()).isEqualTo(inVain);
+        assertThat(takeover.foreignSlots()).isEqualTo(slots(foreign));
+        assertThat(takeover.slotsToAdd()).isEqualTo(slots(added));
+        assertThat(takeover.slotsToUnassign()).isEqualTo(slots(disowned));
+        assertThat(takeover.gainsNoSlots()).isEqualTo(inVain);
     }
 
     @ParameterizedTest
@@ -70,13 +70,13 @@ class TakeoverTest {
             they are another's by the log       | IMPORTING | 100-149 | 0-99    | -     | -       | 1
             """)
     void slotsOnTheirWay(
-            String name, SlotMark.Kind kind, String window, String primary, String added, String awaited, int marks) {
+            String name, SlotStateChange.Kind kind, String window, String primary, String added, String awaited, int marks) {
         Takeover takeover = marking(kind, window, primary);
 
-        assertThat(takeover.added()).isEqualTo(slots(added));
-        assertThat(takeover.awaited()).isEqualTo(slots(awaited));
-        assertThat(takeover.marks()).hasSize(marks);
-        assertThat(takeover.isInVain()).isFalse();
+        assertThat(takeover.slotsToAdd()).isEqualTo(slots(added));
+        assertThat(takeover.awaitedSlots()).isEqualTo(slots(awaited));
+        assertThat(takeover.slotStates()).hasSize(marks);
+        assertThat(takeover.gainsNoSlots()).isFalse();
     }
 
     @ParameterizedTest(name = "{0}")
@@ -88,19 +88,19 @@ class TakeoverTest {
             the takeover brings some     | IMPORTING | 0-119   | -       | 120-149
             its shard has given them off | NODE      | 0-99    | -       | -
             """)
-    void slotsWhoseKeysComeOneByOne(String name, SlotMark.Kind kind, String primary, String open, String unmarked) {
+    void slotsWhoseKeysComeOneByOne(String name, SlotStateChange.Kind kind, String primary, String open, String unmarked) {
         Takeover takeover = marking(kind, "100-149", primary);
 
-        assertThat(takeover.unmarked(slots(open))).isEqualTo(slots(unmarked));
+        assertThat(takeover.slotsWithoutState(slots(open))).isEqualTo(slots(unmarked));
     }
 
-    private static Takeover marking(SlotMark.Kind kind, String window, String primary) {
-        SlotMark mark = new SlotMark(kind, slots(window), new NodeId("a".repeat(40)));
-        Order.Promote order = new Order.Promote(
-                ORDER.slots(), ORDER.others(), 0, "", "", LeaseTiming.defaults(), List.of(mark), List.of());
+    private static Takeover marking(SlotStateChange.Kind kind, String window, String primary) {
+        SlotStateChange mark = new SlotStateChange(kind, slots(window), new NodeId("a".repeat(40)));
+        AgentCommand.Promote command = new AgentCommand.Promote(
+                ORDER.slots(), ORDER.otherShardsSlots(), 0, "", "", LeaseTiming.defaults(), List.of(mark), List.of());
         SlotSet own = slots(primary);
         return new Takeover(
-                order,
+                command,
                 Optional.of(own),
                 SlotSet.empty(),
                 List.of(own, slots("0-199").minus(own)));

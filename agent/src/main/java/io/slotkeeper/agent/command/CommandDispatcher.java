@@ -1,0 +1,134 @@
+package io.slotkeeper.agent.command;
+
+import io.slotkeeper.agent.AgentOptions;
+import io.slotkeeper.agent.Dismissal;
+import io.slotkeeper.agent.declare.DeclaredReconciler;
+import io.slotkeeper.agent.driver.NodeDriver;
+import io.slotkeeper.agent.node.NodeRequests;
+import io.slotkeeper.agent.node.NodeSettings;
+import io.slotkeeper.agent.node.NodeWatch;
+import io.slotkeeper.agent.order.CommandHandler;
+import io.slotkeeper.agent.order.Outcome;
+import io.slotkeeper.agent.order.Permit;
+import io.slotkeeper.core.protocol.AgentCommand;
+import io.slotkeeper.core.protocol.CommandType;
+import io.slotkeeper.core.protocol.SyncGuard;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Dispatches commands to the handlers that all drivers share and those that the node's driver adds. */
+final class CommandDispatcher implements NodeDriver.Registry {
+    private static final Logger LOG = LoggerFactory.getLogger(CommandDispatcher.class);
+
+    /**
+     * Multi-step commands, which run one at a time so that their steps do not interleave. Every other command is a
+     * single pipeline, only waits, or checks for a newer command before each step. Those commands start immediately, so
+     * that a promotion or a fence never queues behind a slow command.
+     */
+    private static final Set<CommandType> SERIALIZED = Set.of(
+            CommandType.CONFIGURE,
+            CommandType.MEET,
+            CommandType.ASSIGN_SLOTS,
+            CommandType.YIELD,
+            CommandType.FOLLOW,
+            CommandType.TAKE_SLOTS,
+            CommandType.BUMP_EPOCH,
+            CommandType.CLOSE_SLOTS,
+            CommandType.RELEASE,
+            CommandType.RETIRE,
+            CommandType.DISCLAIM,
+            CommandType.FORGET);
+
+    private final Map<CommandType, CommandHandler<AgentCommand>> handlers = new EnumMap<>(CommandType.class);
+    private final ConfigureHandler configure;
+
+    CommandDispatcher(
+            Vertx vertx,
+            AgentOptions options,
+            NodeDriver driver,
+            NodeSettings settings,
+            CommandExecutor.Dependencies dependencies) {
+        NodeWatch node = driver.node();
+        WriteGuard writeGuard = dependencies.writeGuard();
+        ReplicationPoller polling = new ReplicationPoller(vertx, node);
+        WritePause pause = new WritePause(node, polling, writeGuard);
+        WriteFence fence = new WriteFence(driver, settings, writeGuard);
+        configure = new ConfigureHandler(node, settings, options.credentials());
+        on(CommandType.CONFIGURE, AgentCommand.Configure.class, configure);
+        on(CommandType.FOLLOW, AgentCommand.Follow.class, driver::follow);
+        PromoteHandler promote = new PromoteHandler(vertx, node, driver.promotion(), writeGuard);
+        on(CommandType.PROMOTE, AgentCommand.Promote.class, promote);
+        on(CommandType.STOP_SCRIPT, AgentCommand.StopScript.class, new StopScriptHandler(node));
+        on(CommandType.PAUSE_WRITES, AgentCommand.PauseWrites.class, pause::pause);
+        on(CommandType.RESUME_WRITES, AgentCommand.ResumeWrites.class, pause::resume);
+        on(CommandType.FENCE, AgentCommand.Fence.class, fence::fence);
+        on(CommandType.UNFENCE, AgentCommand.Unfence.class, fence::unfence);
+        on(CommandType.REQUIRE_REPLICAS, AgentCommand.RequireReplicas.class, fence::requireReplicas);
+        on(
+                CommandType.ALLOW_SYNC,
+                AgentCommand.AllowSync.class,
+                (command, permit) -> allowSync(node, writeGuard.mayAllowSync(permit.guard())));
+        on(CommandType.REPORT, AgentCommand.Report.class, new ReportHandler(vertx, node, promote.takeovers()));
+        on(CommandType.DISMISS, AgentCommand.Dismiss.class, (command, permit) -> dismiss(command, dependencies.dismissed()));
+        on(CommandType.KILL_NODE, AgentCommand.KillNode.class, new KillNodeHandler(node, node.process()));
+        DeclaredReconciler declared = dependencies.declared();
+        ReleaseHandler release = new ReleaseHandler(node, settings, writeGuard, configure);
+        on(CommandType.RELEASE, AgentCommand.Release.class, (command, permit) -> {
+            declared.clear();
+            return release.handle(command, permit);
+        });
+        on(CommandType.DECLARE, AgentCommand.Declare.class, (command, permit) -> declared.apply(command.declared(), command.trial())
+                .map(refused -> refused.isEmpty() ? Outcome.DONE : Outcome.failed(refused)));
+        on(CommandType.DISCLOSE, AgentCommand.ReadLocalConfig.class, (command, permit) -> declared.queries()
+                .disclose());
+        on(CommandType.CHECK_USER, AgentCommand.CheckUser.class, (command, permit) -> declared.queries()
+                .check(command));
+        on(CommandType.DRILL, AgentCommand.Drill.class, new DrillHandler(vertx, options.name(), options.drills(), node));
+        driver.addHandlers(this, pause, fence::bypass);
+    }
+
+    /** Executes a command. */
+    Future<Outcome> handle(AgentCommand command, Permit permit) {
+        CommandHandler<AgentCommand> handler = handlers.get(command.type());
+        return handler == null
+                ? Future.succeededFuture(Outcome.failed("the mode of this node does not support " + command.type()))
+                : handler.handle(command, permit);
+    }
+
+    /** Returns whether the command must wait until all earlier multi-step commands have completed. */
+    static boolean isSerialized(AgentCommand command) {
+        return SERIALIZED.contains(command.type());
+    }
+
+    /** Restores the node's original settings. */
+    Future<Outcome> restoreSettings() {
+        return configure.restore();
+    }
+
+    @Override
+    public <O extends AgentCommand> void on(CommandType type, Class<O> kind, CommandHandler<O> handler) {
+        handlers.put(type, (command, permit) -> handler.handle(kind.cast(command), permit));
+    }
+
+    private static Future<Outcome> allowSync(NodeWatch node, boolean isSameProcess) {
+        if (!isSameProcess) {
+            return Future.succeededFuture(
+                    Outcome.failed("the node may have restarted since its data was compared"));
+        }
+        return node.runAndRefresh(List.of(NodeRequests.configSet(SyncGuard.SETTING, SyncGuard.OPEN.value())))
+                .map(replies -> Outcome.ofReplies(replies).markFresh());
+    }
+
+    private static Future<Outcome> dismiss(AgentCommand.Dismiss command, Consumer<Dismissal> dismissed) {
+        LOG.error("The coordinator has rejected this agent ({}): {}", command.code(), command.text());
+        dismissed.accept(new Dismissal(command.code(), command.text()));
+        return Future.succeededFuture(Outcome.DONE);
+    }
+}

@@ -1,0 +1,127 @@
+package io.slotkeeper.agent.declare;
+
+import io.slotkeeper.agent.node.InfoReply;
+import io.slotkeeper.agent.node.NodeReply;
+import io.slotkeeper.agent.node.NodeRequests;
+import io.slotkeeper.agent.node.Request;
+import io.slotkeeper.core.declare.AclRules;
+import io.slotkeeper.core.protocol.Declared;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+
+/**
+ * A snapshot of the users, settings and functions that a node reports, for comparison with the managed values.
+ * Immutable.
+ */
+final class DeclaredSnapshot {
+    private static final int USER_WORDS = 2;
+
+    private final Map<String, String> rules;
+    /** The name prefixes (user, setting or function) for which the node rejected the query. */
+    private final Set<String> unreadable;
+
+    private final String runId;
+    private final boolean primary;
+
+    private DeclaredSnapshot(Map<String, String> rules, Set<String> unreadable, String runId, boolean primary) {
+        this.rules = rules;
+        this.unreadable = unreadable;
+        this.runId = runId;
+        this.primary = primary;
+    }
+
+    /** Returns the requests that read the snapshot. */
+    static List<Request> queries(Declared wanted) {
+        List<Request> queries = new ArrayList<>(List.of(NodeRequests.INFO_SERVER, NodeRequests.of("ACL", "LIST")));
+        wanted.of(Declared.SETTING).keySet().forEach(name -> queries.add(NodeRequests.configGet(name)));
+        if (hasFunctions(wanted)) {
+            queries.add(NodeRequests.INFO_REPLICATION);
+            queries.add(NodeRequests.of("FUNCTION", "LIST", "WITHCODE"));
+        }
+        return queries;
+    }
+
+    static boolean hasFunctions(Declared wanted) {
+        return wanted.values().keySet().stream().anyMatch(name -> name.startsWith(Declared.FUNCTION));
+    }
+
+    /** Builds a snapshot from the replies to {@link #queries}. */
+    static DeclaredSnapshot of(Declared wanted, List<NodeReply> replies) {
+        Map<String, String> rules = new TreeMap<>();
+        Set<String> unreadable = new HashSet<>();
+        NodeReply users = replies.get(1);
+        if (users.isError()) {
+            unreadable.add(Declared.USER);
+        }
+        for (int i = 0; i < users.size(); i++) {
+            String[] words = users.element(i).text().split(" ", USER_WORDS + 1);
+            if (words.length > USER_WORDS) {
+                rules.put(Declared.USER + words[1], words[USER_WORDS]);
+            }
+        }
+        int next = 2;
+        for (String name : wanted.of(Declared.SETTING).keySet()) {
+            NodeReply setting = replies.get(next++);
+            if (setting.size() == 2) {
+                rules.put(Declared.SETTING + name, setting.element(1).text());
+            } else if (setting.isError()) {
+                unreadable.add(Declared.SETTING);
+            }
+        }
+        boolean primary = false;
+        if (hasFunctions(wanted)) {
+            primary = InfoReply.parse(replies.get(next).text()).isPrimary();
+            NodeReply libraries = replies.get(next + 1);
+            if (libraries.isError()) {
+                unreadable.add(Declared.FUNCTION);
+            }
+            for (int i = 0; i < libraries.size(); i++) {
+                Map<String, String> fields = libraries.element(i).fields();
+                rules.put(
+                        Declared.FUNCTION + fields.getOrDefault("library_name", ""),
+                        fields.getOrDefault("library_code", ""));
+            }
+        }
+        return new DeclaredSnapshot(rules, unreadable, InfoReply.parse(replies.get(0).text()).text("run_id"), primary);
+    }
+
+    /** Returns the run ID of the process that replied. */
+    String runId() {
+        return runId;
+    }
+
+    /**
+     * Returns whether the node answered the query for this name. A rejected query does not mean that the value is
+     * absent.
+     */
+    boolean isReadable(String name) {
+        return unreadable.stream().noneMatch(name::startsWith);
+    }
+
+    /** Returns all names that the node reported. */
+    Set<String> names() {
+        return rules.keySet();
+    }
+
+    /**
+     * Returns whether the name applies to this node. Replicas get their functions from the primary and cannot load
+     * their own.
+     */
+    boolean isApplicable(String name) {
+        return primary || !name.startsWith(Declared.FUNCTION);
+    }
+
+    /** Returns the value as the node prints and accepts it; empty if the node does not have it. */
+    String rules(String name) {
+        return rules.getOrDefault(name, "");
+    }
+
+    /** Returns the value in a normalized form that changes only when its meaning does. */
+    String comparable(String name) {
+        return name.startsWith(Declared.USER) ? AclRules.ordered(rules(name)) : rules(name);
+    }
+}

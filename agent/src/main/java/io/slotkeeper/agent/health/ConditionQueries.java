@@ -1,0 +1,163 @@
+package io.slotkeeper.agent.health;
+
+import io.slotkeeper.agent.node.InfoReply;
+import io.slotkeeper.agent.node.NodeReply;
+import io.slotkeeper.agent.node.NodeRequests;
+import io.slotkeeper.agent.node.Request;
+import io.slotkeeper.core.declare.AclRules;
+import io.slotkeeper.core.lease.HistoryMarker;
+import io.slotkeeper.core.protocol.WriteObstacle;
+import io.slotkeeper.resp.Keyspace;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.Arrays;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/**
+ * The queries for a node's condition, and the interpretation of their replies. The rules mirror those that the server
+ * applies to its clients. Stateless.
+ */
+final class ConditionQueries {
+    /** The queries that show whether the node accepts writes and new clients. */
+    static final List<Request> OBSTACLES = List.of(
+            NodeRequests.of("INFO", "persistence"),
+            NodeRequests.of("INFO", "clients"),
+            NodeRequests.of("INFO", "memory"),
+            NodeRequests.INFO_REPLICATION,
+            NodeRequests.configGet("stop-writes-on-bgsave-error"),
+            NodeRequests.configGet("save"),
+            NodeRequests.INFO_KEYSPACE,
+            NodeRequests.configGet("bind"),
+            NodeRequests.configGet("protected-mode"),
+            NodeRequests.configGet("*port"));
+
+    /** The queries for ACL users and function libraries, which neither replication nor gossip spreads to all nodes. */
+    static final List<Request> LOCAL_CONFIG =
+            List.of(NodeRequests.of("ACL", "LIST"), NodeRequests.of("FUNCTION", "LIST", "WITHCODE"));
+
+    /** Long enough to distinguish two versions, and too short to recover a password. */
+    private static final int DIGEST_BYTES = 3;
+
+    private static final String NAME = "library_name";
+    private static final String CODE = "library_code";
+    private static final int ACL_NAME = 1;
+    private static final Pattern KEYS_WITH_TTL = Pattern.compile(",expires=[1-9]");
+
+    private ConditionQueries() {}
+
+    /** Returns what keeps the node from accepting writes or clients, given the replies to {@link #OBSTACLES}. */
+    static Optional<WriteObstacle> obstacle(List<NodeReply> replies) {
+        if (replies.stream().limit(4).anyMatch(NodeReply::isError)) {
+            return Optional.empty();
+        }
+        InfoReply persistence = InfoReply.parse(replies.get(0).text());
+        if (persistence.text("rdb_last_bgsave_status").equals("err")
+                && setting(replies.get(4)).equals("yes")
+                && !setting(replies.get(5)).isEmpty()) {
+            return Optional.of(WriteObstacle.DUMP_FAILS);
+        }
+        if (persistence.number("aof_enabled", 0) == 1
+                && persistence.text("aof_last_write_status").equals("err")) {
+            return Optional.of(WriteObstacle.LOG_FAILS);
+        }
+        InfoReply clients = InfoReply.parse(replies.get(1).text());
+        InfoReply replication = InfoReply.parse(replies.get(3).text());
+        long connections = clients.number("connected_clients", 0)
+                + clients.number("cluster_connections", 0)
+                + replication.number("connected_slaves", 0);
+        if (connections >= clients.number("maxclients", Long.MAX_VALUE)) {
+            return Optional.of(WriteObstacle.CLIENTS_FULL);
+        }
+        InfoReply memory = InfoReply.parse(replies.get(2).text());
+        long maxMemory = memory.number("maxmemory", 0);
+        long counted = memory.number("used_memory", 0) - memory.number("mem_not_counted_for_evict", 0);
+        return maxMemory > 0
+                        && counted > maxMemory
+                        && !canEvict(
+                                memory.text("maxmemory_policy"), replies.get(6).text())
+                ? Optional.of(WriteObstacle.MEMORY_FULL)
+                : Optional.empty();
+    }
+
+    /** Returns whether the node has keys that it may evict. A volatile policy evicts only keys with a TTL. */
+    private static boolean canEvict(String policy, String keyspace) {
+        if (policy.startsWith("volatile-")) {
+            return KEYS_WITH_TTL.matcher(keyspace).find();
+        }
+        return policy.startsWith("allkeys-") && Keyspace.parse(keyspace).keys() > 0;
+    }
+
+    /** Returns the {@code bind} setting from the replies to {@link #OBSTACLES}. */
+    static String bind(List<NodeReply> replies) {
+        return setting(replies.get(7));
+    }
+
+    /** Returns the other settings from those replies that affect which connections are accepted. */
+    static String admission(List<NodeReply> replies) {
+        return setting(replies.get(8)) + new TreeMap<>(replies.get(9).fields());
+    }
+
+    private static String setting(NodeReply reply) {
+        return reply.size() == 2 ? reply.element(1).text() : "";
+    }
+
+    /**
+     * Returns a digest per user from the first reply to {@link #LOCAL_CONFIG}; empty if the agent's user may not run
+     * {@code ACL LIST}.
+     */
+    static Optional<Map<String, String>> users(NodeReply reply) {
+        // Sort the words, because passwords are listed in the order in which they were added.
+        return users(reply, line -> Arrays.stream(line.split(" ", -1)).sorted().collect(Collectors.joining(" ")));
+    }
+
+    /** Returns a digest per user of the canonical form of its rules. */
+    static Optional<Map<String, String>> userRules(NodeReply reply) {
+        return users(reply, AclRules::canonical);
+    }
+
+    private static Optional<Map<String, String>> users(NodeReply reply, UnaryOperator<String> normalize) {
+        if (reply.isError()) {
+            return Optional.empty();
+        }
+        Map<String, String> users = new TreeMap<>();
+        for (NodeReply line : reply.elements()) {
+            String[] words = line.text().split(" ", -1);
+            if (words.length > ACL_NAME) {
+                users.put(words[ACL_NAME], digest(normalize.apply(line.text())));
+            }
+        }
+        return Optional.of(users);
+    }
+
+    /** Returns a digest per library from the second reply to {@link #LOCAL_CONFIG}; empty before Redis 7.0. */
+    static Optional<Map<String, String>> libraries(NodeReply reply) {
+        if (reply.isError()) {
+            return Optional.empty();
+        }
+        Map<String, String> libraries = new TreeMap<>();
+        for (int i = 0; i < reply.size(); i++) {
+            Map<String, String> fields = reply.element(i).fields();
+            libraries.put(fields.getOrDefault(NAME, ""), digest(fields.getOrDefault(CODE, "")));
+        }
+        // Skip the agents' own library: it holds each shard's replication history, so it always differs.
+        libraries.remove(HistoryMarker.LIBRARY);
+        return Optional.of(libraries);
+    }
+
+    private static String digest(String text) {
+        try {
+            byte[] digest = MessageDigest.getInstance("SHA-256").digest(text.getBytes(StandardCharsets.UTF_8));
+            return HexFormat.of().formatHex(digest, 0, DIGEST_BYTES);
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("SHA-256 is missing from this Java runtime", e);
+        }
+    }
+}

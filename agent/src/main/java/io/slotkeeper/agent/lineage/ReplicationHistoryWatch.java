@@ -1,0 +1,195 @@
+package io.slotkeeper.agent.lineage;
+
+import io.slotkeeper.agent.AgentOptions;
+import io.slotkeeper.agent.node.InfoReply;
+import io.slotkeeper.agent.node.NodeCommands;
+import io.slotkeeper.agent.node.NodeReply;
+import io.slotkeeper.agent.node.NodeRequests;
+import io.slotkeeper.agent.node.NodeState;
+import io.slotkeeper.agent.node.Request;
+import io.slotkeeper.agent.node.SideConnection;
+import io.slotkeeper.agent.node.StaleReplica;
+import io.slotkeeper.core.lease.DataTracker;
+import io.slotkeeper.core.lease.HistoryMarker;
+import io.slotkeeper.core.protocol.DataReport;
+import io.slotkeeper.core.protocol.GuardedCommand;
+import io.slotkeeper.core.protocol.ReplicationHistory;
+import io.slotkeeper.core.protocol.ReportedNodeState;
+import io.slotkeeper.core.protocol.ProcessState;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Reads the replication history of the node's data, and writes a position marker into a primary's data twice per second
+ * while the data changes.
+ *
+ * <p>The marker is the code of a function library that does nothing. It is not a key, so clients that count, list or
+ * flush keys never see it, yet it is part of every full sync, RDB and AOF.
+ *
+ * <p>Uses a separate connection, because writing the marker blocks while writes are paused. Runs on the agent's event
+ * loop.
+ */
+public final class ReplicationHistoryWatch {
+    private static final Logger LOG = LoggerFactory.getLogger(ReplicationHistoryWatch.class);
+    private static final long CHECK_INTERVAL_NANOS = 1_000_000_000;
+    private static final List<Request> QUERIES = List.of(
+            NodeRequests.INFO_SERVER,
+            NodeRequests.INFO_REPLICATION,
+            NodeRequests.of("INFO", "persistence"),
+            NodeRequests.of("FUNCTION", "LIST", "LIBRARYNAME", HistoryMarker.LIBRARY, "WITHCODE"));
+
+    private final String agent;
+    private final NodeCommands node;
+    private final ReplicationLinkDiagnosis linkDiagnosis;
+    private final Consumer<DataReport> listener;
+    private final DataTracker memory = new DataTracker();
+    private boolean checking;
+    private boolean diagnosing;
+    /** The reason why a replica receives nothing from its primary; empty if replication works. */
+    private String linkProblem = "";
+
+    private long lastCheckNanos = System.nanoTime() - CHECK_INTERVAL_NANOS;
+    /** The node's {@code rdb_changes_since_last_save} right after the last marker was written. */
+    private long changesAtLastMarker = -1;
+
+    /**
+     * Creates the watch without sending anything.
+     *
+     * @param listener receives a report at least once per second, and whenever the process or the replication history
+     *     changes
+     */
+    public ReplicationHistoryWatch(Vertx vertx, AgentOptions options, Consumer<DataReport> listener) {
+        this.agent = options.name();
+        this.node = new SideConnection(vertx, options);
+        this.linkDiagnosis = new ReplicationLinkDiagnosis(vertx, options);
+        this.listener = listener;
+    }
+
+    /** Called after every probe, when the node's state may have changed. */
+    public void onStateRead(NodeState state) {
+        state.view().ifPresent(memory::onProbe);
+        if (state.process() == ProcessState.UP && !checking) {
+            state.view().ifPresent(this::checkIfDue);
+        }
+    }
+
+    /** Passes a command that is about to be executed to {@link DataTracker#onCommand}. */
+    public void onCommand(GuardedCommand command) {
+        memory.onCommand(command.command(), command.guard().epoch());
+    }
+
+    /** Returns what is known about the node's data. */
+    public DataTracker memory() {
+        return memory;
+    }
+
+    private void checkIfDue(ReportedNodeState view) {
+        long now = System.nanoTime();
+        if (memory.isDue(view, now - lastCheckNanos)) {
+            checking = true;
+            lastCheckNanos = now;
+            check(view).onComplete(done -> checking = false).onFailure(e -> LOG.debug("Failed to read the node's replication history", e));
+        }
+    }
+
+    private Future<Void> check(ReportedNodeState view) {
+        return query().compose(replies -> {
+            if (replies.subList(0, 3).stream().anyMatch(NodeReply::isError)) {
+                return Future.succeededFuture();
+            }
+            InfoReply server = InfoReply.parse(replies.get(0).text());
+            InfoReply replication = InfoReply.parse(replies.get(1).text());
+            if (!server.text("run_id").equals(view.runId())) {
+                // The two connections lead to different processes, so one of them is about to break.
+                return Future.succeededFuture();
+            }
+            long changes = InfoReply.parse(replies.get(2).text()).number("rdb_changes_since_last_save", 0);
+            Optional<ReplicationHistory> history = parseHistory(replies.get(3));
+            publish(report(server, replication, history), replication);
+            diagnoseLink(replication, server.number("uptime_in_seconds", 0));
+            boolean due = history.isPresent()
+                    && (changes != changesAtLastMarker || memory.isUnmarked())
+                    && DataTracker.mayWriteMarker(view)
+                    && replication.isPrimary();
+            return due ? writeMarker(server, replication, changes) : Future.succeededFuture();
+        });
+    }
+
+    private Future<List<NodeReply>> query() {
+        return node.run(QUERIES)
+                .compose(replies -> StaleReplica.hasRefused(replies)
+                        ? StaleReplica.run(node, QUERIES)
+                        : Future.succeededFuture(replies));
+    }
+
+    private void diagnoseLink(InfoReply replication, long uptimeSeconds) {
+        if (!ReplicationLinkDiagnosis.isDue(replication, uptimeSeconds)) {
+            linkProblem = "";
+        } else if (!diagnosing) {
+            diagnosing = true;
+            linkDiagnosis.diagnose(node, replication)
+                    .onSuccess(found -> linkProblem = found)
+                    .onFailure(e -> LOG.debug("Failed to diagnose the link to the primary", e))
+                    .onComplete(done -> diagnosing = false);
+        }
+    }
+
+    /**
+     * Parses the replication history. Returns empty if the server is too old for functions or denies the agent access
+     * to them.
+     */
+    private static Optional<ReplicationHistory> parseHistory(NodeReply libraries) {
+        if (libraries.isError()) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                libraries.size() == 0
+                        ? ReplicationHistory.NONE
+                        : ReplicationHistory.parse(libraries.element(0).fields().getOrDefault("library_code", "")));
+    }
+
+    private void publish(DataReport report, InfoReply replication) {
+        if (memory.newest()
+                .filter(before -> before.runId().equals(report.runId()))
+                .isEmpty()) {
+            changesAtLastMarker = -1;
+        }
+        listener.accept(memory.onDataRead(report, replication.offset()));
+    }
+
+    private Future<Void> writeMarker(InfoReply server, InfoReply replication, long changes) {
+        ReplicationHistory next = memory.nextHistory(replication.text("master_replid"), replication.offset());
+        List<String> words = HistoryMarker.command(next);
+        return node.run(List.of(NodeRequests.of(words.get(0), words.subList(1, words.size()))))
+                .map(replies -> {
+                    if (replies.get(0).isError()) {
+                        // The marker can fail like any other write, for example when memory is full. The next check
+                        // retries.
+                        LOG.debug(
+                                "The node rejected the replication history marker: {}",
+                                replies.get(0).error());
+                    } else {
+                        changesAtLastMarker = changes + 1;
+                        publish(report(server, replication, Optional.of(next)), replication);
+                    }
+                    return null;
+                });
+    }
+
+    private DataReport report(InfoReply server, InfoReply replication, Optional<ReplicationHistory> history) {
+        return new DataReport(
+                agent,
+                server.text("run_id"),
+                replication.text("master_replid"),
+                history,
+                server.number("uptime_in_seconds", 0),
+                replication.isPrimary() || replication.linkUp() ? -1 : Math.max(0, replication.linkDownSeconds()),
+                Math.max(0, replication.resumed().offset() - 1),
+                linkProblem);
+    }
+}

@@ -1,0 +1,17 @@
+package io.slotkeeper.agent.order;
+
+import io.slotkeeper.core.protocol.AgentCommand;
+import io.vertx.core.Future;
+
+/**
+ * Executes one type of agent command. Runs on the agent's event loop and never blocks it. Handlers are idempotent.
+ *
+ * @param <O> the command type
+ */
+@FunctionalInterface
+public interface CommandHandler<O extends AgentCommand> {
+    /**
+     * Executes the command. Fails with {@link io.slotkeeper.agent.node.NodeLostException} if the node does not reply.
+     */
+    Future<Outcome> handle(O order, Permit permit);
+}

@@ -1,0 +1,127 @@
+package io.slotkeeper.agent.slots;
+
+import io.slotkeeper.agent.node.ClusterNodeLine;
+import io.slotkeeper.agent.node.ClusterNodesReply;
+import io.slotkeeper.agent.node.NodeRequests;
+import io.slotkeeper.agent.node.Request;
+import io.slotkeeper.core.map.NodeId;
+import io.slotkeeper.core.protocol.SlotStateChange;
+import io.slotkeeper.core.slot.SlotSet;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Builds the {@code CLUSTER} requests that act on individual slots. */
+public final class SlotRequests {
+    /** The maximum number of slots in one request. */
+    private static final int MAX_SLOTS_PER_REQUEST = 1_024;
+
+    private SlotRequests() {}
+
+    /** Returns the requests that put one slot into the given state. */
+    public static List<Request> set(SlotStateChange.Kind kind, int slot, NodeId node) {
+        return switch (kind) {
+            // A node that imports a slot does not learn of the owner's successor by gossip, so set the owner first.
+            case IMPORTING -> List.of(setSlot(slot, "NODE", node.hex()), setMigrationState(kind, slot, node));
+            case MIGRATING -> List.of(setMigrationState(kind, slot, node));
+            case NODE -> List.of(setSlot(slot, "NODE", node.hex()));
+            case STABLE -> List.of(setStable(slot));
+        };
+    }
+
+    /** Returns the request that sets a slot to IMPORTING or MIGRATING. */
+    static Request setMigrationState(SlotStateChange.Kind state, int slot, NodeId peer) {
+        return setSlot(slot, state.name(), peer.hex());
+    }
+
+    /** Returns the request that clears the IMPORTING or MIGRATING state of a slot. */
+    public static Request setStable(int slot) {
+        return setSlot(slot, "STABLE");
+    }
+
+    /** Returns the request that unassigns a slot on this node only. The slot's keys stay. */
+    public static Request disown(int slot) {
+        return slotRequest("DELSLOTS", slot);
+    }
+
+    /**
+     * Returns the requests that make a node announce its slots immediately to all nodes that it knows. A {@code CLUSTER
+     * MEET} handshake carries the sender's slots.
+     */
+    public static List<Request> meetAll(ClusterNodesReply nodes, NodeId sender) {
+        return otherNodes(nodes, sender).stream().map(SlotRequests::meet).toList();
+    }
+
+    /** Returns all nodes with a usable address, except the given one. */
+    public static List<ClusterNodeLine> otherNodes(ClusterNodesReply nodes, NodeId self) {
+        return nodes.lines().stream()
+                .filter(line ->
+                        !line.id().equals(self) && line.known() && !line.host().isEmpty())
+                .toList();
+    }
+
+    public static Request meet(ClusterNodeLine line) {
+        return NodeRequests.of(
+                "CLUSTER", "MEET", line.host(), Integer.toString(line.port()), Integer.toString(line.busPort()));
+    }
+
+    private static Request setSlot(int slot, String... words) {
+        Request request = slotRequest("SETSLOT", slot);
+        for (String word : words) {
+            request.arg(word);
+        }
+        return request;
+    }
+
+    private static Request slotRequest(String subcommand, int slot) {
+        return Request.of("CLUSTER").arg(subcommand).arg(slot);
+    }
+
+    /** Returns one {@code COUNTKEYSINSLOT} request for each slot, in ascending slot order. */
+    static List<Request> count(SlotSet slots) {
+        return slots.stream().mapToObj(SlotRequests::count).toList();
+    }
+
+    static Request count(int slot) {
+        return slotRequest("COUNTKEYSINSLOT", slot);
+    }
+
+    /**
+     * Returns requests for a {@code CLUSTER} subcommand that takes a list of slots, split so that no request is very
+     * long.
+     */
+    public static List<Request> chunked(String subcommand, SlotSet slots) {
+        if (slots.isEmpty()) {
+            return List.of();
+        }
+        List<String> all = slots.stream().mapToObj(Integer::toString).toList();
+        List<Request> requests = new ArrayList<>();
+        for (int from = 0; from < all.size(); from += MAX_SLOTS_PER_REQUEST) {
+            List<String> words = new ArrayList<>(List.of(subcommand));
+            words.addAll(all.subList(from, Math.min(all.size(), from + MAX_SLOTS_PER_REQUEST)));
+            requests.add(NodeRequests.of("CLUSTER", words));
+        }
+        return requests;
+    }
+
+    /**
+     * Returns the request that unassigns slots on this node only and ends their import. Their keys stay. A single
+     * command is used so that the change is atomic: a successor that loses all its slots to a claim becomes a replica
+     * and keeps its keys, but a successor that loses only some slots deletes their keys.
+     */
+    public static List<Request> unassign(SlotSet slots) {
+        // Avoid a transaction, which Redis 7.0 refuses when it is out of memory.
+        List<String> words = new ArrayList<>(List.of("DELSLOTS"));
+        slots.stream().mapToObj(Integer::toString).forEach(words::add);
+        return slots.isEmpty() ? List.of() : List.of(NodeRequests.of("CLUSTER", words));
+    }
+
+    /** Returns {@code MEMORY USAGE} for a key. The server samples only a few elements of a collection. */
+    static Request memoryUsage(byte[] key) {
+        return Request.of("MEMORY").arg("USAGE").arg(key);
+    }
+
+    /** Returns the request that lists up to {@code count} keys of a slot. */
+    public static Request listKeys(int slot, int count) {
+        return slotRequest("GETKEYSINSLOT", slot).arg(count);
+    }
+}

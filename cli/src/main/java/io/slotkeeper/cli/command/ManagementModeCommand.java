@@ -1,0 +1,71 @@
+package io.slotkeeper.cli.command;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.slotkeeper.admin.CoordinatorClient;
+import io.slotkeeper.admin.Json;
+import io.slotkeeper.commandline.CommandFailure;
+import io.slotkeeper.commandline.ExitCode;
+import io.slotkeeper.commandline.Terminal;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Set;
+import picocli.CommandLine.Option;
+
+/**
+ * Base class of {@code adopt}, {@code observe} and {@code release}. Requests a change of management mode and waits
+ * until it completes.
+ */
+abstract class ManagementModeCommand extends ClientCommand {
+    private static final Duration COMPLETION_TIMEOUT = Duration.ofSeconds(60);
+    private static final Set<String> TRANSITIONAL_PHASES = Set.of("taking-over", "handing-back", "waiting");
+
+    private final String action;
+    private final Set<String> targetPhases;
+
+    @Option(
+            names = "--dry-run",
+            fallbackValue = "true",
+            description = "Only shows what would be done, or what prevents it.")
+    boolean dryRun;
+
+    ManagementModeCommand(String action, Set<String> targetPhases) {
+        this.action = action;
+        this.targetPhases = targetPhases;
+    }
+
+    @Override
+    final void run(CoordinatorClient client, Terminal terminal) {
+        output.print(terminal, () -> sendRequest(client), ManagementModeCommand::printResponse);
+        if (!dryRun) {
+            JsonNode status = awaitCompletion(client);
+            if (!targetPhases.contains(Json.text(status.path("phase")))) {
+                throw new CommandFailure(
+                        ExitCode.FAILED,
+                        "The cluster is now in phase " + Json.text(status.path("phase")) + ". See `slotkeeper history` for the reason.");
+            }
+            if (!output.json()) {
+                terminal.line(Json.text(status.path("text")));
+            }
+        }
+    }
+
+    private String sendRequest(CoordinatorClient client) {
+        return client.post("/v1/" + action, Json.write(Map.of("dryRun", dryRun)), ELECTION_ALLOWANCE);
+    }
+
+    private static void printResponse(Terminal terminal, JsonNode answer) {
+        for (String line : Json.text(answer.path("text")).split("; ", -1)) {
+            terminal.line(line);
+        }
+    }
+
+    private static JsonNode awaitCompletion(CoordinatorClient client) {
+        long deadline = System.nanoTime() + COMPLETION_TIMEOUT.toNanos();
+        JsonNode status = Json.parse(client.get("/v1/status"));
+        while (TRANSITIONAL_PHASES.contains(Json.text(status.path("phase"))) && System.nanoTime() < deadline) {
+            sleepBeforePoll("Interrupted. The coordinators continue the change; see `slotkeeper status`.");
+            status = Json.parse(client.get("/v1/status"));
+        }
+        return status;
+    }
+}

@@ -1,0 +1,145 @@
+package io.slotkeeper.cli.server;
+
+import io.slotkeeper.cli.command.RedisLoginOptions;
+import io.slotkeeper.cli.command.RedisTlsOptions;
+import io.slotkeeper.cli.config.PortConverter;
+import io.slotkeeper.cli.process.AgentSettings;
+import io.slotkeeper.cli.process.ProcessLauncher;
+import io.slotkeeper.cli.process.StartingServer;
+import io.slotkeeper.cli.process.ZoneFile;
+import io.slotkeeper.commandline.DurationConverter;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Optional;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+
+/** {@code slotkeeper agent}. */
+@Command(
+        name = "agent",
+        description = "Runs the sidecar of one Redis node. It monitors the node, sends heartbeats and"
+                        + " executes the leader's commands.")
+public final class RunAgentCommand extends ServerCommand {
+    private static final Duration ZONE_FILE_TIMEOUT = Duration.ofSeconds(30);
+
+    @Option(
+            names = "--name",
+            paramLabel = "NAME",
+            required = true,
+            description = "Unique agent name. Keep it the same across restarts of agent and node.")
+    String name;
+
+    @Option(
+            names = "--redis",
+            paramLabel = "ADDRESS",
+            defaultValue = "127.0.0.1:6379",
+            description = "Address of the node: HOST:PORT or unix:/PATH. Default: ${DEFAULT-VALUE}.")
+    String redis;
+
+    @Option(
+            names = "--announce",
+            paramLabel = "HOST:PORT[@BUSPORT]",
+            description = "Address that clients and other nodes use, if not --redis. Required with a Unix socket.")
+    String announce;
+
+    @Option(
+            names = "--outside",
+            paramLabel = "HOST:PORT",
+            description =
+                    "Additional address in the slot map, for clients behind NAT or a load balancer."
+                        + " Default: the node's cluster-announce-hostname, if set.")
+    String outside;
+
+    @Option(
+            names = "--zone",
+            paramLabel = "ZONE",
+            defaultValue = "",
+            description = "Failure domain of the node. A primary and its replicas are spread across zones.")
+    String zone;
+
+    @Option(
+            names = "--zone-file",
+            paramLabel = "FILE",
+            description =
+                    "File with the zone, such as a Kubernetes downward API file. The agent waits up to 30s"
+                        + " for its content.")
+    Path zoneFile;
+
+    @Option(
+            names = "--cluster-port",
+            paramLabel = "PORT",
+            defaultValue = "5711",
+            converter = PortConverter.class,
+            description = "Hazelcast membership port, unique per agent on a host. Default: ${DEFAULT-VALUE}.")
+    int clusterPort;
+
+    @Option(
+            names = "--hang-after",
+            paramLabel = "DURATION",
+            defaultValue = "1s",
+            converter = DurationConverter.class,
+            description = "Time without a reply after which the node is reported as unresponsive."
+                        + " Default: ${DEFAULT-VALUE}.")
+    Duration hangAfter;
+
+    @Option(
+            names = "--busy-after",
+            paramLabel = "DURATION",
+            defaultValue = "15s",
+            converter = DurationConverter.class,
+            description = "Time without a reply after which even a busy node (a long script, for example) counts"
+                        + " as hung. Must exceed --hang-after. Default: ${DEFAULT-VALUE}.")
+    Duration busyAfter;
+
+    @Mixin
+    AgentEndpointOptions endpoints;
+
+    @Mixin
+    RedisLoginOptions login;
+
+    @Mixin
+    RedisTlsOptions tls;
+
+    @Mixin
+    DrillOptions drills;
+
+    @Mixin
+    MembershipOptions membership;
+
+    /** Creates the command, which starts its agent with the given launcher. */
+    public RunAgentCommand(ProcessLauncher launcher) {
+        super(launcher);
+    }
+
+    @Override
+    StartingServer start(ProcessLauncher launcher) {
+        if (zoneFile == null) {
+            return launcher.startAgent(settings(zone));
+        }
+        if (!zone.isEmpty()) {
+            throw new ParameterException(
+                    spec.commandLine(), "--zone and --zone-file cannot be combined. Use only one of them.");
+        }
+        return ZoneFile.waitFor(zoneFile, ZONE_FILE_TIMEOUT, fileZone -> launcher.startAgent(settings(fileZone)));
+    }
+
+    private AgentSettings settings(String nodeZone) {
+        return new AgentSettings(
+                name,
+                membership.joinSettings(clusterPort),
+                new AgentSettings.Node(
+                        redis, Optional.ofNullable(announce), Optional.ofNullable(outside), login.access(), tls.tls()),
+                nodeZone,
+                endpoints.ports(),
+                endpoints.access(),
+                new AgentSettings.HangTimeouts(hangAfter, busyAfter),
+                drills.permission());
+    }
+
+    @Override
+    String serverName() {
+        return "agent " + name;
+    }
+}

@@ -1,0 +1,177 @@
+package io.slotkeeper.client.lettuce;
+
+import io.lettuce.core.RedisCommandExecutionException;
+import io.lettuce.core.RedisCommandTimeoutException;
+import io.lettuce.core.RedisException;
+import io.lettuce.core.cluster.PartitionException;
+import io.lettuce.core.output.CommandOutput;
+import io.lettuce.core.output.ValueOutput;
+import io.lettuce.core.protocol.CommandWrapper;
+import io.lettuce.core.protocol.ReadOnlyCommands;
+import io.lettuce.core.protocol.RedisCommand;
+import io.netty.channel.Channel;
+import io.slotkeeper.client.ErrorReply;
+import java.io.IOException;
+import java.util.Arrays;
+import java.util.concurrent.CompletionException;
+
+/**
+ * Wraps a command to retry it. The command is retried after a transient error. After a lost connection, it is retried
+ * if it was not sent yet or may run twice.
+ *
+ * <p>Lettuce itself handles the commands that are still waiting for a connection. Only one thread at a time completes a
+ * command.
+ */
+final class RetryingCommand<K, V, T> extends CommandWrapper<K, V, T> {
+    private static final long INITIAL_BACKOFF_MILLIS = 10;
+    private static final long MAX_BACKOFF_MILLIS = 100;
+
+    private final RetryingConnection<K, V> connection;
+
+    /** The channel on which the reply is expected; null while no reply is outstanding. */
+    private volatile Channel replyChannel;
+
+    private volatile boolean outputTaken;
+    /** Whether the output holds part of a reply. A retry would append the second reply to it. */
+    private volatile boolean partialReply;
+
+    private long failingSince;
+    private long backoffMillis = INITIAL_BACKOFF_MILLIS;
+
+    RetryingCommand(RetryingConnection<K, V> connection, RedisCommand<K, V, T> command) {
+        super(command);
+        this.connection = connection;
+    }
+
+    /** Records that the command has been written to a channel. */
+    void onSent(Channel channel) {
+        replyChannel = channel;
+        outputTaken = false;
+        partialReply = false;
+    }
+
+    /** Records the access, because Lettuce fetches the output when the reply starts to arrive. */
+    @Override
+    public CommandOutput<K, V, T> getOutput() {
+        outputTaken = true;
+        return super.getOutput();
+    }
+
+    /**
+     * Records whether a partial reply has been decoded. Called after each read, for the command whose reply is next. A
+     * single value does not count, because Lettuce buffers it until it is complete.
+     */
+    void updatePartialReply() {
+        partialReply = outputTaken && !(super.getOutput() instanceof ValueOutput);
+    }
+
+    /** Returns whether the reply is expected on this channel. That is no longer so after a redirection or a retry. */
+    boolean awaitsReplyOn(Channel channel) {
+        return channel.equals(replyChannel);
+    }
+
+    /** Handles the loss of the connection before the reply has arrived. Fails the command unless it can be retried. */
+    void onConnectionLost() {
+        if (replyChannel != null && !isDone() && (partialReply || !mayRunTwice())) {
+            super.completeExceptionally(new OutcomeUnknownException(
+                    "the connection broke before the reply to " + getType() + " arrived: the command may or may not have run"));
+        }
+    }
+
+    /** Called when a reply has arrived, including an error reply. */
+    @Override
+    public void complete() {
+        replyChannel = null;
+        String error = getOutput() == null ? null : getOutput().getError();
+        if (ErrorReply.endsConnection(error)) {
+            // The command was blocked on that node until now, so earlier failures no longer count.
+            failingSince = 0;
+        }
+        if (error != null && isTransient(error) && tryRetry()) {
+            return;
+        }
+        super.complete();
+    }
+
+    /** Called when the command has failed without a reply. */
+    @Override
+    public boolean completeExceptionally(Throwable failure) {
+        // A connection failure arrives wrapped in a CompletionException.
+        Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+        if (cause instanceof PartitionException) {
+            // A node has redirected the command to a node that Lettuce does not know yet, so the command has not run.
+            replyChannel = null;
+        }
+        return (isConnectionFailure(cause) && handleConnectionFailure()) || super.completeExceptionally(failure);
+    }
+
+    /**
+     * Distinguishes a cancellation by Lettuce from one by the application. Lettuce cancels the commands that reach a
+     * node's connection while it is closing that connection. Unlike an application, it sets an error on the output
+     * first.
+     */
+    @Override
+    public void cancel() {
+        boolean byLettuce = getOutput() != null && getOutput().hasError();
+        if (!byLettuce || !handleConnectionFailure()) {
+            super.cancel();
+        }
+    }
+
+    /**
+     * Handles a connection failure. Returns true if the command is retried or has been failed with an unknown outcome.
+     */
+    private boolean handleConnectionFailure() {
+        if (isDone()) {
+            return false;
+        }
+        onConnectionLost();
+        return isDone() || tryRetry();
+    }
+
+    private static boolean isTransient(String error) {
+        // A redirection gets here only if Lettuce's limit is exceeded, which means that the nodes briefly disagree.
+        return ErrorReply.isPassing(error) || error.startsWith("MOVED ") || error.startsWith("ASK ");
+    }
+
+    private static boolean isConnectionFailure(Throwable failure) {
+        return failure instanceof IOException
+                || (failure instanceof RedisException
+                        && !(failure instanceof RedisCommandTimeoutException)
+                        && !(failure instanceof RedisCommandExecutionException));
+    }
+
+    private boolean tryRetry() {
+        long now = System.nanoTime();
+        failingSince = failingSince == 0 ? now : failingSince;
+        if (now - failingSince >= connection.policy().patience().toNanos() || !connection.canRetry()) {
+            return false;
+        }
+        if (getOutput() != null) {
+            getOutput().setError((String) null);
+        }
+        replyChannel = null;
+        connection.dispatchLater(this, backoffMillis);
+        backoffMillis = Math.min(2 * backoffMillis, MAX_BACKOFF_MILLIS);
+        return true;
+    }
+
+    private boolean mayRunTwice() {
+        String arguments = getArgs() == null ? "" : getArgs().toCommandString();
+        return connection
+                .policy()
+                .resend()
+                .allows(getType().toString(), ReadOnlyCommands.isReadOnlyCommand(getType()), word -> Arrays.stream(
+                                arguments.split(" "))
+                        .anyMatch(word::equalsIgnoreCase));
+    }
+
+    /**
+     * Avoids {@link #getOutput}, which the superclass would call, so that logging does not look like the start of a
+     * reply.
+     */
+    @Override
+    public String toString() {
+        return command.toString();
+    }
+}

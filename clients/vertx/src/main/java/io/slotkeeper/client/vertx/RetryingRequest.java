@@ -1,0 +1,231 @@
+package io.slotkeeper.client.vertx;
+
+import io.slotkeeper.client.Node;
+import io.slotkeeper.client.Shard;
+import io.slotkeeper.client.SlotMap;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.internal.ContextInternal;
+import io.vertx.redis.client.Command;
+import io.vertx.redis.client.Redis;
+import io.vertx.redis.client.RedisConnection;
+import io.vertx.redis.client.Request;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+
+/**
+ * Sends one request, or a batch for one slot, with retries. Runs on the caller's context.
+ *
+ * <p>Reads try the replicas first if the options allow it. The class follows redirections, waits for the next map while
+ * the primary is unavailable or returns a transient error, and retries as the policy allows.
+ */
+final class RetryingRequest<T> {
+    private static final long INITIAL_BACKOFF_MILLIS = 10;
+    private static final long MAX_BACKOFF_MILLIS = 100;
+    /**
+     * A slot migration needs fewer redirections than this. More mean that the nodes briefly disagree, so the request
+     * waits instead.
+     */
+    private static final int MAX_REDIRECTIONS = 3;
+
+    private final FollowingRedis client;
+    private final int slot;
+    private final List<Request> requests;
+    private final Function<RedisConnection, Future<T>> operation;
+    private final ContextInternal context;
+    private final Promise<T> result;
+
+    /**
+     * The retry timeout starts at the first failure, because a blocking command may have waited for any time before
+     * that.
+     */
+    private OptionalLong failingSince = OptionalLong.empty();
+
+    private long backoffMillis = INITIAL_BACKOFF_MILLIS;
+    private int redirections;
+    private Deque<Node> replicas = new ArrayDeque<>();
+
+    RetryingRequest(FollowingRedis client, int slot, List<Request> requests, Function<RedisConnection, Future<T>> operation) {
+        this.client = client;
+        this.slot = slot;
+        this.requests = requests;
+        this.operation = operation;
+        this.context = client.vertx().getOrCreateContext();
+        this.result = context.promise();
+    }
+
+    Future<T> start() {
+        Future<Void> identified = client.identifyCluster();
+        if (identified.isComplete()) {
+            begin();
+        } else {
+            identified.onComplete(done -> context.runOnContext(none -> begin()));
+        }
+        return result.future();
+    }
+
+    private void begin() {
+        if (client.replicaReads().isEnabled() && requests.stream().allMatch(Requests::isReadOnly)) {
+            replicas = client.slots()
+                    .map()
+                    .shardOf(slot)
+                    .map(client.replicaReads()::beforePrimary)
+                    .orElse(replicas);
+        }
+        attempt();
+    }
+
+    private void attempt() {
+        SlotMap map = client.slots().map();
+        if (!client.slots().live()) {
+            // No map is being pushed, so let Vert.x discover the slot's owner.
+            send(map, client.nodes()::discoveryClient, Optional.empty());
+            return;
+        }
+        if (!replicas.isEmpty()) {
+            send(map, () -> client.nodes().clientFor(replicas.remove().address()), Optional.of(Command.READONLY));
+            return;
+        }
+        Optional<Shard> shard = map.shardOf(slot);
+        Optional<Node> primary = shard.filter(owner -> !owner.failingOver()).flatMap(Shard::primary);
+        if (primary.isPresent()) {
+            send(map, () -> client.nodes().clientFor(primary.get().address()), Optional.empty());
+        } else {
+            expectFailover();
+            retryLater(map, new IllegalStateException("slot " + slot + " has no primary"));
+        }
+    }
+
+    /**
+     * Connects to a node and sends the requests.
+     *
+     * @param prefix a command to send before the requests, such as {@code ASKING} or {@code READONLY}
+     */
+    private void send(SlotMap map, Supplier<Redis> node, Optional<Command> prefix) {
+        try {
+            node.get()
+                    .connect()
+                    .onSuccess(connection -> send(map, connection, prefix))
+                    .onFailure(cause -> {
+                        expectFailover();
+                        retryLater(map, cause);
+                    });
+        } catch (IllegalStateException | IllegalArgumentException closedOrNoAddress) {
+            result.tryFail(closedOrNoAddress);
+        }
+    }
+
+    private void send(SlotMap map, RedisConnection connection, Optional<Command> prefix) {
+        // Do not wait for this reply: if the node rejects the command, it rejects the following ones too.
+        prefix.map(Request::cmd).ifPresent(connection::send);
+
+        operation
+                .apply(connection)
+                .recover(cause -> awaitClose(connection, cause))
+                .onComplete(done -> {
+                    // This returns the connection to the node's pool, which detects broken connections by itself.
+                    connection.close();
+                    if (done.succeeded()) {
+                        result.tryComplete(done.result());
+                    } else {
+                        onFailure(map, done.cause());
+                    }
+                });
+    }
+
+    /**
+     * If the node is about to close the connection, waits until it has. Otherwise the pool would hand the connection to
+     * the next command, whose outcome would be unknown.
+     */
+    private Future<T> awaitClose(RedisConnection connection, Throwable cause) {
+        return FailedAttempt.of(cause).endsConnection()
+                ? connection.send(Request.cmd(Command.PING)).transform(ended -> Future.failedFuture(cause))
+                : Future.failedFuture(cause);
+    }
+
+    private void onFailure(SlotMap map, Throwable cause) {
+        FailedAttempt failure = FailedAttempt.of(cause);
+        if (failure.endsConnection()) {
+            // The command was blocked on that node until now, so earlier failures no longer count.
+            failingSince = OptionalLong.empty();
+            redirections = 0;
+        }
+        // ASK applies to one command, and other keys of a batch may still be on the source node. So a batch waits until
+        // the slot has been migrated.
+        Optional<String> redirection =
+                failure.redirection().filter(text -> requests.size() == 1 || !text.startsWith("ASK "));
+        if (failure.isFinal()) {
+            result.tryFail(cause);
+        } else if (!mayRetry(failure)) {
+            result.tryFail(new OutcomeUnknownException(
+                    "no reply to " + requests.get(0).command() + " (" + cause.getMessage() + "): the command may or may not have run",
+                    cause));
+        } else if (redirection.isPresent() && ++redirections <= MAX_REDIRECTIONS) {
+            followRedirection(map, redirection.get());
+        } else {
+            if (failure.broken()) {
+                expectFailover();
+            }
+            retryLater(map, cause);
+        }
+    }
+
+    private void followRedirection(SlotMap map, String redirection) {
+        String address = client.slots().map().targetOf(redirection.substring(redirection.lastIndexOf(' ') + 1));
+        send(
+                map,
+                () -> client.nodes().clientFor(address),
+                redirection.startsWith("ASK ") ? Optional.of(Command.ASKING) : Optional.empty());
+    }
+
+    /**
+     * Returns whether all requests may be sent again. In a batch, some requests may have run before the others were
+     * rejected. If one of those was a write, the batch's reads would return different results in a retry.
+     */
+    private boolean mayRetry(FailedAttempt failure) {
+        return IntStream.range(0, requests.size())
+                .filter(i -> !failure.wasRejected(i))
+                .mapToObj(requests::get)
+                .allMatch(request -> (failure.broken() || Requests.isReadOnly(request))
+                        && Requests.mayRunTwice(request, client.policy().resend()));
+    }
+
+    /**
+     * Raises the backoff because the node is unavailable. The map with its successor ends the wait anyway, and earlier
+     * attempts would only delay the reaction to that map.
+     */
+    private void expectFailover() {
+        if (client.slots().live()) {
+            backoffMillis = Math.max(backoffMillis, MAX_BACKOFF_MILLIS / 2);
+        }
+    }
+
+    private void retryLater(SlotMap known, Throwable cause) {
+        if (!replicas.isEmpty()) {
+            attempt();
+            return;
+        }
+        failingSince = OptionalLong.of(failingSince.orElseGet(System::nanoTime));
+        if (System.nanoTime() - failingSince.getAsLong()
+                >= client.policy().patience().toNanos()) {
+            result.tryFail(cause);
+            return;
+        }
+        if (backoffMillis == MAX_BACKOFF_MILLIS) {
+            client.slots().doubt();
+        }
+        CompletableFuture<Void> unused = client.slots()
+                .after(known)
+                .completeOnTimeout(known, backoffMillis, TimeUnit.MILLISECONDS)
+                .thenRun(() -> context.runOnContext(none -> attempt()));
+        backoffMillis = Math.min(2 * backoffMillis, MAX_BACKOFF_MILLIS);
+    }
+}

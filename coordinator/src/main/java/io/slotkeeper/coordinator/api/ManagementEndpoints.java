@@ -1,0 +1,46 @@
+package io.slotkeeper.coordinator.api;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.slotkeeper.core.request.ManagementRequest;
+import io.slotkeeper.core.request.ManagementResult;
+import io.slotkeeper.core.request.ManagementAction;
+import io.slotkeeper.core.request.Result;
+import io.vertx.ext.web.RoutingContext;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * Serves {@code POST /v1/observe}, {@code /v1/adopt} and {@code /v1/release}, which change the management mode of the
+ * cluster.
+ */
+record ManagementEndpoints(CoordinatorOperations operations) {
+    private static final Set<String> FIELDS = Set.of("dryRun");
+
+    List<RestOperation> endpoints() {
+        return Arrays.stream(ManagementAction.values())
+                .map(action -> RestOperation.post("/v1/" + action.label(), ctx -> handle(ctx, action)))
+                .toList();
+    }
+
+    private void handle(RoutingContext ctx, ManagementAction action) {
+        ManagementRequest request = read(action, JsonBody.bytesOf(ctx));
+        Responses.json(ctx, operations.submit(request), result -> reply(request, result));
+    }
+
+    /** Parses the request body for a management action. */
+    static ManagementRequest read(ManagementAction action, byte[] body) {
+        return new ManagementRequest(action, JsonBody.flag(JsonBody.read(body, FIELDS), "dryRun"));
+    }
+
+    /** Converts a result to the response body, or throws {@link ApiException} for a refusal. */
+    static JsonNode reply(ManagementRequest request, ManagementResult result) {
+        if (result instanceof ManagementResult.Accepted accepted) {
+            return ApiJson.object()
+                    .put("wish", request.wish().label())
+                    .put("dryRun", request.dryRun())
+                    .put("text", accepted.text());
+        }
+        throw new ApiException((Result.Refused) result);
+    }
+}

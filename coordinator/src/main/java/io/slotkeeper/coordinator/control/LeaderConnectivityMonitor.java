@@ -1,0 +1,78 @@
+package io.slotkeeper.coordinator.control;
+
+import io.slotkeeper.coordinator.Blocking;
+import io.slotkeeper.core.detect.LeaderConnectivityCheck;
+import io.slotkeeper.core.overview.ClusterOverview;
+import io.slotkeeper.core.overview.NodeStatus;
+import io.slotkeeper.core.protocol.AddressNames;
+import io.vertx.core.Future;
+import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Performs the I/O for {@link LeaderConnectivityCheck}: asks the other coordinators how many agents they receive heartbeats from, and
+ * transfers the leadership to a better-connected coordinator. Runs on the control loop's context.
+ */
+final class LeaderConnectivityMonitor {
+    private static final Logger LOG = LoggerFactory.getLogger(LeaderConnectivityMonitor.class);
+    private static final long TIMEOUT_MILLIS = 500;
+    private static final byte[] EMPTY = {};
+
+    private final ControlPorts ports;
+    private final LeaderConnectivityCheck check = new LeaderConnectivityCheck();
+    private int reachableAgents;
+
+    LeaderConnectivityMonitor(ControlPorts ports) {
+        this.ports = ports;
+    }
+
+    /** Starts answering other coordinators with the number of agents that this coordinator receives heartbeats from. */
+    void serve() {
+        ports.lines()
+                .handleRequests(
+                        AddressNames.connectivity(ports.id()),
+                        question ->
+                                Future.succeededFuture(Integer.toString(reachableAgents).getBytes(StandardCharsets.US_ASCII)));
+    }
+
+    /** Runs one round of the check. Called once per second. */
+    void observe(ClusterOverview overview, boolean leading) {
+        List<NodeStatus> members = overview.nodes().stream()
+                .filter(node -> node.shard().isPresent())
+                .toList();
+        reachableAgents = (int) members.stream().filter(NodeStatus::agentAlive).count();
+        if (leading && LeaderConnectivityCheck.isPoor(reachableAgents, members.size())) {
+            askOthers(members.size());
+        } else {
+            check.onRound(Map.of(), members.size());
+        }
+    }
+
+    private void askOthers(int agents) {
+        Map<String, Integer> others = new HashMap<>();
+        List<Future<Integer>> answers = ports.peers().get().stream()
+                .filter(id -> !id.equals(ports.id()))
+                .map(id -> ports.lines()
+                        .request(AddressNames.connectivity(id), EMPTY, TIMEOUT_MILLIS)
+                        .map(answer -> Integer.valueOf(new String(answer, StandardCharsets.US_ASCII)))
+                        .andThen((count, failure) -> others.put(id, failure == null ? count : 0)))
+                .toList();
+        Future.join(answers).onComplete(all -> check.onRound(others, agents)
+                .ifPresent(successor -> transferLeadership(successor, others.get(successor), agents)));
+    }
+
+    private void transferLeadership(String successor, int reachableFromSuccessor, int agents) {
+        LOG.warn(
+                "This leader receives heartbeats from only {} of {} agents, but {} receives them from {}. Transferring the leadership." + " Check the network between this host and the agents.",
+                reachableAgents,
+                agents,
+                successor,
+                reachableFromSuccessor);
+        Blocking.call("transfer-leadership", () -> ports.log().transferLeadershipTo(successor))
+                .onFailure(e -> LOG.warn("Could not transfer the leadership to {}", successor, e));
+    }
+}

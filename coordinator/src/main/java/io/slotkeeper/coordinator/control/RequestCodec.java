@@ -1,0 +1,175 @@
+package io.slotkeeper.coordinator.control;
+
+import io.slotkeeper.core.request.ManagementRequest;
+import io.slotkeeper.core.request.ManagementResult;
+import io.slotkeeper.core.request.DrillRequest;
+import io.slotkeeper.core.request.DrillResult;
+import io.slotkeeper.core.request.MaintenanceRequest;
+import io.slotkeeper.core.request.MaintenanceResult;
+import io.slotkeeper.core.request.OperationCodec;
+import io.slotkeeper.core.request.OperationRequest;
+import io.slotkeeper.core.request.OperationResult;
+import io.slotkeeper.core.request.PromotionRequest;
+import io.slotkeeper.core.request.PromotionResult;
+import io.slotkeeper.core.request.Request;
+import io.slotkeeper.core.request.Result;
+import io.vertx.core.json.JsonObject;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+
+/**
+ * Encodes the requests and results that coordinators exchange. Each kind has its own address and is encoded with
+ * {@link RecordJson}. The formats are those of release 0.2.0, because the leader or the caller may run that release
+ * during an upgrade.
+ */
+enum RequestCodec {
+    PROMOTION("promote", List.of(PromotionRequest.class)) {
+        /** A dry run is sent as a separate kind, so that no leader can mistake it for a real promotion. */
+        private static final String DRY_RUN = "DRY_RUN_OF_";
+
+        @Override
+        JsonObject write(Request<?> request) {
+            JsonObject json = super.write(request);
+            return json.getBoolean("dryRun") ? json.put("kind", DRY_RUN + json.getString("kind")) : json;
+        }
+
+        @Override
+        Request<?> readRequest(JsonObject json) {
+            String kind = json.getString("kind");
+            boolean dryRun = kind.startsWith(DRY_RUN);
+            return super.readRequest(
+                    json.put("dryRun", dryRun).put("kind", dryRun ? kind.substring(DRY_RUN.length()) : kind));
+        }
+
+        @Override
+        Result readSuccess(JsonObject json) {
+            return json.containsKey("tookMicros")
+                    ? RecordJson.read(json, PromotionResult.Promoted.class)
+                    : RecordJson.read(json, PromotionResult.Planned.class);
+        }
+    },
+    /** The first field of a maintenance request is sent under the name of the request type. */
+    MAINTENANCE(
+            "upkeep",
+            List.of(
+                    MaintenanceRequest.Pause.class,
+                    MaintenanceRequest.Resume.class,
+                    MaintenanceRequest.Drain.class,
+                    MaintenanceRequest.Reassign.class,
+                    MaintenanceRequest.Declare.class,
+                    MaintenanceRequest.Undrain.class)) {
+        /**
+         * The label for a dry run. A leader of release 0.2 ignores unknown fields and would execute the request, but it
+         * refuses this unknown label.
+         */
+        private static final String CHECK = "checkDeclaration";
+
+        @Override
+        JsonObject write(Request<?> request) {
+            JsonObject json = super.write(request);
+            boolean check = request instanceof MaintenanceRequest.Declare declare && declare.dryRun();
+            return json.put(check ? CHECK : label(request.getClass()), json.remove(firstField(request.getClass())));
+        }
+
+        @Override
+        Request<?> readRequest(JsonObject json) {
+            if (json.containsKey(CHECK)) {
+                return RecordJson.read(json.put("name", json.getValue(CHECK)), MaintenanceRequest.Declare.class);
+            }
+            Class<? extends Record> type = types.stream()
+                    .filter(candidate -> json.containsKey(label(candidate)))
+                    .findFirst()
+                    .orElseThrow(() -> new IllegalArgumentException("this release does not support the request"));
+            return (Request<?>) RecordJson.read(json.put(firstField(type), json.getValue(label(type))), type);
+        }
+
+        private static String label(Class<?> type) {
+            return type.getSimpleName().toLowerCase(Locale.ROOT);
+        }
+
+        private static String firstField(Class<?> type) {
+            return type.getRecordComponents()[0].getName();
+        }
+
+        @Override
+        Result readSuccess(JsonObject json) {
+            return RecordJson.read(json, MaintenanceResult.Done.class);
+        }
+    },
+    /** Operations use the same binary encoding as in the log. */
+    OPERATION("operate", List.of(OperationRequest.Start.class, OperationRequest.Control.class)) {
+        private static final String BYTES = "bytes";
+
+        @Override
+        JsonObject write(Request<?> request) {
+            return new JsonObject().put(BYTES, OperationCodec.encode((OperationRequest) request));
+        }
+
+        @Override
+        Request<?> readRequest(JsonObject json) {
+            return OperationCodec.decodeRequest(json.getBinary(BYTES));
+        }
+
+        @Override
+        JsonObject write(Result result) {
+            return new JsonObject().put(BYTES, OperationCodec.encode((OperationResult) result));
+        }
+
+        @Override
+        Result readSuccess(JsonObject json) {
+            return OperationCodec.decodeResult(json.getBinary(BYTES));
+        }
+    },
+    CUSTODY("custody", List.of(ManagementRequest.class)) {
+        @Override
+        Result readSuccess(JsonObject json) {
+            return RecordJson.read(json, ManagementResult.Accepted.class);
+        }
+    },
+    DRILL("drill", List.of(DrillRequest.class)) {
+        @Override
+        Result readSuccess(JsonObject json) {
+            return RecordJson.read(json, DrillResult.Started.class);
+        }
+    };
+
+    final List<Class<? extends Record>> types;
+    private final String address;
+
+    RequestCodec(String address, List<Class<? extends Record>> types) {
+        this.address = address;
+        this.types = types;
+    }
+
+    static RequestCodec of(Request<?> request) {
+        return Arrays.stream(values())
+                .filter(codec -> codec.types.contains(request.getClass()))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    /** Returns the last segment of the address at which a coordinator accepts this kind of request. */
+    String address() {
+        return address;
+    }
+
+    JsonObject write(Request<?> request) {
+        return RecordJson.write((Record) request);
+    }
+
+    Request<?> readRequest(JsonObject json) {
+        return (Request<?>) RecordJson.read(json, types.get(0));
+    }
+
+    JsonObject write(Result result) {
+        return RecordJson.write((Record) result);
+    }
+
+    Result readResult(JsonObject json) {
+        return json.containsKey("code") ? RecordJson.read(json, Result.Refused.class) : readSuccess(json);
+    }
+
+    /** Decodes a result that is not a refusal. */
+    abstract Result readSuccess(JsonObject json);
+}

@@ -1,0 +1,305 @@
+package io.slotkeeper.coordinator.group;
+
+import io.slotkeeper.bus.BusMember;
+import io.slotkeeper.bus.ClusterBus;
+import io.slotkeeper.bus.line.RequestFailedException;
+import io.slotkeeper.bus.line.MessageTransport;
+import io.slotkeeper.coordinator.Blocking;
+import io.slotkeeper.coordinator.JsonMessage;
+import io.slotkeeper.coordinator.consensus.Admission.DirectoryState;
+import io.slotkeeper.coordinator.consensus.ConsensusLog;
+import io.slotkeeper.coordinator.consensus.Voter;
+import io.slotkeeper.core.request.RefusalCode;
+import io.vertx.core.Future;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Adds and removes coordinators one at a time while the group is running. The leader executes each change:
+ *
+ * <ul>
+ *   <li>Add: the new coordinator must be waiting at the given address. The leader invites it. The coordinator then
+ *       replicates the log and asks to become a voter (see {@link CoordinatorGroup}).
+ *   <li>Remove: the leader removes the coordinator from the voters and notifies it. The coordinator then exits.
+ * </ul>
+ *
+ * <p>A change is refused if the reachable coordinators would not form a quorum afterwards. Followers forward requests
+ * to the leader. A leader that is to be removed transfers the leadership first, and the next leader removes it. Methods
+ * may be called from any thread.
+ */
+public final class GroupReconfigurer implements GroupOperations {
+    private static final Logger LOG = LoggerFactory.getLogger(GroupReconfigurer.class);
+    private static final int MAX_COORDINATORS = 5;
+    private static final long REPLY_TIMEOUT_MILLIS = 5_000;
+    private static final long REPLY_TIMEOUT_NANOS = TimeUnit.MILLISECONDS.toNanos(REPLY_TIMEOUT_MILLIS);
+    /** The timeout for a forwarded request. It exceeds all of the leader's own timeouts. */
+    private static final long FORWARD_TIMEOUT_MILLIS = 40_000;
+
+    private static final long JOIN_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(25);
+    private static final long LEADER_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(3);
+    private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
+    private static final byte[] EMPTY = {};
+
+    private final String id;
+    private final ClusterBus bus;
+    private final MessageTransport lines;
+    private final ConsensusLog log;
+    private final AtomicBoolean changing = new AtomicBoolean();
+
+    /** Creates the instance, and starts accepting requests that other coordinators forward. */
+    public GroupReconfigurer(String id, ClusterBus bus, ConsensusLog log) {
+        this.id = id;
+        this.bus = bus;
+        this.lines = bus.transport();
+        this.log = log;
+        lines.handleRequests(
+                CoordinatorGroup.address(id, "enrol"),
+                message -> Blocking.call(
+                        "change-group",
+                        () -> JsonMessage.encode(executeAsLeader(GroupChange.of(JsonMessage.decode(message)))
+                                .toJson())));
+    }
+
+    @Override
+    public Future<List<ListedCoordinator>> list() {
+        return Blocking.call("list-coordinators", () -> {
+            TreeMap<String, ListedCoordinator> all = new TreeMap<>();
+            bus.members().stream()
+                    .filter(member -> member.role() == BusMember.Role.COORDINATOR)
+                    .map(BusMember::name)
+                    .filter(name -> !name.equals(id))
+                    .toList()
+                    .forEach(name -> CoordinatorGroup.await(CoordinatorGroup.ask(lines, name))
+                            .map(found -> new ListedCoordinator(name, found.peers().get(name), false))
+                            .ifPresent(found -> all.put(name, found)));
+            // A coordinator that waits at a new address is still a voter at its old address.
+            log.voters()
+                    .forEach(voter -> all.merge(
+                            voter.id(),
+                            new ListedCoordinator(voter.id(), voter.address(), true),
+                            (waiting, known) -> SameAddress.of(waiting.address(), known.address()) ? known : waiting));
+            return List.copyOf(all.values());
+        });
+    }
+
+    @Override
+    public Future<GroupChangeResult> request(GroupChange change) {
+        return Blocking.call("change-group", () -> {
+            long deadline = System.nanoTime() + LEADER_TIMEOUT_NANOS;
+            GroupChangeResult result = attempt(change);
+            while (result.lacksLeader() && System.nanoTime() - deadline < 0) {
+                LockSupport.parkNanos(POLL_NANOS);
+                result = attempt(change);
+            }
+            return result;
+        });
+    }
+
+    private GroupChangeResult attempt(GroupChange change) {
+        Optional<String> leader = log.leader();
+        if (log.isLeader() || leader.filter(id::equals).isPresent()) {
+            return executeAsLeader(change);
+        }
+        return leader.map(other -> forward(other, change))
+                .orElseGet(() -> GroupChangeResult.refused(
+                        RefusalCode.NOT_LEADER, "the coordinators have no leader at the moment; try again"));
+    }
+
+    private GroupChangeResult forward(String leader, GroupChange change) {
+        try {
+            byte[] question = JsonMessage.encode(change.toJson());
+            return GroupChangeResult.of(JsonMessage.decode(CoordinatorGroup.await(
+                    lines.request(CoordinatorGroup.address(leader, "enrol"), question, FORWARD_TIMEOUT_MILLIS))));
+        } catch (CompletionException e) {
+            return RequestFailedException.isUndelivered(e.getCause())
+                    ? GroupChangeResult.refused(
+                            RefusalCode.NOT_LEADER, "the leader " + leader + " cannot be reached; try again")
+                    : outcomeUnknown("the leader " + leader + " did not answer");
+        }
+    }
+
+    private static GroupChangeResult outcomeUnknown(String reason) {
+        return GroupChangeResult.refused(
+                RefusalCode.OUTCOME_UNKNOWN, reason + "; check `slotkeeper coordinator list` before repeating the request");
+    }
+
+    // --- on the leader -------------------------------------------------------------------------------------------
+
+    private GroupChangeResult executeAsLeader(GroupChange change) {
+        if (!log.isLeader()) {
+            return GroupChangeResult.refused(RefusalCode.NOT_LEADER, id + " is not the leader");
+        }
+        if (!changing.compareAndSet(false, true)) {
+            return GroupChangeResult.refused(
+                    RefusalCode.OPERATION_IN_PROGRESS,
+                    "another change of the group is in progress; try again when it has finished");
+        }
+        try {
+            return change.address().map(address -> add(change.id(), address)).orElseGet(() -> remove(change.id()));
+        } catch (IllegalStateException e) {
+            LOG.warn("Could not change the group of coordinators", e);
+            return outcomeUnknown(e.getMessage());
+        } finally {
+            changing.set(false);
+        }
+    }
+
+    private GroupChangeResult add(String added, String address) {
+        List<Voter> others = votersExcept(added);
+        Optional<Voter> before =
+                log.voters().stream().filter(voter -> voter.id().equals(added)).findFirst();
+        if (before.filter(voter -> SameAddress.of(voter.address(), address)).isPresent()) {
+            return GroupChangeResult.done(added + " is already a member, at " + address + ".");
+        }
+        Optional<Voter> sameAddress = others.stream()
+                .filter(voter -> SameAddress.of(voter.address(), address))
+                .findFirst();
+        if (sameAddress.isPresent()) {
+            return GroupChangeResult.refused(
+                    RefusalCode.WRONG_STATE,
+                    address + " is the address of " + sameAddress.get().id());
+        }
+        if (others.size() >= MAX_COORDINATORS) {
+            return GroupChangeResult.refused(
+                    RefusalCode.WRONG_STATE,
+                    "there are " + MAX_COORDINATORS + " coordinators already, and more would slow down every decision without adding" + " safety; remove one first");
+        }
+        return RollbackCheck.refusalReason(lines, log.voters())
+                .map(reason -> GroupChangeResult.refused(RefusalCode.WRONG_STATE, reason))
+                .or(() -> awaitQuorum(others, 1))
+                .or(() -> checkWaitingAt(added, address))
+                .orElseGet(() -> invite(added, address));
+    }
+
+    /** Returns a refusal unless the coordinator is waiting to be added at exactly this address. */
+    private Optional<GroupChangeResult> checkWaitingAt(String added, String address) {
+        Optional<CoordinatorInfo> found = queryInfo(added);
+        if (found.isEmpty()) {
+            return Optional.of(
+                    notReady(added + " does not answer: start it first, with an empty --data-dir, the --seeds"
+                            + " of the other coordinators, and --peers that list itself and some of the others"));
+        }
+        String reportedAddress = found.get().peers().get(added);
+        if (SameAddress.of(reportedAddress, address)) {
+            return Optional.empty();
+        }
+        return Optional.of(notReady(
+                found.get().directoryState() == DirectoryState.MEMBER
+                        ? added + " is still running at " + reportedAddress + ": stop it, and start it with its new address in --peers"
+                        : added + " is waiting at " + reportedAddress + ", not at " + address));
+    }
+
+    /** Queries a coordinator with retries. On a busy machine, a coordinator that has just started responds late. */
+    private Optional<CoordinatorInfo> queryInfo(String added) {
+        long deadline = System.nanoTime() + REPLY_TIMEOUT_NANOS;
+        Optional<CoordinatorInfo> found = CoordinatorGroup.await(CoordinatorGroup.ask(lines, added));
+        while (found.isEmpty() && System.nanoTime() - deadline < 0) {
+            LockSupport.parkNanos(POLL_NANOS);
+            found = CoordinatorGroup.await(CoordinatorGroup.ask(lines, added));
+        }
+        return found;
+    }
+
+    private static GroupChangeResult notReady(String text) {
+        return GroupChangeResult.refused(RefusalCode.COORDINATOR_NOT_READY, text);
+    }
+
+    private GroupChangeResult invite(String added, String address) {
+        LOG.info("Inviting coordinator {} at {} to join the group.", added, address);
+        try {
+            CoordinatorGroup.await(lines.request(CoordinatorGroup.address(added, "invite"), EMPTY, REPLY_TIMEOUT_MILLIS));
+        } catch (CompletionException e) {
+            return notReady(e.getCause().getMessage());
+        }
+        long deadline = System.nanoTime() + JOIN_TIMEOUT_NANOS;
+        while (System.nanoTime() - deadline < 0) {
+            if (log.voters().stream()
+                    .anyMatch(voter -> voter.id().equals(added) && SameAddress.of(voter.address(), address))) {
+                return GroupChangeResult.done(added + " is now a voter. " + size());
+            }
+            LockSupport.parkNanos(POLL_NANOS);
+        }
+        return outcomeUnknown(added + " is not a voter yet; it keeps retrying, and its log shows the reason");
+    }
+
+    private GroupChangeResult remove(String removed) {
+        List<Voter> others = votersExcept(removed);
+        if (others.size() == log.voters().size()) {
+            return GroupChangeResult.refused(
+                    RefusalCode.UNKNOWN_COORDINATOR,
+                    "there is no coordinator " + removed + " in the group; the members are " + names(others));
+        }
+        if (others.isEmpty()) {
+            return GroupChangeResult.refused(
+                    RefusalCode.WRONG_STATE, removed + " is the only coordinator; add another one first");
+        }
+        Optional<GroupChangeResult> refusal = awaitQuorum(others, 0);
+        if (refusal.isPresent()) {
+            return refusal.get();
+        }
+        if (removed.equals(id)) {
+            return log.transferLeadership()
+                    .map(next -> GroupChangeResult.refused(RefusalCode.NOT_LEADER, next + " is now the leader; try again"))
+                    .orElseGet(() -> notReady(removed + " is the leader, and no other coordinator took over; try again"));
+        }
+        log.removeVoter(removed);
+        LOG.info("Coordinator {} was removed from the group.", removed);
+        boolean notified =
+                CoordinatorGroup.await(lines.request(CoordinatorGroup.address(removed, "dismiss"), EMPTY, REPLY_TIMEOUT_MILLIS)
+                        .map(answer -> true)
+                        .otherwise(false));
+        return GroupChangeResult.done(removed + " was removed from the group" + (notified ? " and is shutting down. " : ", but did not respond: do not start it again. ") + size());
+    }
+
+    /** Checks the quorum with retries, because a new leader has not had a response from every follower yet. */
+    private Optional<GroupChangeResult> awaitQuorum(List<Voter> remaining, int additional) {
+        long deadline = System.nanoTime() + LEADER_TIMEOUT_NANOS;
+        Optional<GroupChangeResult> refusal = checkQuorum(remaining, additional);
+        while (refusal.isPresent() && System.nanoTime() - deadline < 0) {
+            LockSupport.parkNanos(POLL_NANOS);
+            refusal = checkQuorum(remaining, additional);
+        }
+        return refusal;
+    }
+
+    /**
+     * Returns a refusal if the reachable voters among {@code remaining}, plus {@code additional} running coordinators,
+     * would not form a quorum.
+     */
+    private Optional<GroupChangeResult> checkQuorum(List<Voter> remaining, int additional) {
+        List<Voter> unreachable = remaining.stream()
+                .filter(voter -> !voter.id().equals(id) && !log.isFollowerResponding(voter.id()))
+                .toList();
+        int size = remaining.size() + additional;
+        int reachable = size - unreachable.size();
+        return 2 * reachable > size
+                ? Optional.empty()
+                : Optional.of(GroupChangeResult.refused(
+                        RefusalCode.MAJORITY_AWAY,
+                        "only " + reachable + " of the " + size + " coordinators would be reachable, which is not a quorum;" + " start " + names(unreachable) + " first, or remove the coordinators that are permanently lost"));
+    }
+
+    private List<Voter> votersExcept(String other) {
+        return log.voters().stream().filter(voter -> !voter.id().equals(other)).toList();
+    }
+
+    private static String names(List<Voter> voters) {
+        return voters.stream().map(Voter::id).sorted().collect(Collectors.joining(", "));
+    }
+
+    private String size() {
+        List<Voter> voters = log.voters();
+        return "The group has " + voters.size() + (voters.size() == 1 ? " member: " : " members: ") + names(voters) + "."
+                + (voters.size() % 2 == 0
+                        ? " An even number tolerates no more failures than one coordinator fewer: continue to " + (voters.size() - 1) + " or " + (voters.size() + 1) + "."
+                        : "");
+    }
+}

@@ -1,0 +1,106 @@
+package io.slotkeeper.k8s.reconcile;
+
+import io.fabric8.kubernetes.api.model.ContainerStatus;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodCondition;
+import io.fabric8.kubernetes.api.model.PodStatus;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/**
+ * Explains, from the Kubernetes status, why the pods of a StatefulSet are not all ready. The first matching cause is
+ * reported:
+ *
+ * <ol>
+ *   <li>A pod cannot be scheduled. The message quotes the scheduler.
+ *   <li>A container is waiting because of its image, its configuration or repeated crashes.
+ *   <li>Pods are missing. An event of the StatefulSet shows whether a quota or an admission controller rejected them.
+ *   <li>Pods are not ready because they are still starting.
+ * </ol>
+ */
+final class PodDiagnosis {
+    /** The waiting reasons of a normal container start. */
+    private static final Set<String> STARTING = Set.of("ContainerCreating", "PodInitializing");
+
+    private PodDiagnosis() {}
+
+    /**
+     * Returns a one-sentence explanation, or empty if all pods are ready.
+     *
+     * @param podCreationFailure called if pods are missing; returns empty if the cause is unknown
+     */
+    static Optional<String> of(
+            StatefulSet set, List<Pod> pods, Function<StatefulSet, Optional<String>> podCreationFailure) {
+        int desired = set.getSpec().getReplicas();
+        int ready = set.getStatus() == null
+                ? 0
+                : Objects.requireNonNullElse(set.getStatus().getReadyReplicas(), 0);
+        if (ready >= desired) {
+            return Optional.empty();
+        }
+        Map<String, String> selector = set.getSpec().getSelector().getMatchLabels();
+        List<Pod> podsOfSet = pods.stream()
+                .filter(pod -> pod.getMetadata().getLabels().entrySet().containsAll(selector.entrySet()))
+                .filter(pod -> pod.getStatus() != null)
+                .toList();
+        String name = set.getMetadata().getName();
+        return podsOfSet.stream()
+                .flatMap(PodDiagnosis::unschedulable)
+                .findFirst()
+                .or(() -> podsOfSet.stream().flatMap(PodDiagnosis::stuck).findFirst())
+                .or(() -> Optional.of(name + " has " + ready + " of " + desired + " pods ready"
+                        + (podsOfSet.size() < desired
+                                ? ", and " + (desired - podsOfSet.size()) + " not created yet"
+                                        + podCreationFailure
+                                                .apply(set)
+                                                .map(text -> ": " + text)
+                                                .orElse("")
+                                : "")));
+    }
+
+    /** Returns why a pod cannot run until its cause is fixed, or empty if the pod is running or starting normally. */
+    static Optional<String> of(Pod pod) {
+        return pod.getStatus() == null
+                ? Optional.empty()
+                : Stream.concat(unschedulable(pod), stuck(pod)).findFirst();
+    }
+
+    /**
+     * Returns whether the pod's server is not running and cannot start until the cause is fixed. Replacing such a pod
+     * loses nothing. A crashing agent alone does not count, because the server still serves requests and holds keys.
+     */
+    static boolean cannotStart(Pod pod) {
+        return of(pod).isPresent()
+                && pod.getStatus().getContainerStatuses().stream()
+                        .noneMatch(container -> container.getState() != null
+                                && container.getState().getRunning() != null);
+    }
+
+    private static Stream<String> unschedulable(Pod pod) {
+        return pod.getStatus().getConditions().stream()
+                .filter(condition -> condition.getType().equals("PodScheduled")
+                        && condition.getStatus().equals("False"))
+                .map(PodCondition::getMessage)
+                .map(message -> "pod " + pod.getMetadata().getName() + " cannot be scheduled: " + message);
+    }
+
+    private static Stream<String> stuck(Pod pod) {
+        PodStatus status = pod.getStatus();
+        return Stream.concat(status.getInitContainerStatuses().stream(), status.getContainerStatuses().stream())
+                .filter(container -> container.getState() != null
+                        && container.getState().getWaiting() != null
+                        && !STARTING.contains(container.getState().getWaiting().getReason()))
+                .map(container -> "container " + container.getName() + " of pod " + pod.getMetadata().getName() + " is waiting: " + waiting(container));
+    }
+
+    private static String waiting(ContainerStatus container) {
+        var waiting = container.getState().getWaiting();
+        return waiting.getMessage() == null ? waiting.getReason() : waiting.getReason() + ", " + waiting.getMessage();
+    }
+}

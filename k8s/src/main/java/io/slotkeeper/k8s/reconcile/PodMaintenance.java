@@ -1,0 +1,101 @@
+package io.slotkeeper.k8s.reconcile;
+
+import io.fabric8.kubernetes.api.model.ContainerStatus;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.slotkeeper.k8s.coordinators.CoordinatorApi;
+import io.slotkeeper.k8s.coordinators.CoordinatorsException;
+import io.slotkeeper.k8s.coordinators.CoordinatorsView;
+import io.slotkeeper.k8s.render.ResourceNames;
+import java.util.List;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Performs the tasks that running Redis pods cannot do for themselves. An annotation or a label on each pod records
+ * what has been done. Methods block.
+ */
+final class PodMaintenance {
+    private static final Logger LOG = LoggerFactory.getLogger(PodMaintenance.class);
+
+    private final Applier applier;
+    private final List<Pod> activePods;
+
+    PodMaintenance(Applier applier, List<Pod> pods) {
+        this.applier = applier;
+        this.activePods = pods.stream()
+                .filter(pod -> pod.getMetadata().getDeletionTimestamp() == null)
+                .toList();
+    }
+
+    /**
+     * Annotates each scheduled pod with its zone. Pods have no permission to read the labels of their Kubernetes node.
+     */
+    void annotateZones(String zoneLabel) {
+        activePods.stream()
+                .filter(pod -> pod.getSpec().getNodeName() != null && !hasZone(pod))
+                .forEach(pod -> applier.annotateZone(pod, zoneLabel));
+    }
+
+    /**
+     * Undrains the nodes whose agent container has restarted.
+     *
+     * <p>The kubelet also runs the agent's preStop hook when it restarts only the agent. The hook's drain lasts until
+     * the server restarts, and until then the shard might have no replica to promote. The drain is undone once per
+     * restart, so that a later manual drain stays in effect.
+     */
+    void undoDrainsOfRestartedAgents(CoordinatorApi coordinators, CoordinatorsView view) {
+        for (Pod pod : activePods) {
+            String name = pod.getMetadata().getName();
+            if (!hasNewRestart(pod) || !hasZone(pod) || view.node(name).isEmpty()) {
+                continue;
+            }
+            try {
+                coordinators.undrain(name);
+                applier.annotateAgentRestarts(pod, agentRestarts(pod));
+            } catch (CoordinatorsException e) {
+                LOG.warn(
+                        "Cannot undrain {}/{} after its agent restarted; it"
+                                + " may stay drained until the next reconciliation: {}",
+                        pod.getMetadata().getNamespace(),
+                        name,
+                        e.getMessage());
+                if (e.code().equals(CoordinatorsException.UNREACHABLE)) {
+                    return;
+                }
+            }
+        }
+    }
+
+    /**
+     * Labels the pods that have joined their shard, so that they count for the shard's PodDisruptionBudget.
+     *
+     * <p>A pod must have its zone annotation first. Its agent waits for the zone, so until then the coordinators still
+     * report the previous pod of that name.
+     */
+    void labelJoined(CoordinatorsView view) {
+        activePods.stream()
+                .filter(pod -> "true".equals(pod.getMetadata().getLabels().get(ResourceNames.JOINING)))
+                .filter(pod -> hasZone(pod)
+                        && LivePods.isReady(pod)
+                        && view.hasJoined(pod.getMetadata().getName()))
+                .forEach(applier::labelJoined);
+    }
+
+    private static boolean hasZone(Pod pod) {
+        return pod.getMetadata().getAnnotations().containsKey(ResourceNames.ZONE);
+    }
+
+    private static boolean hasNewRestart(Pod pod) {
+        String handledRestarts = pod.getMetadata().getAnnotations().getOrDefault(ResourceNames.AGENT_RESTARTS, "0");
+        return !handledRestarts.equals(Integer.toString(agentRestarts(pod)));
+    }
+
+    private static int agentRestarts(Pod pod) {
+        return Stream.ofNullable(pod.getStatus())
+                .flatMap(status -> status.getInitContainerStatuses().stream())
+                .filter(container -> container.getName().equals("agent") && container.getRestartCount() != null)
+                .mapToInt(ContainerStatus::getRestartCount)
+                .sum();
+    }
+}

@@ -1,0 +1,67 @@
+package io.slotkeeper.k8s.render;
+
+import io.slotkeeper.k8s.api.RedisCluster;
+import io.slotkeeper.k8s.api.RedisClusterSpec;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+
+/**
+ * The inputs for rendering the resources of one cluster.
+ *
+ * @param cluster the cluster and its spec
+ * @param images the default images of the installation
+ * @param podsBySet the pod count of each StatefulSet, keyed by its number; covers the spec and the pods that are still
+ *     in use
+ * @param directives the {@code redis.conf} directives
+ * @param secretDigest the digest of the password Secret; empty if there is none
+ * @param windowOpen whether a maintenance window is open
+ * @param runningCoordinators the template hash of each running coordinator, keyed by ordinal; these pods are restarted
+ *     only during a maintenance window
+ * @param coordinatorUnavailable whether the coordinators' StatefulSet must not restart any pod, because that could lose the
+ *     quorum
+ * @param initialSize the value of {@link ResourceNames#FIRST_SIZE}; empty if the cluster was formed without that
+ *     annotation
+ * @param claimSize the size in the Redis volume claim templates: that of the existing StatefulSets, or else that of the
+ *     spec
+ */
+public record RenderRequest(
+        RedisCluster cluster,
+        Images images,
+        SortedMap<Integer, Integer> podsBySet,
+        Directives directives,
+        String secretDigest,
+        boolean windowOpen,
+        SortedMap<Integer, String> runningCoordinators,
+        boolean coordinatorUnavailable,
+        Optional<String> initialSize,
+        String claimSize) {
+    /** Returns the inputs for a cluster that has exactly the size in its spec. */
+    public static RenderRequest ofSpec(RedisCluster cluster, Images images, String secretDigest) {
+        RedisClusterSpec spec = cluster.getSpec();
+        SortedMap<Integer, Integer> pods = new TreeMap<>();
+        IntStream.range(0, spec.shards()).forEach(number -> pods.put(number, spec.podsPerShard()));
+        return new RenderRequest(
+                cluster,
+                images,
+                pods,
+                Directives.of(spec),
+                secretDigest,
+                true,
+                new TreeMap<>(),
+                false,
+                Optional.empty(),
+                spec.storage() == null ? "" : spec.storage().size());
+    }
+
+    /** Returns the spec of the cluster. */
+    public RedisClusterSpec spec() {
+        return cluster.getSpec();
+    }
+
+    /** Returns the resource names of the cluster. */
+    public ResourceNames names() {
+        return ResourceNames.of(cluster);
+    }
+}

@@ -1,0 +1,123 @@
+package io.slotkeeper.core.adopt;
+
+import io.slotkeeper.core.analysis.ObservedNode;
+import io.slotkeeper.core.analysis.ShardView;
+import io.slotkeeper.core.context.CommandOutcome;
+import io.slotkeeper.core.context.LoopContext;
+import io.slotkeeper.core.map.Node;
+import io.slotkeeper.core.map.NodeId;
+import io.slotkeeper.core.map.Shard;
+import io.slotkeeper.core.protocol.NodeConfig;
+import io.slotkeeper.core.protocol.AgentCommand;
+import io.slotkeeper.core.protocol.ProcessState;
+import java.util.HashSet;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * Sends the release command to the agents of a cluster that is being released.
+ *
+ * <p>The agent of a node that is down gets the command too, although it cannot restore any settings. Otherwise it would
+ * fence the node's next process, and no leader would lift that fence. Each leadership has its own instance.
+ */
+final class ClusterRelease {
+    private static final long TIMEOUT_MILLIS = 3000;
+
+    private final LoopContext context;
+    private final Set<NodeId> pending = new HashSet<>();
+    /** The nodes whose agents have received the command, whether or not they could apply it. */
+    private final Set<NodeId> notified = new HashSet<>();
+
+    /** The primaries that were up, with a replica that was up, when the release began. */
+    private final Set<NodeId> runningPrimaries = new HashSet<>();
+
+    ClusterRelease(LoopContext context) {
+        this.context = context;
+    }
+
+    /** Sends the commands that are still needed. Returns true when the release is complete. */
+    boolean advance() {
+        boolean done = pending.isEmpty();
+        for (Shard shard : context.state().map().shards()) {
+            for (Node node : shard.nodes().toList()) {
+                ObservedNode observed = context.observed(node);
+                if (needsCommand(observed)) {
+                    release(shard, node);
+                    done = false;
+                }
+                done &= observed.isUp() || observed.isDown();
+            }
+        }
+        return done;
+    }
+
+    /**
+     * Resets the state after a change of the management mode, so that a later release starts from the beginning.
+     *
+     * @param wasManaged whether Slotkeeper was replacing failed primaries until now
+     */
+    void restart(boolean wasManaged) {
+        notified.clear();
+        runningPrimaries.clear();
+        if (wasManaged) {
+            shards().filter(shard -> shard.primary().isUp() && shard.anyReplica(ObservedNode::isUp))
+                    .forEach(shard -> runningPrimaries.add(shard.primary().id()));
+        }
+    }
+
+    /**
+     * Returns why the release must be aborted, as a clause. Redis would take 15 s to replace a primary that has just
+     * died, and by then that primary may be back without its data.
+     */
+    Optional<String> risk() {
+        return shards().map(shard -> shard.primary().isDown()
+                                && runningPrimaries.contains(shard.primary().id())
+                        ? Optional.of(shard.primary().name() + " has failed")
+                        : ReleaseCheck.restartedPrimary(shard))
+                .flatMap(Optional::stream)
+                .findFirst();
+    }
+
+    private Stream<ShardView> shards() {
+        return context.state().map().shards().stream().map(context::view);
+    }
+
+    private boolean needsCommand(ObservedNode observed) {
+        if (observed.isIn(ProcessState.GONE)) {
+            return observed.isGuarded() || !notified.contains(observed.id());
+        }
+        return observed.isUp()
+                && (observed.isGuarded()
+                        || observed.reportedState()
+                                .filter(view -> !view.configured() && !view.fenced())
+                                .filter(view -> view.config().noFailover()
+                                        == former(observed.node()).noFailover())
+                                .isEmpty());
+    }
+
+    private NodeConfig former(Node node) {
+        return context.management().originalConfig(node.id());
+    }
+
+    private void release(Shard shard, Node node) {
+        if (pending.add(node.id())) {
+            context.send(
+                    node,
+                    shard.id(),
+                    context.state().nextElectionEpoch(shard),
+                    new AgentCommand.Release(former(node)),
+                    // A release allows full syncs, so it applies only to the process that was checked.
+                    context.allowSyncDeadline(node),
+                    TIMEOUT_MILLIS,
+                    outcome -> onReply(node, outcome));
+        }
+    }
+
+    private void onReply(Node node, CommandOutcome outcome) {
+        pending.remove(node.id());
+        if (outcome.report().isPresent()) {
+            notified.add(node.id());
+        }
+    }
+}

@@ -1,0 +1,76 @@
+package io.slotkeeper.core.adopt;
+
+import io.slotkeeper.core.analysis.ObservedNode;
+import io.slotkeeper.core.map.Node;
+import io.slotkeeper.core.map.Shard;
+import io.slotkeeper.core.protocol.BootGuard;
+import io.slotkeeper.core.record.ManagementState;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/**
+ * Builds the texts that the operator sees when a cluster is observed, adopted or released. The CLI breaks lines at
+ * {@code "; "}.
+ */
+final class ManagementTexts {
+    private ManagementTexts() {}
+
+    static String shards(List<Shard> shards) {
+        return shards.stream()
+                .map(shard -> shard.id() + ": slots " + shard.slots() + ", primary "
+                        + shard.primary().address() + ", " + replicas(shard.replicas()))
+                .collect(Collectors.joining("; ", "", "."));
+    }
+
+    private static String replicas(List<Node> replicas) {
+        return replicas.isEmpty()
+                ? "no replica"
+                : replicas.stream()
+                        .map(Node::address)
+                        .collect(Collectors.joining(", ", replicas.size() == 1 ? "replica " : "replicas ", ""));
+    }
+
+    /** Describes the settings that an adoption changes on the nodes. */
+    static String takeOver(List<ObservedNode> observedNodes) {
+        return changes(observedNodes, "", observed -> observed.reportedState()
+                        .map(view -> view.config().describeRequiredChanges()))
+                + " Afterwards add `" + BootGuard.arguments(0)
+                + "` to each server's command line: it protects the data of a node that restarts (docs/adopt.md).";
+    }
+
+    /** Describes the settings that a release restores on the nodes. */
+    static String release(List<ObservedNode> observedNodes, ManagementState management) {
+        String changes = changes(observedNodes, " back", observed -> observed.reportedState()
+                .map(view -> view.config().describeChangesTo(management.originalConfig(observed.id()).settings())));
+        return "After the release, the nodes handle failovers themselves." + changes + bootGuards(observedNodes);
+    }
+
+    private static String bootGuards(List<ObservedNode> observedNodes) {
+        String guarded = observedNodes.stream()
+                .filter(observed -> observed.bootGuard() == BootGuard.PRESENT)
+                .map(observed -> observed.node().address())
+                .collect(Collectors.joining(", "));
+        return guarded.isEmpty()
+                ? ""
+                : " Remove the boot guard from the command line of " + guarded
+                        + " before the next restart: without Slotkeeper such a node never accepts writes.";
+    }
+
+    /** Describes the changed settings. Nodes with the same changes are listed together. */
+    private static String changes(List<ObservedNode> observedNodes, String back, Function<ObservedNode, Optional<String>> changeOf) {
+        Map<String, List<String>> nodes = new TreeMap<>();
+        observedNodes.forEach(observed -> changeOf.apply(observed)
+                .filter(change -> !change.isEmpty())
+                .ifPresent(change -> nodes.computeIfAbsent(change, c -> new ArrayList<>())
+                        .add(observed.node().address())));
+        return nodes.entrySet().stream()
+                .map(entry -> " " + String.join(", ", entry.getValue())
+                        + (entry.getValue().size() == 1 ? " gets" : " get") + back + " " + entry.getKey() + ".")
+                .collect(Collectors.joining());
+    }
+}

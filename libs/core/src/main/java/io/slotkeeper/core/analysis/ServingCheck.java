@@ -1,0 +1,150 @@
+package io.slotkeeper.core.analysis;
+
+import io.slotkeeper.core.map.ShardState;
+import io.slotkeeper.core.protocol.FenceValue;
+import io.slotkeeper.core.protocol.NodeRole;
+import io.slotkeeper.core.protocol.ReportedNodeState;
+import io.slotkeeper.core.protocol.ProcessState;
+import io.slotkeeper.core.protocol.SyncGuard;
+import java.util.Optional;
+
+/** Determines whether a client could currently write to a shard. Pure. */
+public final class ServingCheck {
+    private static final String MANUAL_TAKEOVER_ADVICE =
+            " Slotkeeper does not manage this cluster. To keep the replica's data, run"
+                    + " CLUSTER FAILOVER TAKEOVER on the replica, then CONFIG SET " + SyncGuard.SETTING + " 5.";
+
+    private ServingCheck() {}
+
+    /**
+     * Returns the reason why a client could not read and write the shard's data, or empty if it could.
+     *
+     * @param managed whether Slotkeeper manages the nodes. If not, it neither verifies data nor lifts fences
+     * @param continuity whether the primary has restarted; used only while the primary's agent is lost
+     */
+    public static Optional<String> refusal(ShardView view, boolean managed, ProcessContinuity continuity) {
+        if (view.shard().slots().isEmpty()) {
+            return Optional.empty();
+        }
+        if (view.shard().state() != ShardState.ACTIVE) {
+            return Optional.of(
+                    "Shard " + view.shard().id() + " is " + view.shard().state().label() + ".");
+        }
+        ObservedNode primary = view.primary();
+        if (primary.agentLost()) {
+            return withoutAgent(view, continuity);
+        }
+        Optional<String> unavailability = unavailability(primary);
+        return unavailability.isPresent() || !primary.isUp()
+                ? unavailability
+                : primary.reportedState().flatMap(state -> refusal(view, state, managed));
+    }
+
+    private static Optional<String> withoutAgent(ShardView view, ProcessContinuity continuity) {
+        ObservedNode primary = view.primary();
+        if (primary.reachable().equals(Optional.of(false))) {
+            return Optional.of("Primary " + primary.name() + " is unreachable.");
+        }
+        if (primary.report().isEmpty() && primary.reachable().isEmpty()) {
+            return noHeartbeat(primary);
+        }
+        String restart = continuity == ProcessContinuity.RESTARTED ? " has restarted" : " may have restarted";
+        return mayHaveRestarted(view, continuity)
+                ? Optional.of("Primary " + primary.name() + restart
+                        + " while its agent is down, so its data is unverified and may be old or empty.")
+                : Optional.empty();
+    }
+
+    /**
+     * A replica that is still connected shows that the primary's data is current. That does not apply if the process is
+     * known to be new, because a new process may be fenced.
+     */
+    private static boolean mayHaveRestarted(ShardView view, ProcessContinuity continuity) {
+        boolean wasDown = view.primary()
+                .report()
+                .filter(last -> last.process() == ProcessState.GONE)
+                .isPresent();
+        if (continuity == ProcessContinuity.RESTARTED || wasDown) {
+            return true;
+        }
+        if (view.anyReplica(
+                replica -> replica.isUp() && replica.follows(view.primary().id()))) {
+            return false;
+        }
+        if (continuity == ProcessContinuity.SAME_PROCESS) {
+            return view.isPrimaryUnverified();
+        }
+        return continuity == ProcessContinuity.INTERRUPTED || view.anyReplica(replica -> replica.isUpAs(NodeRole.REPLICA));
+    }
+
+    private static Optional<String> noHeartbeat(ObservedNode primary) {
+        return Optional.of("The agent of primary " + primary.name() + " has not sent a heartbeat yet.");
+    }
+
+    private static Optional<String> unavailability(ObservedNode primary) {
+        if (primary.awaitsFirstHeartbeat()) {
+            return noHeartbeat(primary);
+        }
+        if (primary.isDown()) {
+            return Optional.of("Primary " + primary.name() + " is down.");
+        }
+        if (primary.isIn(ProcessState.LOADING)) {
+            return Optional.of("Primary " + primary.name() + " is loading its data set; wait until loading has finished.");
+        }
+        return primary.isIn(ProcessState.SILENT, ProcessState.BUSY, ProcessState.HUNG)
+                ? Optional.of("Primary " + primary.name() + " does not answer.")
+                : Optional.empty();
+    }
+
+    private static Optional<String> refusal(ShardView view, ReportedNodeState state, boolean managed) {
+        String primary = "Primary " + view.primary().name();
+        if (state.role() != NodeRole.PRIMARY) {
+            return Optional.of(primary + " currently reports itself as a replica.");
+        }
+        if (view.primary().obstacle().isPresent()) {
+            return Optional.of(FindingMessages.refusesWrites(view));
+        }
+        if (state.isUnverified() && managed && view.anyReplica(replica -> !isInSync(view, replica))) {
+            return Optional.of(primary + " has restarted, and its data has not been compared with its replicas' yet.");
+        }
+        if (state.isUnverified() && view.anyReplica(replica -> replica.isUp() && ShardConditions.mayOverwrite(view, replica))) {
+            return Optional.of(
+                    primary + " has restarted, and a replica may hold data that it lacks." + MANUAL_TAKEOVER_ADVICE);
+        }
+        if (!state.clusterOk()) {
+            return Optional.of(primary + " rejects clients (cluster_state:fail) until it can reach a majority of the primaries.");
+        }
+        if (state.fenced()) {
+            return Optional.of(primary + " is fenced: it rejects writes until " + endOfFence(state, managed) + ".");
+        }
+        int required = state.replicaRequirement().required();
+        if (required == FenceValue.CUT_OVER) {
+            return Optional.of(primary + " rejects writes because an import has cut over to another cluster.");
+        }
+        long linked = view.replicas().stream()
+                .filter(replica ->
+                        replica.isUp() && replica.follows(view.primary().id()))
+                .count();
+        return required > Math.max(linked, state.replicaRequirement().goodReplicas())
+                ? Optional.of(
+                        primary + " rejects writes: min-replicas-to-write is " + required + ", but only " + linked + " replicas are in sync. Start the missing replicas.")
+                : Optional.empty();
+    }
+
+    private static String endOfFence(ReportedNodeState state, boolean managed) {
+        if (!managed) {
+            return "you run CONFIG SET " + FenceValue.SETTING + " "
+                    + state.replicaRequirement().required()
+                    + " there, because Slotkeeper does not manage this cluster; also remove the boot guard from its command line";
+        }
+        return state.isUnverified() ? "its data is verified" : "it has a lease";
+    }
+
+    /**
+     * Returns whether a replica receives the primary's replication stream, and therefore has no data that the primary
+     * lacks.
+     */
+    private static boolean isInSync(ShardView view, ObservedNode replica) {
+        return replica.isUp() && replica.follows(view.primary().id()) && view.lagBytes(replica) >= 0;
+    }
+}

@@ -1,0 +1,62 @@
+package io.slotkeeper.core.control;
+
+import io.slotkeeper.core.analysis.ObservedNode;
+import io.slotkeeper.core.context.CommandOutcome;
+import io.slotkeeper.core.context.Effect;
+import io.slotkeeper.core.context.LoopContext;
+import io.slotkeeper.core.map.Node;
+import io.slotkeeper.core.protocol.AgentCommand;
+import io.slotkeeper.core.record.LeaderNoOp;
+import io.slotkeeper.core.record.SlotMapRecord;
+import java.util.List;
+
+/**
+ * Prepares a follower to act quickly if it becomes the leader. Twice a second, the follower requests a report from the
+ * next agent in turn, which resolves the agent's address and opens the connection. Otherwise a new leader would do this
+ * for the first time in the middle of a failover, using distributed maps that the failed leader may have held.
+ *
+ * <p>The command carries the current leader's term from the Raft log. Agents therefore accept it, and it changes
+ * nothing.
+ */
+final class FollowerWarmUp {
+    private static final long INTERVAL_MILLIS = 500;
+    private static final long TIMEOUT_MILLIS = 1000;
+
+    private final LoopContext context;
+    private long lastNanos;
+    private int turn;
+
+    FollowerWarmUp(LoopContext context) {
+        this.context = context;
+    }
+
+    /** Learns the leader's term from a {@link LeaderNoOp} record. */
+    void onApplied(SlotMapRecord record) {
+        if (record instanceof LeaderNoOp present) {
+            context.onLeaderTerm(present.term());
+        }
+    }
+
+    void tick() {
+        List<Node> nodes = List.copyOf(context.state().nodes().values());
+        if (nodes.isEmpty()
+                || !context.sendsCommands()
+                || context.term() == 0
+                || context.now().millisSince(lastNanos) < INTERVAL_MILLIS) {
+            return;
+        }
+        lastNanos = context.now().nanos();
+        // Probe primaries with silent agents, so that a follower's status is correct too: such a node may still be
+        // serving.
+        context.state().map().shards().stream()
+                .map(shard -> context.observed(shard.primary()))
+                .filter(ObservedNode::agentLost)
+                .forEach(primary -> context.emit(new Effect.Probe(primary.node())));
+        turn = (turn + 1) % nodes.size();
+        context.send(
+                nodes.get(turn), "", 0, new AgentCommand.Report(), Long.MAX_VALUE, TIMEOUT_MILLIS, FollowerWarmUp::ignoreOutcome);
+    }
+
+    /** Does nothing: the loop has already processed the report in the reply, and the leader handles silent agents. */
+    private static void ignoreOutcome(CommandOutcome outcome) {}
+}

@@ -1,0 +1,53 @@
+package io.slotkeeper.core.decide;
+
+import io.slotkeeper.core.analysis.ObservedNode;
+import io.slotkeeper.core.analysis.ShardView;
+import io.slotkeeper.core.protocol.ReportedNodeState;
+import java.util.Optional;
+
+/**
+ * Decides whether a failover must wait for another replica that may have more data. The promoted node's data becomes
+ * authoritative, so a replica that comes up later would do a full sync and lose its extra writes.
+ *
+ * <pre>
+ * if the candidate                        the failover waits for a replica that
+ * is not known to have all writes         has not yet sent a heartbeat to a new leader
+ * has only data that it loaded from disk  is running but has not reported its data, or is down
+ *                                         during the first minute after the primary's start
+ * </pre>
+ */
+public final class PendingReplicas {
+    /** How long after a primary's start a replica that is down may still be starting too. */
+    public static final long STARTING_MILLIS = 60_000;
+
+    private PendingReplicas() {}
+
+    /** Returns the reason to postpone the promotion of the best available replica, if there is one. */
+    static Optional<SkipReason> reasonToWait(ShardView view, ObservedNode candidate) {
+        for (ObservedNode other : view.replicas()) {
+            if (!other.id().equals(candidate.id()) && isAwaited(view, candidate, other)) {
+                return Optional.of(SkipReason.REPLICA_AWAITED);
+            }
+        }
+        return Optional.empty();
+    }
+
+    private static boolean isAwaited(ShardView view, ObservedNode candidate, ObservedNode other) {
+        if (candidate.reportedState().filter(ReportedNodeState::synced).isPresent()) {
+            return other.awaitsFirstHeartbeat() && view.lagBytes(candidate) != 0;
+        }
+        if (other.isUp()) {
+            // A node's first report arrives before its replication history, and the node ranks last without that
+            // history.
+            return other.dataAwaited();
+        }
+        return other.isRunningButUnavailable() || (!other.isReplacedAtAddress() && hasJustStarted(view.primary()));
+    }
+
+    private static boolean hasJustStarted(ObservedNode primary) {
+        return primary.dataAwaited()
+                || primary.data()
+                        .filter(data -> data.uptimeSeconds() < STARTING_MILLIS / 1000)
+                        .isPresent();
+    }
+}

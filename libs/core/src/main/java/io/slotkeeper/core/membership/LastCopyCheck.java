@@ -1,0 +1,54 @@
+package io.slotkeeper.core.membership;
+
+import io.slotkeeper.core.analysis.ShardConditions;
+import io.slotkeeper.core.analysis.ObservedNode;
+import io.slotkeeper.core.analysis.ShardView;
+import io.slotkeeper.core.context.ClusterModel;
+import io.slotkeeper.core.map.Node;
+import io.slotkeeper.core.protocol.NodeRole;
+import io.slotkeeper.core.protocol.ProcessState;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Prevents the removal of a replica that may hold the last copy of a shard's data. A replica is flushed when it leaves
+ * its shard, so it must stay while it may have data that its primary has lost.
+ */
+public final class LastCopyCheck {
+    private LastCopyCheck() {}
+
+    /** Returns why one of the nodes must not leave its shard now, with the remedy. Empty if all of them may leave. */
+    public static Optional<String> refusalFor(ClusterModel cluster, List<Node> leaving) {
+        return leaving.stream()
+                .flatMap(node -> cluster.state().map().shardOf(node.id()).stream()
+                        .map(cluster::view)
+                        .filter(view -> mayHoldKeys(cluster.observed(node)) && isAtRisk(view, cluster.observed(node)))
+                        .map(view -> refusalText(node, view.shard().id())))
+                .findFirst();
+    }
+
+    private static boolean mayHoldKeys(ObservedNode node) {
+        return node.isUpAs(NodeRole.REPLICA) ? node.reportedState().orElseThrow().keys() > 0 : node.isRunningButUnavailable();
+    }
+
+    private static boolean isAtRisk(ShardView view, ObservedNode leaving) {
+        return !view.shard().slots().isEmpty()
+                && (isPrimaryUnavailable(view) || ShardConditions.restartedEmpty(view) || ShardConditions.mayOverwrite(view, leaving));
+    }
+
+    /**
+     * Returns whether the primary's data may be unavailable. A primary that is only slow, or whose agent is silent,
+     * still has its data as long as a replica is connected to it. A restarted primary has no connected replica.
+     */
+    private static boolean isPrimaryUnavailable(ShardView view) {
+        ObservedNode primary = view.primary();
+        return primary.isPresumedDead()
+                || primary.awaitsFirstHeartbeat()
+                || primary.isIn(ProcessState.HUNG, ProcessState.LOADING)
+                || (!primary.isUp() && !view.anyReplica(replica -> replica.isUp() && replica.follows(primary.id())));
+    }
+
+    private static String refusalText(Node node, String shard) {
+        return "the primary of shard " + shard + " is down or may have lost keys, and removing node '" + node.agent() + "' would delete what may be their last copy; wait until the shard serves again, run `slotkeeper failover " + shard + "`, or stop the node first if its data is not needed";
+    }
+}

@@ -1,0 +1,118 @@
+package io.slotkeeper.core.membership;
+
+import io.slotkeeper.core.analysis.ObservedNode;
+import io.slotkeeper.core.context.ClusterModel;
+import io.slotkeeper.core.map.Node;
+import io.slotkeeper.core.map.Shard;
+import io.slotkeeper.core.operation.Operation;
+import io.slotkeeper.core.operation.OperationKind;
+import io.slotkeeper.core.protocol.ReportedNodeState;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Determines what an operation still waits for after it has added or removed nodes in the slot map.
+ *
+ * <pre>
+ * change         the operation waits until
+ * nodes added    each replicates from its primary, has completed its first full sync, and can be promoted
+ * nodes removed  each that answers is empty and knows no other node, keeps its keys, or is no longer registered
+ * either         every member that answers knows all other members that answer and no other node, and all of
+ *                them agree on the owners of the slots
+ * </pre>
+ *
+ * <p>The operation does not wait for nodes that are down, because a new node cannot meet them or learn their slots.
+ */
+public final class MembershipProgress {
+    private final ClusterModel context;
+
+    public MembershipProgress(ClusterModel context) {
+        this.context = context;
+    }
+
+    /** Returns what the operation waits for, as a clause; empty if there is nothing to wait for. */
+    public Optional<String> waitingFor(Operation operation) {
+        return switch (operation.plan().kind()) {
+            case MOVE, REBALANCE, DRAIN_SHARD, REVERT -> Optional.empty();
+            case ADD_SHARD -> outdatedMemberList();
+            case ADD_REPLICA -> firstOf(joining(operation).or(() -> blacklisted(operation)), outdatedMemberList());
+            case REMOVE_SHARD, REMOVE_REPLICA, FORGET_NODE -> firstOf(leaving(operation), outdatedMemberList());
+        };
+    }
+
+    private static Optional<String> firstOf(Optional<String> first, Optional<String> second) {
+        return first.or(() -> second);
+    }
+
+    private Optional<String> joining(Operation operation) {
+        return operation.plan().nodes().stream()
+                .filter(node -> !hasJoined(node))
+                .findFirst()
+                .map(node -> node.agent() + " has not finished syncing from its primary");
+    }
+
+    private Optional<String> blacklisted(Operation operation) {
+        return operation.plan().nodes().stream()
+                .filter(context::isBlacklisted)
+                .findFirst()
+                .map(node -> "the other nodes ignore " + node.agent() + " for a minute after its removal (CLUSTER FORGET blacklist)");
+    }
+
+    private boolean hasJoined(Node node) {
+        Optional<Shard> shard = context.state().map().shardOf(node.id());
+        ObservedNode observed = context.observed(node);
+        boolean synced = shard.filter(s -> observed.follows(s.primary().id())
+                                && observed.reportedState().filter(ReportedNodeState::synced).isPresent())
+                        .isPresent()
+                && !context.state().maintenance().membership().joining().contains(node.id());
+        boolean elsewhere = shard.isEmpty() || shard.get().primary().id().equals(node.id());
+        return synced || elsewhere;
+    }
+
+    private Optional<String> leaving(Operation operation) {
+        Stream<Node> nodes = operation.plan().kind() == OperationKind.REMOVE_SHARD
+                ? context.state().maintenance().membership().retired().stream()
+                        .flatMap(id -> Stream.ofNullable(context.state().nodes().get(id)))
+                : operation.plan().nodes().stream()
+                        .filter(node -> context.state().nodes().containsKey(node.id()));
+        return nodes.filter(node -> context.state().map().shardOf(node.id()).isEmpty())
+                .map(context::observed)
+                .filter(observed -> observed.isUp() && !Formation.isFresh(observed) && !RetiredNodes.keepsItsKeys(observed))
+                .findFirst()
+                .map(observed -> observed.node().agent() + " has not left the cluster yet");
+    }
+
+    /**
+     * Returns which node's member list is still outdated. Nodes meet and forget each other shortly after the slot map
+     * has changed.
+     */
+    private Optional<String> outdatedMemberList() {
+        List<Node> members =
+                context.state().map().shards().stream().flatMap(Shard::nodes).toList();
+        long up = members.stream().map(context::observed).filter(ObservedNode::isUp).count();
+        return members.stream()
+                .map(context::observed)
+                .filter(observed -> observed.isUp()
+                        && observed.reportedState()
+                                .filter(view -> view.knownNodes() < up || view.knownNodes() > members.size())
+                                .isPresent())
+                .findFirst()
+                .map(observed -> observed.node().agent() + " has an outdated list of cluster nodes")
+                .or(() -> disagreeing(members));
+    }
+
+    private Optional<String> disagreeing(List<Node> members) {
+        if (!Formation.areOwnersUp(context)) {
+            return Optional.empty();
+        }
+        long distinctViews = members.stream()
+                .map(context::observed)
+                .filter(ObservedNode::isUp)
+                .flatMap(observed -> observed.reportedState().stream())
+                .mapToLong(ReportedNodeState::viewDigest)
+                .distinct()
+                .count();
+        return distinctViews > 1 ? Optional.of("the nodes do not agree on slot ownership yet") : Optional.empty();
+    }
+}

@@ -1,0 +1,401 @@
+package io.slotkeeper.core.migrate;
+
+import io.slotkeeper.core.map.Node;
+import io.slotkeeper.core.map.NodeId;
+import io.slotkeeper.core.map.Shard;
+import io.slotkeeper.core.map.ShardState;
+import io.slotkeeper.core.map.SlotMove;
+import io.slotkeeper.core.operation.SlotBatch;
+import io.slotkeeper.core.protocol.MoveStats;
+import io.slotkeeper.core.protocol.AgentCommand;
+import io.slotkeeper.core.protocol.SlotStateChange;
+import io.slotkeeper.core.protocol.SlotCommand;
+import io.slotkeeper.core.record.BatchDirectionChanged;
+import io.slotkeeper.core.slot.SlotSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/**
+ * The base of all engines: sends one command at a time, retries, and checks the preconditions that they share. A new state of the batch or a new
+ * primary of either shard restarts the engine at its first step.
+ *
+ * @param <S> the steps of the engine
+ */
+abstract class AbstractMigrationEngine<S extends Enum<S>> implements MigrationEngine {
+    static final long COMMAND_TIMEOUT_MILLIS = 3000;
+    private static final long RETRY_MILLIS = 100;
+    /** The retry interval for problems that the operator has to fix. */
+    static final long PROBLEM_RETRY_MILLIS = 1000;
+
+    /**
+     * The timeout of a command that raises a config epoch. It is short, because a primary that has been replaced since
+     * must not claim slots with a higher epoch.
+     */
+    static final long EPOCH_BUMP_TIMEOUT_MILLIS = 1000;
+
+    final MigrationPort port;
+    final MigrationLimiter limiter;
+    final MigrationRates rates;
+    private final long operation;
+    private SlotBatch batch;
+    S step;
+    boolean commandPending;
+    long retryAtNanos;
+    NodeId source;
+    NodeId target;
+    long movedKeys;
+    long movedBytes;
+    String waitReason = "";
+    Optional<MigrationFailure> failure = Optional.empty();
+    private final OwnerAnnouncement announcement = new OwnerAnnouncement(this);
+
+    AbstractMigrationEngine(MigrationPort port, MigrationLimiter limiter, MigrationRates rates, long operation, SlotBatch batch, S firstStep) {
+        this.port = port;
+        this.limiter = limiter;
+        this.rates = rates;
+        this.operation = operation;
+        this.batch = batch;
+        this.step = firstStep;
+        this.retryAtNanos = port.now().nanos();
+    }
+
+    /** Returns whether a command is pending, or the retry delay has not passed yet. */
+    boolean isWaiting() {
+        return commandPending || port.now().nanos() < retryAtNanos;
+    }
+
+    /** Returns the step at which the engine restarts. */
+    abstract S restartStep();
+
+    /** Runs the current step. No command and no record about the batch is pending. */
+    abstract void runStep(Shard from, Shard to, boolean mayMove);
+
+    /**
+     * Rolls back the batch if some of its slots were moved outside Slotkeeper, and returns whether they were. The slot
+     * map then follows the nodes.
+     */
+    final boolean rollBackIfMovedExternally(Shard from) {
+        boolean taken = wasMovedExternally(from);
+        if (taken) {
+            port.propose(new BatchDirectionChanged(operation, batch.number(), true));
+        }
+        return taken;
+    }
+
+    /**
+     * Waits if the slots must not change their owner yet, and returns whether that is so. Repairs usually remove the
+     * cause within seconds.
+     *
+     * <p>An unverified primary also blocks the change. A former primary deletes its keys when it loses its slots to a
+     * node that owns other slots too, and those keys may be the shard's last copy.
+     */
+    final boolean waitIfContested(Shard from, Shard to) {
+        if (waitIfUnverified(from) || waitIfUnverified(to)) {
+            return true;
+        }
+        Optional<String> obstacle = port.ownerChangeObstacle(batch.move(), from, to);
+        obstacle.ifPresent(this::retrySoon);
+        return obstacle.isPresent();
+    }
+
+    /** Waits if the shard's primary may lack data that another of its nodes holds, and returns whether that is so. */
+    final boolean waitIfUnverified(Shard shard) {
+        boolean unverified = port.isUnverified(shard);
+        if (unverified) {
+            retrySoon("primary " + shard.primary().address() + " of shard " + shard.id() + " has just started, and its data is still being compared with that of its replicas");
+        }
+        return unverified;
+    }
+
+    /**
+     * Returns whether the target's config epoch is above the source's, and sends a command to raise it if not. With a
+     * lower epoch, nodes that know the source's claim would reject the target's claim and correct the target, which
+     * would then delete the keys.
+     */
+    final boolean ensureHigherEpoch(Shard to, Shard from) {
+        long sourceEpoch = port.configEpoch(from.primary());
+        boolean above = port.configEpoch(to.primary()) > sourceEpoch;
+        if (!above && !port.isChangingPrimary(to.id()) && checkServing(to)) {
+            sendCommand(to.primary(), to.id(), new AgentCommand.BumpEpoch(sourceEpoch), EPOCH_BUMP_TIMEOUT_MILLIS, raised -> {});
+        }
+        return above;
+    }
+
+    /**
+     * Waits if the target has just handed over other slots and some nodes may not know that yet. Returns whether that
+     * is so.
+     *
+     * <p>The target needs a higher config epoch to take slots, and Redis 6.2 trusts the highest epoch that ever claimed
+     * a slot. The new owner of those other slots would then lose them again.
+     */
+    final boolean waitIfTargetIsHandingOver(Shard to) {
+        boolean giving = port.state()
+                .operations()
+                .batches()
+                .anyMatch(other -> !other.isOpen() && other.move().from().equals(to.id()));
+        if (giving) {
+            retrySoon("shard " + to.id() + " must first finish handing over other slots");
+        }
+        return giving;
+    }
+
+    /**
+     * Returns the migrations of all batches that are in their cutover: handed over in the log after a copy, but not
+     * closed yet.
+     */
+    final Stream<SlotMove> movesInCutover() {
+        return port.state()
+                .operations()
+                .batches()
+                .filter(other -> other.state() == SlotBatch.State.SWITCHED)
+                .map(SlotBatch::move);
+    }
+
+    /** Returns whether the source's primary is up and reports that it does not own some of the slots. */
+    final boolean wasMovedExternally(Shard from) {
+        return port.servesAsPrimary(from.primary())
+                && !port.ownedSlots(from.primary()).containsAll(batch.move().slots());
+    }
+
+    /**
+     * Returns whether the shard's slots were reassigned. Any of its nodes that comes back drops all slot states and
+     * keys.
+     */
+    static boolean isLost(Shard shard) {
+        return shard.state() == ShardState.LOST;
+    }
+
+    /**
+     * Returns whether the target was lost and the slots were reassigned to other shards, even if the target is back by
+     * now.
+     */
+    final boolean wasReassignedFrom(Shard to) {
+        return !to.slots().containsAll(batch.move().slots());
+    }
+
+    /** Returns whether the source or the target shard has been lost since the batch was opened. */
+    final boolean isEitherShardLost() {
+        return Stream.of(batch.move().from(), batch.move().to())
+                .flatMap(id -> port.state().map().shard(id).stream())
+                .anyMatch(AbstractMigrationEngine::isLost);
+    }
+
+    /** Rolls back the batch if one of its shards is lost, and returns whether that is so. */
+    final boolean rollBackIfShardLost() {
+        boolean shardLost = isEitherShardLost();
+        if (shardLost) {
+            port.propose(new BatchDirectionChanged(operation, batch.number(), true));
+        }
+        return shardLost;
+    }
+
+    /**
+     * Reserves the route between the two shards regardless of other batches. This is for a batch that is already half
+     * done.
+     */
+    final void forceReserveRoute() {
+        limiter.forceReserve(
+                batch.number(),
+                primary(batch.move().from()),
+                primary(batch.move().to()));
+    }
+
+    private NodeId primary(String shard) {
+        return port.state().map().shard(shard).orElseThrow().primary().id();
+    }
+
+    /** Returns to the first step, after the batch's state or a primary has changed. */
+    void restart() {
+        step = restartStep();
+        announcement.restart();
+    }
+
+    @Override
+    public final SlotBatch batch() {
+        return batch;
+    }
+
+    final long operation() {
+        return operation;
+    }
+
+    @Override
+    public final boolean hasPendingCommand() {
+        return commandPending;
+    }
+
+    @Override
+    public final long movedKeys() {
+        return movedKeys;
+    }
+
+    @Override
+    public final long movedBytes() {
+        return movedBytes;
+    }
+
+    @Override
+    public final String waitReason() {
+        return waitReason;
+    }
+
+    @Override
+    public final Optional<MigrationFailure> takeFailure() {
+        Optional<MigrationFailure> last = failure;
+        failure = Optional.empty();
+        return last;
+    }
+
+    @Override
+    public MigrationEngine update(SlotBatch current) {
+        if (current.state() != batch.state()) {
+            batch = current;
+            retryAtNanos = port.now().nanos();
+            restart();
+        }
+        return this;
+    }
+
+    @Override
+    public final void advance(boolean mayMove) {
+        SlotMove move = batch.move();
+        Shard from = port.state().map().shard(move.from()).orElseThrow();
+        Shard to = port.state().map().shard(move.to()).orElseThrow();
+        if (port.isProposing(operation, batch.number()) || isWaiting()) {
+            return;
+        }
+        if (!from.primary().id().equals(source) || !to.primary().id().equals(target)) {
+            restart();
+            source = from.primary().id();
+            target = to.primary().id();
+        }
+        runStep(from, to, mayMove);
+    }
+
+    /** Deletes the keys of the slots on the shard's primary, and then continues with {@code next}. */
+    final void purge(Shard shard, SlotSet slots, NodeId owner, S next) {
+        sendToVerifiedPrimary(shard, new SlotCommand.PurgeSlots(slots, owner, MigrationLimiter.SLICE_MILLIS), stats -> {
+            if (stats.remaining() == 0) {
+                step = next;
+            }
+        });
+    }
+
+    /**
+     * Sends a command that works on the copied or leftover keys of a shard. The result is ignored if the primary has
+     * restarted before or during the command: it would find only some of the keys or none, while its replica may take
+     * over with all of them.
+     *
+     * @param done receives the stats if the same process has completed the command
+     */
+    final void sendToVerifiedPrimary(Shard shard, AgentCommand command, Consumer<MoveStats> done) {
+        if (!checkServing(shard) || waitIfUnverified(shard)) {
+            return;
+        }
+        String runId = port.runId(shard.primary());
+        sendCommand(shard.primary(), shard.id(), command, COMMAND_TIMEOUT_MILLIS, result -> {
+            if (result.done() && checkServing(shard) && runId.equals(port.runId(shard.primary()))) {
+                done.accept(MoveStats.of(result.stats()));
+            }
+        });
+    }
+
+    /** Sets the state of all slots of the batch on the shard's primary. */
+    final void sendSlotState(Shard shard, SlotStateChange.Kind kind, NodeId other, Consumer<MigrationPort.Result> callback) {
+        sendSlotState(shard, new SlotStateChange(kind, batch.move().slots(), other), COMMAND_TIMEOUT_MILLIS, callback);
+    }
+
+    /** Sets the state of some slots on the shard's primary. */
+    final void sendSlotState(Shard shard, SlotStateChange change, long millis, Consumer<MigrationPort.Result> callback) {
+        if (port.isChangingPrimary(shard.id())) {
+            waitReason = "shard " + shard.id() + " is " + shard.state().label();
+            return;
+        }
+        if (checkServing(shard)) {
+            sendCommand(shard.primary(), shard.id(), new SlotCommand.SetSlots(List.of(change)), millis, callback);
+        }
+    }
+
+    /** Announces the new owner to all other nodes, and then continues with {@code next}. */
+    final void announceOwner(Shard to, S next) {
+        if (announcement.advance(to)) {
+            step = next;
+            // No reply is pending that would advance the engine before the next tick.
+            port.wakeUp(1);
+        }
+    }
+
+    /**
+     * Sends a command, and schedules a retry if it fails.
+     *
+     * @param callback receives the result, unless the batch's state or a primary has changed meanwhile
+     */
+    final void sendCommand(Node node, String shard, AgentCommand command, long millis, Consumer<MigrationPort.Result> callback) {
+        commandPending = true;
+        NodeId from = source;
+        NodeId to = target;
+        SlotBatch.State state = batch.state();
+        port.sendCommand(node, shard, command, millis, result -> {
+            commandPending = false;
+            if (!result.done()) {
+                retrySoon(node.address() + ": " + result.text());
+                failure = MigrationFailure.of(node, node.id().equals(from), result.text());
+            } else {
+                waitReason = "";
+            }
+            if (state == batch.state() && from.equals(source) && to.equals(target)) {
+                callback.accept(result);
+            }
+        });
+    }
+
+    /**
+     * Requests a fresh report of the primary's slots and slot states. The request is repeated if the primary is too
+     * busy.
+     */
+    final void refreshReport(Shard shard, Runnable callback) {
+        sendCommand(shard.primary(), shard.id(), new AgentCommand.Report(), COMMAND_TIMEOUT_MILLIS, result -> {
+            if (result.stats().containsKey(AgentCommand.Report.OUTDATED)) {
+                awaitPrimary(shard);
+            } else if (result.done()) {
+                callback.run();
+            }
+        });
+    }
+
+    /** Returns whether the shard's primary is serving, and schedules a retry if not. */
+    final boolean checkServing(Shard shard) {
+        boolean serving = port.servesAsPrimary(shard.primary());
+        if (!serving) {
+            awaitPrimary(shard);
+        }
+        return serving;
+    }
+
+    /** Returns whether both primaries can receive commands, and schedules a retry if one is not serving. */
+    final boolean checkBothServing(Shard from, Shard to) {
+        return !port.isChangingPrimary(from.id()) && !port.isChangingPrimary(to.id()) && checkServing(from) && checkServing(to);
+    }
+
+    /** Returns the next election epochs of both shards. The result changes with an election in either shard. */
+    final List<Long> epochs(Shard from, Shard to) {
+        return List.of(port.state().nextElectionEpoch(from), port.state().nextElectionEpoch(to));
+    }
+
+    /** Schedules a retry, because the shard's primary does not respond. */
+    final void awaitPrimary(Shard shard) {
+        retrySoon("primary " + shard.primary().address() + " of shard " + shard.id() + " does not respond");
+    }
+
+    final void retrySoon(String reason) {
+        waitReason = reason;
+        retryAfter(RETRY_MILLIS);
+    }
+
+    final void retryAfter(long millis) {
+        retryAtNanos = port.now().nanosAfter(millis);
+        port.wakeUp(millis);
+    }
+}

@@ -1,0 +1,189 @@
+package io.slotkeeper.core.overview;
+
+import io.slotkeeper.core.analysis.ObservedNode;
+import io.slotkeeper.core.context.Effect;
+import io.slotkeeper.core.context.LoopContext;
+import io.slotkeeper.core.map.Node;
+import io.slotkeeper.core.map.Shard;
+import io.slotkeeper.core.protocol.NodeCondition;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Warns about per-node configuration that should be the same on all nodes. Neither a promotion nor a slot migration
+ * carries this configuration over.
+ *
+ * <pre>
+ * USERS_DIFFER           an ACL user is missing on a node, or has other permissions or passwords there
+ * FUNCTIONS_DIFFER       two shards have different versions of a function library
+ * DECLARATION_NOT_TAKEN  a node rejects a managed user or setting
+ * </pre>
+ *
+ * <p>This class also records the {@link ServerWarnings} and {@link ImportWarnings} in the history.
+ */
+public final class ClusterWarnings {
+    /**
+     * How long a warning must last before it is recorded. An operator who changes the nodes one by one needs that time.
+     */
+    private static final long MIN_DURATION_MILLIS = 1000;
+
+    private static final int MAX_NAMES = 5;
+
+    private final LoopContext context;
+    private final Map<String, TrackedWarning> tracked = new HashMap<>();
+    private long lastCheckNanos;
+
+    /** The current text of a warning, when that text first appeared, and whether it is recorded in the history. */
+    private record TrackedWarning(String text, long sinceNanos, boolean recorded) {}
+
+    public ClusterWarnings(LoopContext context) {
+        this.context = context;
+    }
+
+    /** Records new warnings in the history. */
+    public void tick() {
+        if (context.now().millisSince(lastCheckNanos) < MIN_DURATION_MILLIS) {
+            return;
+        }
+        lastCheckNanos = context.now().nanos();
+        List<ShardStatus.Finding> current = warnings();
+        tracked.keySet().removeIf(code -> current.stream()
+                .noneMatch(found -> found.code().equals(code)));
+        for (ShardStatus.Finding found : current) {
+            TrackedWarning before = tracked.get(found.code());
+            if (before == null || !before.text.equals(found.text())) {
+                tracked.put(found.code(), new TrackedWarning(found.text(), context.now().nanos(), false));
+            } else if (!before.recorded && context.now().millisSince(before.sinceNanos) >= MIN_DURATION_MILLIS) {
+                tracked.put(found.code(), new TrackedWarning(found.text(), before.sinceNanos, true));
+                context.recordEvent(Effect.ReportEvent.Level.WARNING, "", found.code(), found.text());
+            }
+        }
+    }
+
+    /** Returns the current warnings. */
+    List<ShardStatus.Finding> warnings() {
+        // Fast path: this runs twice a second, and the nodes almost always agree.
+        Stream<ShardStatus.Finding> configWarnings = context.heartbeats().areLocalConfigsEqual()
+                ? Stream.empty()
+                : Stream.of(users(), functions(), refused()).flatMap(Optional::stream);
+        return Stream.of(configWarnings, new ServerWarnings(context).current(), new ImportWarnings(context).current())
+                .flatMap(Function.identity())
+                .toList();
+    }
+
+    private Optional<ShardStatus.Finding> users() {
+        boolean allReportRules = context.state().nodes().values().stream()
+                .flatMap(node -> context.observed(node).condition().stream())
+                .allMatch(condition ->
+                        condition.userRules().isPresent() || condition.users().isEmpty());
+        return compare(
+                        context.state().nodes().values().stream(),
+                        allReportRules ? NodeCondition::userRules : NodeCondition::users,
+                        true)
+                .map(names -> new ShardStatus.Finding(
+                        "USERS_DIFFER",
+                        "ACL users differ between nodes: " + names + ". Clients of these users may be rejected after a failover, switchover or slot migration." + " Set them on all nodes with `slotkeeper users set`, or use the same aclfile everywhere."));
+    }
+
+    /**
+     * Compares only primaries with slots. An empty shard receives the libraries with its first slots, and replicas
+     * replicate them.
+     */
+    private Optional<ShardStatus.Finding> functions() {
+        return compare(
+                        context.state().map().shards().stream()
+                                .filter(shard -> !shard.slots().isEmpty())
+                                .map(Shard::primary),
+                        NodeCondition::libraries,
+                        false)
+                .map(names -> new ShardStatus.Finding(
+                        "FUNCTIONS_DIFFER",
+                        "Shards have different versions of a function library: " + names + ". A new shard could get either version." + " Load the correct one on all shards with `slotkeeper functions set`."));
+    }
+
+    private Optional<ShardStatus.Finding> refused() {
+        String texts = context.state().nodes().values().stream()
+                .map(context::observed)
+                .filter(ObservedNode::isUp)
+                .flatMap(observed -> observed
+                        .condition()
+                        .map(NodeCondition::refusedDeclarations)
+                        .filter(text -> !text.isEmpty())
+                        .map(text -> observed.node().label() + ": " + text)
+                        .stream())
+                .limit(MAX_NAMES)
+                .collect(Collectors.joining("; "));
+        return texts.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new ShardStatus.Finding(
+                        "DECLARATION_NOT_TAKEN",
+                        "Some nodes reject managed users, settings or functions: " + texts + ". Use values that all servers accept, or run the same server version on all nodes."));
+    }
+
+    private Optional<String> compare(
+            Stream<Node> nodes,
+            Function<NodeCondition, Optional<SortedMap<String, String>>> kind,
+            boolean reportMissing) {
+        List<Map.Entry<Node, SortedMap<String, String>>> reported = nodes.map(context::observed)
+                .filter(ObservedNode::isUp)
+                .flatMap(observed -> observed.condition().flatMap(kind).map(entries -> Map.entry(observed.node(), entries)).stream())
+                .toList();
+        if (reported.stream().allMatch(node -> node.getValue().equals(reported.get(0).getValue()))) {
+            return Optional.empty();
+        }
+        Map<Node, SortedMap<String, String>> known =
+                reported.stream().collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+        SortedSet<String> names = new TreeSet<>();
+        known.values().forEach(entries -> names.addAll(entries.keySet()));
+        List<String> texts = names.stream()
+                .flatMap(name -> difference(name, known, reportMissing).stream())
+                .toList();
+        if (texts.isEmpty()) {
+            return Optional.empty();
+        }
+        String more = texts.size() > MAX_NAMES ? "; and " + (texts.size() - MAX_NAMES) + " more" : "";
+        return Optional.of(texts.stream().limit(MAX_NAMES).collect(Collectors.joining("; ")) + more);
+    }
+
+    /** Describes how one entry differs between the nodes. The most common value is assumed to be correct. */
+    private static Optional<String> difference(
+            String name, Map<Node, SortedMap<String, String>> known, boolean reportMissing) {
+        Map<String, Long> votes = known.values().stream()
+                .filter(entries -> entries.containsKey(name))
+                .collect(Collectors.groupingBy(entries -> entries.get(name), Collectors.counting()));
+        String mostCommon = votes.entrySet().stream()
+                .max(Map.Entry.<String, Long>comparingByValue().thenComparing(Map.Entry.comparingByKey()))
+                .orElseThrow()
+                .getKey();
+        List<String> parts = new ArrayList<>();
+        if (reportMissing) {
+            nodes(known, entries -> !entries.containsKey(name)).ifPresent(nodes -> parts.add("missing on " + nodes));
+        }
+        nodes(known, entries -> entries.containsKey(name) && !entries.get(name).equals(mostCommon))
+                .ifPresent(nodes -> parts.add("different on " + nodes));
+        return parts.isEmpty() ? Optional.empty() : Optional.of("'" + name + "' is " + String.join(", ", parts));
+    }
+
+    private static Optional<String> nodes(
+            Map<Node, SortedMap<String, String>> known, Function<SortedMap<String, String>, Boolean> filter) {
+        List<String> labels = known.entrySet().stream()
+                .filter(entry -> filter.apply(entry.getValue()))
+                .map(entry -> entry.getKey().label())
+                .sorted(Comparator.naturalOrder())
+                .toList();
+        String more = labels.size() > MAX_NAMES ? " and " + (labels.size() - MAX_NAMES) + " more" : "";
+        return labels.isEmpty()
+                ? Optional.empty()
+                : Optional.of(labels.stream().limit(MAX_NAMES).collect(Collectors.joining(", ")) + more);
+    }
+}

@@ -1,0 +1,380 @@
+package io.slotkeeper.core.overview;
+
+import io.slotkeeper.core.analysis.AnalysisCode;
+import io.slotkeeper.core.analysis.ObservedNode;
+import io.slotkeeper.core.analysis.ServingCheck;
+import io.slotkeeper.core.analysis.ShardAnalyzer;
+import io.slotkeeper.core.analysis.ShardView;
+import io.slotkeeper.core.context.ClusterModel;
+import io.slotkeeper.core.detect.AgentSession;
+import io.slotkeeper.core.maintenance.Pauses;
+import io.slotkeeper.core.map.Node;
+import io.slotkeeper.core.map.Shard;
+import io.slotkeeper.core.map.ShardState;
+import io.slotkeeper.core.map.SlotMap;
+import io.slotkeeper.core.membership.Formation;
+import io.slotkeeper.core.operation.OperationState;
+import io.slotkeeper.core.plan.ClusterSettings;
+import io.slotkeeper.core.plan.NaturalOrder;
+import io.slotkeeper.core.protocol.AgentReport;
+import io.slotkeeper.core.protocol.LeaseTiming;
+import io.slotkeeper.core.protocol.MoveProblem;
+import io.slotkeeper.core.protocol.NodeProblem;
+import io.slotkeeper.core.protocol.ReportedNodeState;
+import io.slotkeeper.core.protocol.ProcessState;
+import io.slotkeeper.core.record.ManagementMode;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Builds the {@link ClusterOverview} that the status command, the dashboard and the APIs show. */
+public final class OverviewBuilder {
+    /** A replica with more lag than this is catching up: the writes between two heartbeats cannot explain it. */
+    private static final long MAX_LAG_BYTES = 16 << 20;
+
+    /** An agent without a registered node is omitted after it has sent no heartbeat for this long. */
+    private static final long HIDE_AFTER_MILLIS = 10_000;
+
+    private final ClusterModel context;
+    private final Pauses pauses;
+    private final OperationProgressTracker operation;
+    private final ClusterWarnings clusterWarnings;
+
+    public OverviewBuilder(ClusterModel context, Pauses pauses, OperationProgressTracker operation, ClusterWarnings clusterWarnings) {
+        this.context = context;
+        this.pauses = pauses;
+        this.operation = operation;
+        this.clusterWarnings = clusterWarnings;
+    }
+
+    public ClusterOverview overview() {
+        List<NodeStatus> nodes = nodes();
+        List<ShardStatus> shards =
+                context.state().map().shards().stream().map(this::shard).toList();
+        List<ShardStatus.Finding> warnings = context.state().initialized() ? clusterWarnings.warnings() : List.of();
+        SlotMap map = context.state().map();
+        if (!context.state().initialized()) {
+            return overview(false, "electing", "Waiting for a leader.", nodes, shards, warnings);
+        }
+        if (map.shards().isEmpty()) {
+            return context.options().adopt() || Formation.hasExistingCluster(context)
+                    ? overview(false, "waiting", waitingText(nodes), nodes, shards, warnings)
+                    : overview(false, "gathering", gatheringText(nodes), nodes, shards, warnings);
+        }
+        boolean forming = map.shards().stream()
+                .anyMatch(s -> s.state() == ShardState.FORMING && !s.slots().isEmpty());
+        if (forming || !map.coversAllSlots()) {
+            return overview(false, "forming", forming(), nodes, shards, warnings);
+        }
+        List<String> problems =
+                shards.stream().flatMap(status -> problems(status).stream()).toList();
+        boolean serving = shards.stream().allMatch(status -> status.refusal().isEmpty());
+        String text = Stream.of(
+                        problems.isEmpty() ? Stream.of("All " + shards.size() + " shards serve.") : problems.stream(),
+                        warnings.stream().map(ShardStatus.Finding::text),
+                        stuckOperation().stream(),
+                        problems.isEmpty() ? incompleteShards() : Stream.<String>empty())
+                .flatMap(sentences -> sentences)
+                .collect(Collectors.joining(" "));
+        if (context.isSuperseded() && context.management().mode() == ManagementMode.IN_CHARGE) {
+            return overview(
+                    serving,
+                    ManagementMode.OBSERVING.label(),
+                    "Another coordinator group has taken over the nodes, and the agents now follow that group. " + text,
+                    nodes,
+                    shards,
+                    warnings);
+        }
+        if (!context.isManaging()) {
+            ManagementMode mode = context.management().mode();
+            return overview(
+                    serving, mode.label(), "Slotkeeper is " + mode.displayName() + ". " + text, nodes, shards, warnings);
+        }
+        return overview(serving, problems.isEmpty() ? "active" : "degraded", text, nodes, shards, warnings);
+    }
+
+    /**
+     * Describes the problems of a shard and their remedies. The reason why a failover is blocked comes before the
+     * findings that call for it. If all nodes are down, only that is reported.
+     */
+    private List<String> problems(ShardStatus status) {
+        String id = status.shard().id();
+        Optional<String> lost = status.findings().stream()
+                .filter(finding -> finding.code().equals(AnalysisCode.SHARD_LOST.name()))
+                .map(ShardStatus.Finding::text)
+                .findFirst();
+        if (lost.isPresent()) {
+            return List.of(id + ": " + lost.get());
+        }
+        if (status.shard().state() == ShardState.LOST && status.shard().slots().isEmpty()) {
+            return List.of(id + ": The shard is lost, and its slots were reassigned without their keys. Remove it with `slotkeeper remove-shard " + id + "`.");
+        }
+        Optional<String> blockedReason =
+                status.shard().state() == ShardState.ACTIVE ? context.failoverBlocker(id) : Optional.empty();
+        List<String> texts = new ArrayList<>(blockedReason.stream().toList());
+        status.findings().stream()
+                .map(ShardStatus.Finding::text)
+                .filter(text -> blockedReason.filter(reason -> reason.startsWith(text)).isEmpty())
+                .forEach(texts::add);
+        boolean explained = blockedReason.isPresent()
+                || status.findings().stream().anyMatch(finding -> finding.code().startsWith("PRIMARY_"));
+        if (!explained || !context.sendsCommands()) {
+            status.refusal().filter(refusal -> !texts.contains(refusal)).ifPresent(refusal -> texts.add(0, refusal));
+        }
+        return texts.stream().map(text -> id + ": " + text).toList();
+    }
+
+    /**
+     * Describes an operation that has paused itself. It stays paused until the operator acts, and blocks all queued
+     * operations.
+     */
+    private Optional<String> stuckOperation() {
+        return context.state()
+                .operations()
+                .current()
+                .filter(operation -> operation.state() == OperationState.PAUSED
+                        && MoveProblem.isProblem(operation.status().code()))
+                .map(operation -> "Operation " + operation.id() + " is paused: "
+                        + operation.status().text());
+    }
+
+    /** Describes the shards that have no slots or no replica, unless an operation in progress may fix that. */
+    private Stream<String> incompleteShards() {
+        boolean busy = context.state().operations().current().isPresent();
+        return context.state().map().shards().stream()
+                .filter(shard -> !busy && shard.state() == ShardState.ACTIVE)
+                .flatMap(shard -> shard.slots().isEmpty() ? Stream.of(withoutSlots(shard)) : withoutReplica(shard));
+    }
+
+    private static String withoutSlots(Shard shard) {
+        return "Shard " + shard.id() + " has no slots. Give it some with `slotkeeper rebalance`, or remove it with `slotkeeper" + " remove-shard " + shard.id() + "`.";
+    }
+
+    private Stream<String> withoutReplica(Shard shard) {
+        boolean wanted = context.state().settings().orElseThrow().replicas() > 0;
+        if (!wanted || !shard.replicas().isEmpty()) {
+            return Stream.empty();
+        }
+        boolean spare = context.state().nodes().values().stream()
+                .anyMatch(node ->
+                        context.state().map().shardOf(node.id()).isEmpty() && Formation.isFresh(context.observed(node)));
+        return Stream.of("Shard " + shard.id() + " has no replica, so it becomes unavailable if " + shard.primary().label() + " fails. " + (spare ? "Add one" : "Start a new node and its agent, then add it") + " with `slotkeeper add-replica " + shard.id() + "`.");
+    }
+
+    private ClusterOverview overview(
+            boolean ready,
+            String phase,
+            String text,
+            List<NodeStatus> nodes,
+            List<ShardStatus> shards,
+            List<ShardStatus.Finding> warnings) {
+        List<ClusterOverview.Pause> paused = context.state().maintenance().pauses().entrySet().stream()
+                .map(entry -> new ClusterOverview.Pause(
+                        entry.getKey(),
+                        pauses.leftMillis(entry.getKey()),
+                        entry.getValue().reason()))
+                .toList();
+        String pauseNotice = paused.isEmpty() ? "" : " Automatic failovers and repairs are paused for maintenance.";
+        return new ClusterOverview(
+                ready, phase, text + extendedLeaseNotice(shards) + pauseNotice, nodes, shards, paused, operation.progress(), warnings);
+    }
+
+    /** Describes the shards whose leases, and therefore failover times, have grown beyond the configured duration. */
+    private String extendedLeaseNotice(List<ShardStatus> shards) {
+        long configuredMillis = context.options().leases().leaseMillis();
+        List<ShardStatus> extended =
+                shards.stream().filter(shard -> shard.leaseMillis() > configuredMillis).toList();
+        return extended.isEmpty()
+                ? ""
+                : " Leases were extended because renewals arrive late, so a primary on an unreachable host is replaced after up to "
+                        + extended.stream()
+                                .mapToLong(ShardStatus::failoverDelayMillis)
+                                .max()
+                                .orElse(0) + " ms ("
+                        + extended.stream().map(shard -> shard.shard().id()).collect(Collectors.joining(", "))
+                        + "). Give the agents and coordinators more CPU.";
+    }
+
+    /** Returns the first health problem as a clause, or empty if the cluster is healthy. */
+    public Optional<String> firstProblem() {
+        ClusterOverview overview = overview();
+        if (!overview.ready() || !overview.phase().equals("active")) {
+            return Optional.of("this cluster is " + overview.phase() + ": " + overview.text());
+        }
+        if (!overview.pauses().isEmpty()) {
+            return Optional.of("automatic failovers are paused for maintenance; resume them first");
+        }
+        return overview.nodes().stream()
+                .flatMap(node -> nodeProblem(node).stream())
+                .findFirst()
+                .or(this::laggingReplica);
+    }
+
+    /**
+     * Finds a replica that is far behind. After a full sync, the link is up before the replica has received the writes
+     * made during the sync.
+     */
+    private Optional<String> laggingReplica() {
+        return context.state().map().shards().stream()
+                .map(context::view)
+                .filter(view -> view.maxLagBytes() > MAX_LAG_BYTES)
+                .map(view -> "a replica of shard " + view.shard().id() + " is " + view.maxLagBytes()
+                        + " bytes behind; wait until it has caught up")
+                .findFirst();
+    }
+
+    private static Optional<String> nodeProblem(NodeStatus node) {
+        if (!node.note().isEmpty()) {
+            return Optional.of("node " + node.agent() + ": " + node.note());
+        }
+        boolean inSync = !node.role().equals("replica")
+                || node.reportedState().map(ReportedNodeState::linkUp).orElse(false);
+        return inSync ? Optional.empty() : Optional.of("replica " + node.agent() + " is not in sync with its primary");
+    }
+
+    private String waitingText(List<NodeStatus> nodes) {
+        return "Agents are running on " + nodes.size() + " nodes" + (Formation.hasExistingCluster(context) ? ", which already form a cluster with data" : "") + ". Run `slotkeeper adopt` to manage the cluster, or" + " `slotkeeper observe` to only monitor it.";
+    }
+
+    private String gatheringText(List<NodeStatus> nodes) {
+        ClusterSettings settings = context.state().settings().orElseThrow();
+        int wanted = settings.nodes();
+        long usable = nodes.stream()
+                .filter(n -> context.options().policies().grouping().admits(settings, n.agent()))
+                .filter(n -> n.node().isPresent() && n.process() == ProcessState.UP && n.problem() == NodeProblem.NONE)
+                .count();
+        String problems = nodes.stream()
+                .filter(n -> !n.note().isEmpty())
+                .map(n -> " " + n.agent() + ": " + n.note())
+                .collect(Collectors.joining());
+        return usable + " of " + wanted + " nodes are available; " + Math.max(0, wanted - usable)
+                + " more are needed to form "
+                + settings.shards() + " shards." + problems;
+    }
+
+    private String forming() {
+        long formed = context.state().map().shards().stream()
+                .filter(s -> s.state() != ShardState.FORMING)
+                .count();
+        return formed + " of " + context.state().map().shards().size() + " shards are formed.";
+    }
+
+    private ShardStatus shard(Shard shard) {
+        ShardView view = context.view(shard);
+        List<ShardStatus.Finding> findings = ShardAnalyzer.forStatus(view).stream()
+                .map(f -> new ShardStatus.Finding(f.code().name(), f.text()))
+                .toList();
+        LeaseTiming lease = context.leaseOf(shard.id());
+        return new ShardStatus(
+                shard,
+                findings,
+                ServingCheck.refusal(view, context.isManaging(), context.continuity(shard.primary())),
+                view.maxLagBytes(),
+                lease.leaseMillis(),
+                lease.fencedAfterNanos() / 1_000_000);
+    }
+
+    private List<NodeStatus> nodes() {
+        List<NodeStatus> all = new ArrayList<>();
+        context.state().nodes().values().forEach(node -> all.add(registered(node)));
+        Set<String> known = all.stream().map(NodeStatus::agent).collect(Collectors.toSet());
+        context.detector().sessions().stream()
+                .filter(s -> !known.contains(s.report().identity().name()))
+                .filter(s -> context.now().millisSince(s.receivedNanos()) < HIDE_AFTER_MILLIS)
+                .forEach(session -> all.add(unregistered(session)));
+        all.sort(Comparator.comparing(NodeStatus::agent, NaturalOrder.INSTANCE));
+        return all;
+    }
+
+    private NodeStatus registered(Node node) {
+        Optional<Shard> shard = context.state().map().shardOf(node.id());
+        ObservedNode observed = context.observed(node);
+        ProcessState process = observed.isReplacedAtAddress()
+                ? ProcessState.GONE
+                : observed.report()
+                        .filter(report -> !observed.agentLost())
+                        .map(AgentReport::process)
+                        .orElse(ProcessState.UNKNOWN);
+        NodeProblem problem = belongsToOtherCluster(observed)
+                ? NodeProblem.FOREIGN_CLUSTER
+                : observed.report().map(AgentReport::problem).orElse(NodeProblem.NONE);
+        String role = shard.map(s -> s.primary().id().equals(node.id()) ? "primary" : "replica")
+                .orElse("spare");
+        long lag = shard.filter(s -> role.equals("replica"))
+                .map(s -> context.view(s).lagBytes(observed))
+                .orElse(-1L);
+        return new NodeStatus(
+                node.agent(),
+                Optional.of(node),
+                shard.map(Shard::id),
+                role,
+                process,
+                observed.agentAlive(),
+                ageMillis(context.sessionOf(node)),
+                problem,
+                observed.reportedState(),
+                lag,
+                context.state().maintenance().drained().containsKey(node.id()),
+                note(observed, process, problem));
+    }
+
+    /**
+     * Returns whether the node belongs to another cluster. Slotkeeper introduces no nodes before the shards are
+     * planned, so a node that knows others met them elsewhere, possibly under an earlier log of this cluster.
+     */
+    private boolean belongsToOtherCluster(ObservedNode observed) {
+        return context.state().map().shards().isEmpty()
+                && !context.options().adopt()
+                && !Formation.hasExistingCluster(context)
+                && observed.isUp()
+                && observed.reportedState().filter(view -> view.knownNodes() > 1).isPresent();
+    }
+
+    private NodeStatus unregistered(AgentSession session) {
+        AgentReport report = session.report();
+        String agent = report.identity().name();
+        NodeProblem problem = context.isForeign(report) ? NodeProblem.FOREIGN_CLUSTER : report.problem();
+        return new NodeStatus(
+                agent,
+                Optional.empty(),
+                Optional.empty(),
+                "unusable",
+                report.process(),
+                context.detector().isAlive(agent, context.now()),
+                ageMillis(Optional.of(session)),
+                problem,
+                report.nodeState(),
+                -1,
+                false,
+                problem == NodeProblem.NONE ? "not registered yet" : problem.text());
+    }
+
+    private String note(ObservedNode observed, ProcessState process, NodeProblem problem) {
+        if (problem != NodeProblem.NONE) {
+            return problem.text();
+        }
+        if (!observed.agentAlive()) {
+            boolean unreachable = observed.reachable().filter(reached -> !reached).isPresent();
+            return !observed.agentLost()
+                    ? "no heartbeat yet"
+                    : unreachable ? "unreachable, and no heartbeats from its agent" : "no heartbeats from its agent";
+        }
+        return switch (process) {
+            case UP -> context.state().maintenance().drained().containsKey(observed.id()) ? "drained for a restart" : "";
+            case LOADING -> "loading its data set";
+            case GONE -> observed.isReplacedAtAddress() ? "down; a different node answers at its address" : "process is down";
+            case SILENT -> "does not answer";
+            case BUSY -> "busy and does not answer";
+            case HUNG -> "process is hung";
+            case UNKNOWN -> "its agent has not reached it yet";
+        };
+    }
+
+    private long ageMillis(Optional<AgentSession> session) {
+        return session.map(s -> context.now().millisSince(s.receivedNanos())).orElse(-1L);
+    }
+}

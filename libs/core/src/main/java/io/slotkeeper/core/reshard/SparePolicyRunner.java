@@ -1,0 +1,126 @@
+package io.slotkeeper.core.reshard;
+
+import io.slotkeeper.core.context.Effect;
+import io.slotkeeper.core.context.Effect.ReportEvent.Level;
+import io.slotkeeper.core.context.LoopContext;
+import io.slotkeeper.core.map.Node;
+import io.slotkeeper.core.map.Shard;
+import io.slotkeeper.core.map.ShardState;
+import io.slotkeeper.core.operation.MoveSettings;
+import io.slotkeeper.core.operation.Operation;
+import io.slotkeeper.core.operation.OperationKind;
+import io.slotkeeper.core.operation.OperationPlan;
+import io.slotkeeper.core.options.SparePolicy;
+import io.slotkeeper.core.plan.FormationPlacement;
+import io.slotkeeper.core.plan.Placement;
+import io.slotkeeper.core.plan.PlanRefusedException;
+import io.slotkeeper.core.plan.ReplicaPlacement;
+import io.slotkeeper.core.record.OperationStarted;
+import io.slotkeeper.core.request.OperationRequest;
+import io.slotkeeper.core.request.RefusedException;
+import io.slotkeeper.core.slot.SlotSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Puts spare nodes to use according to the {@link SparePolicy}.
+ *
+ * <p>It starts one operation at a time, and only while all shards are active. The set of spares must have been stable
+ * for {@link #SETTLED_MILLIS}, so that nodes which are still starting are included.
+ */
+public final class SparePolicyRunner {
+    static final long SETTLED_MILLIS = 10_000;
+
+    private final LoopContext context;
+    private final SpareNodes nodes;
+    private final OperationPlanner planner;
+    private List<Node> spares = List.of();
+    private long sinceNanos;
+    /** The last refusal, so that the history records it only once. */
+    private String lastRefusal = "";
+
+    public SparePolicyRunner(LoopContext context) {
+        this.context = context;
+        this.nodes = SpareNodes.forReplicas(context);
+        this.planner = new OperationPlanner(context);
+    }
+
+    public void tick() {
+        if (context.options().policies().spares() == SparePolicy.WAIT) {
+            return;
+        }
+        List<Node> now = isClusterIdle() ? nodes.available() : List.of();
+        if (!now.equals(spares)) {
+            spares = now;
+            sinceNanos = context.now().nanos();
+        }
+        if (!spares.isEmpty() && context.now().millisSince(sinceNanos) >= SETTLED_MILLIS) {
+            sinceNanos = context.now().nanos();
+            nextRequest().ifPresent(this::begin);
+        }
+    }
+
+    private boolean isClusterIdle() {
+        return context.state().operations().all().stream().noneMatch(Operation::isLive)
+                && context.state().map().shards().stream().allMatch(shard -> shard.state() == ShardState.ACTIVE);
+    }
+
+    private Optional<OperationRequest.Start> nextRequest() {
+        int wanted = context.state().settings().orElseThrow().replicas();
+        Optional<Shard> incomplete = ReplicaPlacement.shardWithFewestReplicas(context.state().map(), spares)
+                .filter(shard -> shard.replicas().size() < wanted);
+        if (incomplete.isPresent()) {
+            return Optional.of(
+                    request(OperationKind.ADD_REPLICA, incomplete.get().id(), List.of()));
+        }
+        List<Node> untried = untried();
+        return context.options().policies().spares() == SparePolicy.SHARD && untried.size() > wanted
+                ? Optional.of(request(
+                        OperationKind.ADD_SHARD,
+                        "",
+                        FormationPlacement.planAdditionalShard(
+                                wanted, untried, context.state().map().shards())))
+                : Optional.empty();
+    }
+
+    /**
+     * Returns the spares for a new shard, without the nodes of an aborted shard. The operator would not want that shard
+     * to be created again automatically.
+     */
+    private List<Node> untried() {
+        return SpareNodes.forShards(context).available().stream()
+                .filter(node ->
+                        !context.state().maintenance().membership().returned().contains(node.id()))
+                .toList();
+    }
+
+    private static OperationRequest.Start request(OperationKind kind, String shard, List<Node> nodes) {
+        return new OperationRequest.Start(
+                kind,
+                SlotSet.empty(),
+                shard,
+                Placement.BALANCED,
+                Map.of(),
+                nodes.stream().map(Node::agent).toList(),
+                MoveSettings.DEFAULTS,
+                false);
+    }
+
+    private void begin(OperationRequest.Start request) {
+        try {
+            OperationPlan plan = planner.plan(request);
+            long id = context.state().operations().nextId();
+            if (context.propose(new OperationStarted(
+                    id, plan, request.settings(), context.now().epochMillis()))) {
+                context.emit(new Effect.ReportEvent(
+                        Level.INFO, request.shard(), "SPARES_USED", "Spare nodes are available, so Slotkeeper will " + plan.text()));
+            }
+        } catch (RefusedException | PlanRefusedException refused) {
+            if (!refused.getMessage().equals(lastRefusal)) {
+                lastRefusal = refused.getMessage();
+                context.emit(new Effect.ReportEvent(Level.INFO, request.shard(), "SPARES_WAIT", lastRefusal + "."));
+            }
+        }
+    }
+}

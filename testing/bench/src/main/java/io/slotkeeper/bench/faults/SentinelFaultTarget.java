@@ -1,0 +1,61 @@
+package io.slotkeeper.bench.faults;
+
+import io.slotkeeper.bench.cluster.BenchFailure;
+import io.slotkeeper.bench.cluster.SentinelGroup;
+import io.slotkeeper.testkit.RedisServer;
+import java.util.List;
+import java.util.stream.IntStream;
+import redis.clients.jedis.HostAndPort;
+
+/**
+ * Redis with Sentinels, as a target for faults.
+ *
+ * @param group the nodes and Sentinels
+ * @param name the name shown in the table
+ * @param shards the number of shards
+ */
+record SentinelFaultTarget(SentinelGroup group, String name, int shards) implements FaultTarget {
+    @Override
+    public List<RedisServer> servers() {
+        return group.servers();
+    }
+
+    @Override
+    public List<HostAndPort> nodesOf(int shard) {
+        return IntStream.iterate(shard, i -> i < servers().size(), i -> i + shards)
+                .mapToObj(i -> servers().get(i).address())
+                .toList();
+    }
+
+    @Override
+    public HostAndPort primaryOf(int shard) {
+        return group.primaryOf(shard)
+                .orElseThrow(() -> new BenchFailure(name + ": shard " + shard + " has no primary now."));
+    }
+
+    @Override
+    public boolean killController() {
+        group.killSentinel();
+        return true;
+    }
+
+    @Override
+    public void restartController() {
+        group.reviveSentinels();
+    }
+
+    @Override
+    public void awaitHealthy() {
+        group.awaitHealthy();
+    }
+
+    @Override
+    public String outputTail() {
+        return "";
+    }
+
+    @Override
+    public void close() {
+        group.close();
+    }
+}

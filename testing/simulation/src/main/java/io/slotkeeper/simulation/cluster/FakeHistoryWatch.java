@@ -1,0 +1,80 @@
+package io.slotkeeper.simulation.cluster;
+
+import io.slotkeeper.core.lease.DataTracker;
+import io.slotkeeper.core.lease.HistoryMarker;
+import io.slotkeeper.core.protocol.DataReport;
+import io.slotkeeper.core.protocol.GuardedCommand;
+import io.slotkeeper.core.protocol.ReplicationHistory;
+import io.slotkeeper.core.protocol.ReportedNodeState;
+import io.slotkeeper.simulation.redis.FakeNode;
+import io.slotkeeper.simulation.redis.Write;
+import java.util.Optional;
+
+/**
+ * The part of a simulated agent that reads the replication history of its node, and stores it in the data of a primary.
+ */
+final class FakeHistoryWatch {
+    private static final long SECOND_NANOS = 1_000_000_000;
+
+    private final FakeCluster cluster;
+    private final FakeAgent agent;
+    private final DataTracker memory = new DataTracker();
+    private long lastReadNanos = Long.MIN_VALUE / 2;
+    private Write markedWrite;
+
+    FakeHistoryWatch(FakeCluster cluster, FakeAgent agent) {
+        this.cluster = cluster;
+        this.agent = agent;
+    }
+
+    DataTracker memory() {
+        return memory;
+    }
+
+    void onCommand(GuardedCommand command) {
+        memory.onCommand(command.command(), command.guard().epoch());
+    }
+
+    /** Processes the result of a successful probe of the node. */
+    void onProbe(ReportedNodeState view) {
+        memory.onProbe(view);
+        long now = cluster.nanos();
+        if (!memory.isDue(view, now - lastReadNanos)) {
+            return;
+        }
+        lastReadNanos = now;
+        FakeNode node = agent.node();
+        boolean storesHistory = cluster.redis().storesHistory();
+        if (read(view, storesHistory ? Optional.of(node.history) : Optional.empty())) {
+            markedWrite = null;
+        }
+        if (storesHistory
+                && (node.data != markedWrite || memory.isUnmarked())
+                && DataTracker.mayWriteMarker(view)
+                && cluster.redis().acceptsWrites(node)) {
+            node.history = memory.nextHistory(view.replicationId(), view.offset());
+            markedWrite = node.data;
+            cluster.redis().replicateAgentWrite(node, HistoryMarker.bytes(node.history));
+            read(view, Optional.of(node.history));
+        }
+    }
+
+    private boolean read(ReportedNodeState view, Optional<ReplicationHistory> history) {
+        long now = cluster.nanos();
+        long down = agent.node().linkDownNanos(now);
+        DataReport report = new DataReport(
+                agent.name(),
+                view.runId(),
+                view.replicationId(),
+                history,
+                (now - Math.max(0, agent.node().startedNanos)) / SECOND_NANOS,
+                down < 0 ? -1 : down / SECOND_NANOS,
+                agent.node().forkOffset(),
+                agent.node().link.authFails && down >= 0 ? "the primary refuses its password" : "");
+        boolean restarted = memory.newest()
+                .filter(before -> !before.runId().equals(view.runId()))
+                .isPresent();
+        memory.onDataRead(report, view.offset());
+        return restarted;
+    }
+}

@@ -1,0 +1,286 @@
+package io.slotkeeper.simulation.redis;
+
+import io.slotkeeper.core.driver.cluster.Takeover;
+import io.slotkeeper.core.protocol.CommandReply.Result;
+import io.slotkeeper.core.protocol.NodeConfig;
+import io.slotkeeper.core.protocol.NodeRole;
+import io.slotkeeper.core.protocol.OpenSlotGroup;
+import io.slotkeeper.core.protocol.AgentCommand;
+import io.slotkeeper.core.protocol.SlotStateChange;
+import io.slotkeeper.core.protocol.SlotCommand;
+import io.slotkeeper.core.slot.SlotSet;
+import io.slotkeeper.simulation.machine.VirtualTime;
+import java.util.List;
+import java.util.Optional;
+
+/** Applies agent commands to a simulated node that is responding. */
+public final class FakeAgentCommands {
+    private FakeAgentCommands() {}
+
+    public static Result execute(AgentCommand command, FakeNode node, FakeRedisCluster redis, VirtualTime time) {
+        return switch (command.type()) {
+            case CONFIGURE -> configure(node);
+            case SURVEY ->
+                node.known.stream().allMatch(((AgentCommand.CheckMembers) command).members()::contains) ? Result.DONE : Result.FAILED;
+            case RELEASE -> release((AgentCommand.Release) command, node);
+            case MEET ->
+                done(() -> ((AgentCommand.Meet) command).peers().forEach(peer -> redis.commands()
+                        .meet(node, peer.id())));
+            case ASSIGN_SLOTS -> assign((SlotCommand.AssignSlots) command, node, redis);
+            case YIELD -> yieldSlots(node, redis);
+            case FOLLOW -> follow((AgentCommand.Follow) command, node, redis);
+            case PROMOTE -> promote((AgentCommand.Promote) command, node, redis);
+            case PAUSE_WRITES -> pause((AgentCommand.PauseWrites) command, node, time);
+            case RESUME_WRITES -> resume((AgentCommand.ResumeWrites) command, node);
+            case FENCE -> done(() -> node.fenced = true);
+            case UNFENCE -> done(() -> node.fenced = false);
+            case TAKE_SLOTS -> take((SlotCommand.TakeSlots) command, node, redis);
+            case DISOWN_SLOTS -> done(() -> node.own(node.slots.minus(((SlotCommand.DisownSlots) command).slots())));
+            case BUMP_EPOCH ->
+                redis.commands().bumpEpochQuietly(node) > ((AgentCommand.BumpEpoch) command).above()
+                        ? Result.DONE
+                        : Result.FAILED;
+            case REQUIRE_REPLICAS -> done(() -> node.required = ((AgentCommand.RequireReplicas) command).replicas());
+            case ALLOW_SYNC ->
+                done(() -> {
+                    node.syncHeld = false;
+                    redis.replicate();
+                });
+            case DECLARE, DISCLOSE, CHECK_USER -> Result.DONE;
+
+            case SET_SLOTS -> setSlots((SlotCommand.SetSlots) command, node, redis);
+            case MOVE_KEYS, SCAN_SLOTS, PURGE_SLOTS, RESTORE_KEYS -> Result.DONE;
+            case MIGRATE_SLOTS -> {
+                SlotCommand.MigrateSlots move = (SlotCommand.MigrateSlots) command;
+                FakeNode target = redis.node(move.target().id());
+                if (target.refuses(move.slots(), time.nanos())) {
+                    yield Result.FAILED;
+                }
+                redis.commands().bumpEpoch(target);
+                yield redis.commands().giveSlots(node, target, move.slots()) ? Result.DONE : Result.FAILED;
+            }
+            case SETTLE_SLOTS -> done(() -> settle((SlotCommand.SettleSlots) command, node, time));
+            case COUNT_KEYS -> Result.DONE;
+            case CLOSE_SLOTS -> close((SlotCommand.CloseSlots) command, node, redis);
+            case FORGET -> done(() -> forget((AgentCommand.Forget) command, node, redis));
+            case RETIRE -> retire(node);
+            case DISCLAIM ->
+                ((AgentCommand.DropSlotClaims) command).members().stream().anyMatch(node.known::contains)
+                        ? done(() -> node.own(SlotSet.empty()))
+                        : Result.FAILED;
+            case REPORT, LOOK, KILL_NODE, DISMISS, DRILL, COPY_SLOTS, SWITCH_SLOTS, STOP_SCRIPT ->
+                throw new IllegalArgumentException(command + " is executed by the agent, not on the node");
+        };
+    }
+
+    /** The target sets one of the slots to IMPORTING, after which it refuses a server-side migration of any of them. */
+    private static void settle(SlotCommand.SettleSlots command, FakeNode node, VirtualTime time) {
+        if (node.id.equals(command.target()) && !node.slots.containsAll(command.slots())) {
+            node.refuse(command.slots(), time.nanos());
+        }
+    }
+
+    private static void forget(AgentCommand.Forget command, FakeNode node, FakeRedisCluster redis) {
+        node.known.stream()
+                .filter(other -> !command.members().contains(other))
+                .toList()
+                .forEach(other -> redis.commands().forget(node, other));
+    }
+
+    private static Result take(SlotCommand.TakeSlots command, FakeNode node, FakeRedisCluster redis) {
+        if (node.role != NodeRole.PRIMARY) {
+            return Result.FAILED;
+        }
+        redis.commands().takeSlots(node, command.slots());
+        return Result.DONE;
+    }
+
+    private static Result retire(FakeNode node) {
+        if (node.role == NodeRole.PRIMARY && (!node.slots.isEmpty() || node.keys > 0)) {
+            return Result.FAILED;
+        }
+        node.resetSoft();
+        return Result.DONE;
+    }
+
+    private static Result done(Runnable action) {
+        action.run();
+        return Result.DONE;
+    }
+
+    public static Result configure(FakeNode node) {
+        node.configured = true;
+        node.config = new NodeConfig(true, false, false, 15_000, true, 0, node.required, 1);
+        return Result.DONE;
+    }
+
+    private static Result release(AgentCommand.Release command, FakeNode node) {
+        node.configured = false;
+        node.fenced = false;
+        node.syncHeld = false;
+        node.config = command.originalConfig();
+        return Result.DONE;
+    }
+
+    private static Result assign(SlotCommand.AssignSlots command, FakeNode node, FakeRedisCluster redis) {
+        if (node.role != NodeRole.PRIMARY || (node.keys > 0 && node.slots.isEmpty())) {
+            return Result.FAILED;
+        }
+        node.own(node.slots.union(command.slots()));
+        if (node.configEpoch == 0) {
+            node.configEpoch = command.configEpoch();
+            node.currentEpoch = Math.max(node.currentEpoch, node.configEpoch);
+        }
+        redis.gossipSoon();
+        return Result.DONE;
+    }
+
+    private static Result setSlots(SlotCommand.SetSlots command, FakeNode node, FakeRedisCluster redis) {
+        if (node.role == NodeRole.REPLICA) {
+            boolean upToDate = command.slotStates().stream().allMatch(mark -> knowsNewOwner(node, mark, redis));
+            return upToDate ? Result.DONE : Result.FAILED;
+        }
+        command.slotStates().forEach(mark -> mark(node, mark, redis));
+        return Result.DONE;
+    }
+
+    private static void mark(FakeNode primary, SlotStateChange mark, FakeRedisCluster redis) {
+        if (mark.kind() == SlotStateChange.Kind.IMPORTING) {
+            redis.commands().bumpEpoch(primary);
+        }
+        if (mark.kind() == SlotStateChange.Kind.NODE) {
+            boolean own = mark.node().equals(primary.id);
+            primary.own(own ? primary.slots.union(mark.slots()) : primary.slots.minus(mark.slots()));
+            redis.gossipSoon();
+        }
+    }
+
+    /**
+     * Returns whether a replica has learned the new owner of the slots, that is, whether or not they belong to its
+     * primary.
+     */
+    private static boolean knowsNewOwner(FakeNode replica, SlotStateChange mark, FakeRedisCluster redis) {
+        if (mark.kind() != SlotStateChange.Kind.NODE || mark.node().equals(replica.id)) {
+            return true;
+        }
+        boolean own = replica.primary.equals(Optional.of(mark.node()));
+        SlotSet believed = redis.slotsOfPrimary(replica);
+        return own ? believed.containsAll(mark.slots()) : !believed.intersects(mark.slots());
+    }
+
+    private static Result yieldSlots(FakeNode node, FakeRedisCluster redis) {
+        if (redis.hasOnlineReplica(node)) {
+            return Result.FAILED;
+        }
+        if (node.role == NodeRole.PRIMARY) {
+            node.own(SlotSet.empty());
+            deleteKeys(node, redis);
+        }
+        return Result.DONE;
+    }
+
+    /**
+     * Deletes all keys. {@code FLUSHALL} is a write in the replication stream, so a replica repeats it after a partial
+     * resync.
+     */
+    private static void deleteKeys(FakeNode node, FakeRedisCluster redis) {
+        if (node.keys > 0) {
+            node.keys = 0;
+            node.data = null;
+            redis.replicateAgentWrite(node, "FLUSHALL".length());
+        }
+    }
+
+    private static Result follow(AgentCommand.Follow command, FakeNode node, FakeRedisCluster redis) {
+        boolean follows = node.listedAsPrimary
+                ? redis.commands().followAgain(node, command.primary())
+                : redis.commands().follow(node, command.primary());
+        return follows ? Result.DONE : Result.FAILED;
+    }
+
+    private static Result promote(AgentCommand.Promote command, FakeNode node, FakeRedisCluster redis) {
+        if (node.role == NodeRole.PRIMARY) {
+            return command.slots().isEmpty() || node.slots.intersects(command.slots()) ? Result.DONE : Result.FAILED;
+        }
+        redis.replicate();
+        if (!hasReceived(node, command) || node.listedPrimary().isEmpty()) {
+            return Result.FAILED;
+        }
+        SlotSet inherited = redis.slotsOfPrimary(node);
+        Takeover takeover = new Takeover(
+                command,
+                Optional.of(inherited),
+                node.primaryOfPrimary.isPresent() ? command.slots() : SlotSet.empty(),
+                List.copyOf(node.seenSlots.values()));
+        if (!takeover.foreignSlots().isEmpty() || takeover.gainsNoSlots()) {
+            return Result.FAILED;
+        }
+        if (node.primaryOfPrimary.isPresent()) {
+            node.primarySlots = takeover.slotsToAdd();
+        } else if (!command.slots().isEmpty() && !inherited.intersects(command.slots())) {
+            node.primarySlots = inherited.union(takeover.slotsToAdd());
+        }
+        node.elected = true;
+        redis.commands().takeOver(node, command.formerPrimaries());
+        command.slotStates().forEach(mark -> mark(node, mark, redis));
+        return command.slots().isEmpty() || node.slots.intersects(command.slots()) ? Result.DONE : Result.FAILED;
+    }
+
+    public static Result pause(AgentCommand.PauseWrites command, FakeNode node, VirtualTime time) {
+        if (node.role != NodeRole.PRIMARY) {
+            return Result.FAILED;
+        }
+        // Redis never shortens a pause.
+        node.pausedUntilNanos = Math.max(
+                node.pausedUntilNanos, time.nanos() + (command.millis() + AgentCommand.PauseWrites.SERVER_MARGIN_MILLIS) * 1_000_000);
+        return Result.DONE;
+    }
+
+    private static Result close(SlotCommand.CloseSlots command, FakeNode node, FakeRedisCluster redis) {
+        boolean stranded = node.openSlots.stream()
+                .filter(open -> command.slots().intersects(open.slots()))
+                .anyMatch(open -> open.direction() == OpenSlotGroup.Direction.IMPORTING && node.strandedKeys > 0);
+        if (stranded) {
+            return Result.FAILED;
+        }
+        for (FakeNode affected : redis.nodes()) {
+            if (affected == node || (affected.follows(node) && affected.link.up)) {
+                affected.openSlots = affected.openSlots.stream()
+                        .filter(open -> !command.slots().intersects(open.slots()))
+                        .toList();
+            }
+        }
+        return Result.DONE;
+    }
+
+    /**
+     * Returns whether an agent would wait before it executes the command, either for its node's demotion or for the
+     * replication stream.
+     */
+    public static boolean mustWait(AgentCommand command, FakeNode node) {
+        if (command instanceof AgentCommand.ResumeWrites resume) {
+            return resume.afterDemotion() && node.up && node.role == NodeRole.PRIMARY;
+        }
+        return command instanceof AgentCommand.Promote promote
+                && node.up
+                && node.role == NodeRole.REPLICA
+                && !hasReceived(node, promote);
+    }
+
+    /**
+     * Returns whether the replica has reached the required offset. An offset counts only while the link is up, because
+     * an offset from an earlier link may belong to a different replication history.
+     */
+    private static boolean hasReceived(FakeNode node, AgentCommand.Promote command) {
+        return command.minOffset() <= 0
+                || (node.link.up && node.replicationId.equals(command.expectedData()) && node.offset >= command.minOffset());
+    }
+
+    private static Result resume(AgentCommand.ResumeWrites command, FakeNode node) {
+        if (command.afterDemotion() && node.role != NodeRole.REPLICA) {
+            return Result.FAILED;
+        }
+        node.pausedUntilNanos = Long.MIN_VALUE;
+        return Result.DONE;
+    }
+}
