@@ -136,10 +136,10 @@ public record ObservedNode(
 
     /**
      * Returns whether the process may be running, but cannot be queried for its data. A node that is loading sometimes
-     * appears busy or hung.
+     * appears busy or hung. An agent that has just started can report a node as up before it has read its state.
      */
     public boolean isRunningButUnavailable() {
-        return !isUp() && !isPresumedDead();
+        return isUp() ? reportedState().isEmpty() : !isPresumedDead();
     }
 
     /** Returns whether the node is down because its agent has killed it. */

@@ -75,13 +75,12 @@ record RepairCase(LoopContext context, ShardView shard, ObservedNode observed, R
     }
 
     /**
-     * Returns whether to wait for a replica that is not up, because it may have more data than a primary that started
-     * faster. A replica that is down may never return, so that wait is limited.
+     * Returns whether to wait for a replica whose state is unknown, because it may have more data than a primary that
+     * started faster. A replica that is down may never return, so that wait is limited.
      */
     boolean mayComeUp(ObservedNode replica) {
-        return !replica.isUp()
-                && (replica.isRunningButUnavailable() || !isKnownFor(PendingReplicas.STARTING_MILLIS))
-                && !tookOverFrom(replica);
+        boolean mayBeStarting = !replica.isUp() && !isKnownFor(PendingReplicas.STARTING_MILLIS);
+        return (replica.isRunningButUnavailable() || mayBeStarting) && !tookOverFrom(replica);
     }
 
     /**
