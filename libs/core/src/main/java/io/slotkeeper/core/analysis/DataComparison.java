@@ -30,11 +30,12 @@ import java.util.Optional;
  * an agent has not yet reported how old its node's data is                                    AWAITED
  * both have a history:
  *     the primary's history is empty, and the primary has far fewer keys                      LESS
+ *     only the replica's history is empty, and it has synced since it started                 UNKNOWN
  *     the histories are equal, and the primary started from an RDB:
  *         the replica's offset is ahead of the primary's                                      LESS
  *         each has writes after that RDB                                                      DIVERGED
  *     the histories are equal, the primary's file has no end offset, and the replica has
- *     writes after the last checkpoint:
+ *     writes after the last marker:
  *         the primary has no more keys, and has accepted no write since it started            LESS
  *         otherwise                                                                           UNKNOWN
  *     the primary's history covers the replica's                                              ALL
@@ -137,7 +138,7 @@ public enum DataComparison {
 
     /**
      * Returns whether the primary's data counts although both nodes have restarted and neither is known to have newer
-     * data. The primary has served since its restart, but writes no checkpoint until its full syncs are enabled.
+     * data. The primary has served since its restart, but writes no marker until its full syncs are enabled.
      */
     public static boolean isAtLeastAsCurrent(ObservedNode primary, ObservedNode winner) {
         ReportedNodeState primaryState = primary.reportedState().orElseThrow();
@@ -189,18 +190,24 @@ public enum DataComparison {
             // Valkey without Lua lists functions, but cannot store the history.
             return LESS;
         }
+        if (primaryHistory.last().isPresent()
+                && replicaHistory.last().isEmpty()
+                && replica.reportedState().orElseThrow().synced()) {
+            // The replica's keys may come from a primary that restarted empty and died before its first marker.
+            return UNKNOWN;
+        }
         if (primaryHistory.covers(replicaHistory)) {
-            return replicaHistory.covers(primaryHistory) ? ofSameCheckpoint(primary, replica) : ALL;
+            return replicaHistory.covers(primaryHistory) ? ofSameMarker(primary, replica) : ALL;
         }
         return replicaHistory.covers(primaryHistory) ? lessOrDiverged(primary, replica) : DIVERGED;
     }
 
     /**
-     * Compares two nodes with the same last checkpoint. An AOF may end anywhere after that checkpoint, so the replica
+     * Compares two nodes with the same last marker. An AOF may end anywhere after that marker, so the replica
      * is promoted, as after any crash. The AOF may also be complete, so writes that the replica visibly lacks are never
      * discarded on a guess.
      */
-    private static DataComparison ofSameCheckpoint(ObservedNode primary, ObservedNode replica) {
+    private static DataComparison ofSameMarker(ObservedNode primary, ObservedNode replica) {
         if (!primary.reportedState().orElseThrow().resumePoint().replicationId().isEmpty()) {
             if (isReplicaAhead(primary, replica)) {
                 return LESS;

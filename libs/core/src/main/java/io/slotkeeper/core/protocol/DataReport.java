@@ -23,7 +23,7 @@ import java.util.TreeMap;
  *     it
  * @param linkDownReason for a replica: a short reason why its replication link is down; empty if the link is up or the
  *     reason is unknown
- * @param writesAfterCheckpoint for a replica: it may have received writes after the last checkpoint of its replication history
+ * @param writesAfterCheckpoint for a replica: it may have received writes after the last marker of its replication history
  * @param noWritesSinceStart for a primary: it has rejected all writes since it started
  */
 public record DataReport(

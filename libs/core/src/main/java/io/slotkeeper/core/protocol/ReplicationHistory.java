@@ -11,11 +11,11 @@ import java.util.stream.Collectors;
  * The replication history of a node's data: the replication ids that the data has passed through, oldest first, each
  * with the highest known offset.
  *
- * <p>The primary's agent writes this history into the data itself; each such write is a checkpoint. The history
+ * <p>The primary's agent writes this history into the data itself; each such write is a marker. The history
  * therefore travels with the data to a replica, an RDB, an AOF or a restored volume, and shows how old that data is.
  * Redis itself remembers only one previous replication id, and saves it only in an RDB.
  *
- * @param points at most {@link #MAX_POINTS} entries; empty if the data has no checkpoint yet
+ * @param points at most {@link #MAX_POINTS} entries; empty if the data has no marker yet
  * @param survivedElection the {@link FencingToken} of the newest election of another node that this data's primary survived, for
  *     example because the candidate died during its promotion; 0 if there is none. Earlier releases ignore it
  */
@@ -26,7 +26,7 @@ public record ReplicationHistory(List<Point> points, long survivedElection) {
      */
     public static final int MAX_POINTS = 16;
 
-    /** The history of data without any checkpoint. */
+    /** The history of data without any marker. */
     public static final ReplicationHistory NONE = new ReplicationHistory(List.of(), 0);
 
     private static final int HISTORY_DIGITS = 12;
@@ -106,7 +106,7 @@ public record ReplicationHistory(List<Point> points, long survivedElection) {
 
     /**
      * Returns whether this data can safely replace the other data. That is the case if it contains the other's last
-     * checkpoint, or if a later primary of the same shard wrote it. Writes that the earlier primary had not replicated
+     * marker, or if a later primary of the same shard wrote it. Writes that the earlier primary had not replicated
      * were given up at that election.
      */
     public boolean covers(ReplicationHistory other) {
@@ -117,13 +117,13 @@ public record ReplicationHistory(List<Point> points, long survivedElection) {
     }
 
     /**
-     * Returns whether the history has a checkpoint after that position. An equal offset proves nothing, because the
+     * Returns whether the history has a marker after that position. An equal offset proves nothing, because the
      * offset of a primary without replicas does not advance.
      */
     public boolean isPast(ReplicationPosition position) {
         return points.stream()
                 .map(point -> ReplicationPosition.of(point.idPrefix, point.offset))
-                .anyMatch(checkpoint -> checkpoint.idPrefix() == position.idPrefix() && checkpoint.offset() > position.offset());
+                .anyMatch(marker -> marker.idPrefix() == position.idPrefix() && marker.offset() > position.offset());
     }
 
     private boolean isOfLaterPrimary(ReplicationHistory other) {
