@@ -42,9 +42,9 @@ import java.util.function.UnaryOperator;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Assumptions;
 
-/** Redis processes, an agent beside each, and the part of the coordinator: hears reports, gives orders. */
+/** Runs Redis processes with one agent each, and plays the coordinator: it receives heartbeats and sends commands. */
 final class AgentHarness implements AutoCloseable {
-    /** A report and when it was heard. */
+    /** A report and the time at which it was received. */
     record Heard(AgentReport report, long atNanos) {}
 
     private static final Duration PATIENCE = Duration.ofSeconds(15);
@@ -61,7 +61,7 @@ final class AgentHarness implements AutoCloseable {
     private final Map<String, NodeCondition> lastConditions = new ConcurrentHashMap<>();
     private final Map<String, Heartbeat> heartbeats = new ConcurrentHashMap<>();
     volatile long term = 1;
-    /** Whether heartbeats are acknowledged. */
+    /** Whether heartbeats are answered with a lease. */
     volatile boolean granting = true;
 
     volatile LeaseTiming lease = LeaseTiming.defaults();
@@ -92,7 +92,7 @@ final class AgentHarness implements AutoCloseable {
                 .until(() -> heartbeats.get(instance), last -> last != null && wanted.test(last));
     }
 
-    /** What an agent said last of its node's data, once it is as expected. */
+    /** Waits until the agent's latest data report matches, and returns that report. */
     DataReport awaitData(int index, Predicate<DataReport> condition) {
         Awaitility.await().atMost(PATIENCE).until(() -> Optional.ofNullable(told.get("a" + index))
                 .filter(condition)
@@ -100,7 +100,9 @@ final class AgentHarness implements AutoCloseable {
         return told.get("a" + index);
     }
 
-    /** Every heartbeat is acknowledged, as if its node was the primary and all others its replicas. */
+    /**
+     * Grants a lease for every heartbeat, as if the sender's node were the primary and all other nodes its replicas.
+     */
     private void grant(AgentReport report) {
         if (!granting || report.nodeState().isEmpty()) {
             return;
@@ -131,7 +133,7 @@ final class AgentHarness implements AutoCloseable {
         return harness;
     }
 
-    /** A server of some kind; without one the test is skipped. */
+    /** Returns a server binary of the given kind, or skips the test if none is installed. */
     static RedisBinary serverOrSkip(String name, Predicate<RedisBinary> kind) {
         return RedisBinary.find(kind)
                 .orElseGet(() -> Assumptions.abort("needs " + name + ": name it in " + RedisBinary.EXTRA_SERVERS_VARIABLE));
@@ -150,7 +152,7 @@ final class AgentHarness implements AutoCloseable {
         return agent;
     }
 
-    /** A primary with all slots and its replica, in sync. */
+    /** Forms a shard: node 0 is the primary and owns all slots, and node 1 is its in-sync replica. */
     void formPair() {
         acquaintPair();
         done(0, new AgentCommand.AllowSync());
@@ -159,7 +161,7 @@ final class AgentHarness implements AutoCloseable {
         awaitView(1, view -> view.viewDigest() == view(0).viewDigest());
     }
 
-    /** A primary with all slots and an empty node, which know each other. */
+    /** Assigns all slots to node 0 and introduces it to node 1, which stays an empty primary. */
     void acquaintPair() {
         awaitView(0, view -> true);
         awaitView(1, view -> true);
@@ -174,7 +176,7 @@ final class AgentHarness implements AutoCloseable {
         awaitView(1, view -> view.knownNodes() == 2);
     }
 
-    /** Kills a node if it runs and starts it again; returns when it answers. */
+    /** Kills the node if it is running, starts it again, and waits until it responds. */
     void restart(int index) {
         redis.server(index).restart().awaitAnswering(PATIENCE);
     }
@@ -192,7 +194,7 @@ final class AgentHarness implements AutoCloseable {
         return last(index).nodeState().orElseThrow();
     }
 
-    /** The newest report, be it a heartbeat or part of a reply. */
+    /** Returns the newest report, from a heartbeat or from a command reply. */
     AgentReport last(int index) {
         return newest(index).orElseThrow().report();
     }
@@ -216,7 +218,7 @@ final class AgentHarness implements AutoCloseable {
                 .orElseThrow();
     }
 
-    /** Waits until the last report fits. */
+    /** Waits until the newest report matches. */
     Heard await(int index, Predicate<AgentReport> condition) {
         return Awaitility.await()
                 .atMost(PATIENCE)
@@ -232,7 +234,7 @@ final class AgentHarness implements AutoCloseable {
         return reply;
     }
 
-    /** Promotes a node. An agent that has just started wants to be asked again. */
+    /** Promotes a node. Retries, because an agent that has just started refuses promotions at first. */
     CommandReply promoted(int index, String harmlessRun) {
         return promoted(index, SlotSet.all(), harmlessRun);
     }
@@ -241,7 +243,10 @@ final class AgentHarness implements AutoCloseable {
         return promoted(index, new AgentCommand.Promote(slots, 0, harmlessRun, LeaseTiming.defaults()));
     }
 
-    /** Repeats the order while the agent is bound by a promise; it gives one whenever the primary's lease comes late. */
+    /**
+     * Repeats the command while a peer lease that the agent has granted blocks the promotion. The agent grants a peer
+     * lease whenever the primary's lease renewal is late.
+     */
     CommandReply promoted(int index, AgentCommand command) {
         return Awaitility.await()
                 .atMost(PATIENCE)

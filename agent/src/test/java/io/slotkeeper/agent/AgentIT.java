@@ -28,10 +28,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** An agent beside real Redis processes, of the installed version and of the embedded 6.2. */
+/** Tests an agent with real Redis processes: the installed version and the embedded 6.2. */
 @Tag("quick")
 class AgentIT {
-    /** The one of the machine, or that a property names; and the oldest that is supported. */
+    /** Returns the installed server, or the one that a system property names, and the oldest supported server. */
     static Stream<RedisBinary> binaries() {
         return Stream.of(RedisBinary.find(), RedisBinary.embedded()).distinct();
     }
@@ -46,7 +46,7 @@ class AgentIT {
             assertThat(harness.view(0).configEpoch()).isEqualTo(1);
             assertThat(harness.view(1).primary()).contains(harness.id(0));
             assertThat(harness.view(1).configured()).isTrue();
-            // Everything can be ordered again.
+            // Every command can be repeated.
             harness.done(0, new SlotCommand.AssignSlots(SlotSet.all(), 1));
             harness.done(1, new AgentCommand.Follow(harness.id(0)));
             assertThat(harness.order(0, new AgentCommand.Follow(harness.id(1))).text()).contains("owns slots 0-16383");
@@ -73,7 +73,7 @@ class AgentIT {
             System.out.println(
                     "kill -9 to report " + goneNanos / 1000 + " us, promotion " + promoted.tookMicros() + " us");
             assertThat(Duration.ofNanos(goneNanos))
-                    .as("a death is seen, not concluded from silence")
+                    .as("the crash is detected directly, not by a timeout")
                     .isLessThan(Duration.ofMillis(900));
             assertThat(gone.report().downMicros()).isPositive();
             assertThat(gone.report().nodeState()).isPresent();
@@ -150,11 +150,11 @@ class AgentIT {
                             .nodeState()
                             .orElseThrow()
                             .fullSyncBlocked())
-                    .as("it is not taken for one that has restarted")
+                    .as("the node is not mistaken for a restarted primary")
                     .isFalse();
 
             Guard ofNextEpoch = new Guard(1, "s1", 2, Long.MAX_VALUE);
-            // Refused in a moment without a lease.
+            // The agent refuses Unfence while the node has no lease.
             Awaitility.await()
                     .until(() ->
                             harness.order(0, new AgentCommand.Unfence(), ofNextEpoch).result() == Result.DONE);
@@ -215,7 +215,7 @@ class AgentIT {
                         .isTrue();
                 harness.done(0, new AgentCommand.Fence());
                 assertThat(probe.config("min-replicas-to-write")).isEqualTo("255");
-                // An order of the fence's own epoch was sent before it.
+                // A command with the same epoch as the fence was sent before the fence.
                 assertThat(harness.order(0, new AgentCommand.Unfence()).result()).isEqualTo(Result.FAILED);
                 assertThat(probe.config("min-replicas-to-write")).isEqualTo("255");
                 assertThat(harness.order(0, new AgentCommand.Unfence(), new Guard(1, "s1", 2, Long.MAX_VALUE))
@@ -240,7 +240,7 @@ class AgentIT {
 
                 CommandReply followed = harness.order(0, new AgentCommand.Yield());
                 assertThat(followed.result()).isEqualTo(Result.FAILED);
-                assertThat(followed.text()).contains("replicas follow the node");
+                assertThat(followed.text()).contains("the node has replicas");
                 assertThat(probe.command("CLUSTER", "COUNTKEYSINSLOT", "12182")).isEqualTo(1L);
 
                 harness.redis.server(1).kill9();
@@ -259,10 +259,10 @@ class AgentIT {
             String before = harness.view(1).runId();
             harness.redis.server(1).start();
             harness.awaitView(1, view -> !view.runId().equals(before) && view.role() == NodeRole.REPLICA);
-            // A replica has nothing to give up.
+            // A replica has no slots to yield.
             harness.done(1, new AgentCommand.Yield());
             assertThat(harness.promoted(1, SlotSet.empty(), "").result()).isEqualTo(Result.DONE);
-            // Redis refuses it until the node has heard who is a primary now.
+            // Redis refuses CLUSTER REPLICATE until the node has learned that node 1 is a primary.
             await().until(() ->
                     harness.order(0, new AgentCommand.Follow(harness.id(1))).result() == Result.DONE);
         }
@@ -285,7 +285,7 @@ class AgentIT {
             assertThat(oldEpoch.text()).contains("epoch 2", "epoch 3");
             CommandReply late = harness.order(0, report, new Guard(5, "s2", 3, System.nanoTime() - 1_000_000));
             assertThat(late.result()).isEqualTo(Result.REFUSED_LATE);
-            // A promotion of a primary without those slots, and of a replica that lags, is not reached.
+            // Promoting a primary that does not own the slots fails.
             harness.term = 5;
             CommandReply notThere = harness.promoted(0, "");
             assertThat(notThere.result()).isEqualTo(Result.FAILED);
@@ -306,12 +306,13 @@ class AgentIT {
                     probe.command("SET", "key" + i, "value");
                 }
                 harness.awaitView(1, view -> view.keys() == 100);
-                // Nothing protects a replica that is back before the primary's agent is.
+                // Keep the replica disconnected: nothing protects a replica that reconnects before the primary's agent
+                // does.
                 replica.command("CONFIG", "SET", "masterauth", "not yet");
                 harness.redis.server(0).restartEmpty();
                 harness.awaitView(0, view -> view.role() == NodeRole.PRIMARY && view.keys() == 0 && view.fullSyncBlocked());
                 replica.command("CONFIG", "SET", "masterauth", "");
-                // The replica's link is up again and asks for a full copy, which it does not get.
+                // The replica can log in again and requests a full sync, which the primary blocks.
                 harness.awaitView(1, view -> !view.linkUp());
                 Awaitility.await()
                         .during(Duration.ofSeconds(8))

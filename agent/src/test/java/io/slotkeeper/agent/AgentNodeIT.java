@@ -27,7 +27,7 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** An agent process' parts in a real Hazelcast cluster of two. */
+/** Tests the components of an agent process in a real two-member Hazelcast cluster. */
 @Tag("quick")
 class AgentNodeIT {
     @Test

@@ -26,8 +26,10 @@ import org.junit.jupiter.api.Test;
 import redis.clients.jedis.exceptions.JedisDataException;
 
 /**
- * What an agent makes of the commands by which Valkey 9 moves slots, where no such server can be installed: a real server stands behind
- * a front that answers them as Valkey 9.1 does. {@link AtomicSlotsIT} has the real thing, {@link ImportContractIT} the command of Redis 8.4.
+ * Tests how an agent uses the atomic slot migration of Valkey 9, without needing that server. A proxy in front of a
+ * real server answers the migration commands as Valkey 9.1 does.
+ *
+ * <p>{@link AtomicSlotsIT} tests against Valkey 9 itself, and {@link ImportContractIT} covers the command of Redis 8.4.
  */
 @Tag("quick")
 class AtomicContractIT {
@@ -39,14 +41,14 @@ class AtomicContractIT {
     private final ServerFront front = new ServerFront(harness.redis.addresses().get(0), this::answer);
     private final List<String> heard = new CopyOnWriteArrayList<>();
     private volatile Optional<String> refusal = Optional.empty();
-    /** State and message of the moves that the server remembers. */
+    /** The state and the message of each migration that the server lists. */
     private volatile List<List<String>> moves = List.of();
 
     private NodeId sourceId;
     private NodeId targetId;
 
     private Optional<Object> answer(List<String> words) {
-        // Clients write the name of a command as they like.
+        // Command names are case-insensitive.
         String command = words.get(0).toUpperCase(Locale.ROOT) + " " + String.join(" ", words.subList(1, words.size()));
         if (command.equals("COMMAND INFO cluster|migrateslots cluster|migration")) {
             return Optional.of(Arrays.asList(List.of("cluster|migrateslots", -4), null));
@@ -122,13 +124,13 @@ class AtomicContractIT {
         moves = List.of(List.of("success", ""));
         CommandReply vain = migrate();
         assertThat(vain.result())
-                .as("an older move of the same slots is no success")
+                .as("an earlier migration of the same slots does not count as success")
                 .isEqualTo(Result.FAILED);
         assertThat(heard).containsExactly("CLUSTER MIGRATESLOTS SLOTSRANGE 100 102 400 400 NODE " + targetId.hex());
 
         moves = List.of(List.of("snapshotting", ""), List.of("success", ""));
         assertThat(MoveStats.of(migrate().stats()).remaining()).isEqualTo(1);
-        assertThat(heard).as("it was under way").hasSize(1);
+        assertThat(heard).as("the migration was already running").hasSize(1);
 
         SLOTS.stream().forEach(slot -> {
             target.command("CLUSTER", "SETSLOT", "" + slot, "NODE", targetId.hex());
@@ -144,10 +146,10 @@ class AtomicContractIT {
     @Test
     void whatTheServerSaysIsPassedOn() {
         refusal = Optional.of("ERR I am already migrating slot 100.");
-        assertThat(migrate().text()).contains("refused to move slots by itself", "already migrating slot 100");
+        assertThat(migrate().text()).contains("the source refused the server-side slot migration", "already migrating slot 100");
         refusal = Optional.empty();
         moves = List.of(List.of("failed", "Received error during handshake to target"));
-        assertThat(migrate().text()).contains("without the target owning the slots: Received error during handshake");
+        assertThat(migrate().text()).contains("but the target does not own the slots: Received error during handshake");
     }
 
     @Test

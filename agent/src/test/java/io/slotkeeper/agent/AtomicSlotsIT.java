@@ -23,8 +23,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Servers move whole slots by themselves, and are stopped in the middle. Needs Valkey 9.
- * What the agent sends to others is tested by {@link AtomicContractIT}.
+ * Tests server-side slot migration, including its interruption. Needs Valkey 9. {@link AtomicContractIT} tests the
+ * agent's commands without that server.
  */
 @Tag("quick")
 class AtomicSlotsIT {
@@ -69,7 +69,10 @@ class AtomicSlotsIT {
         }
     }
 
-    /** By orders so short that the move is likely to end while one begins. Returns the most keys that any of them counted. */
+    /**
+     * Migrates the slots with commands so short that the migration is likely to complete while one of them starts.
+     * Returns the highest key count that a command reported.
+     */
     private long moveAll() {
         AtomicLong keys = new AtomicLong();
         Awaitility.await()
@@ -85,7 +88,7 @@ class AtomicSlotsIT {
         return keys.get();
     }
 
-    /** The source has granted the slots, and the target is about to take them. */
+    /** The source has granted the failover of the slots, and the target is about to take them. */
     @Test
     void aTargetThatRefusesNeverTakesTheSlots() {
         debug(1, "PREVENT-FAILOVER", "1");
@@ -93,7 +96,7 @@ class AtomicSlotsIT {
                 .isEqualTo(1);
         CommandReply given = harness.order(0, settle(false));
         assertThat(given.result()).isEqualTo(Result.FAILED);
-        assertThat(given.text()).contains("are given away (failover-granted)");
+        assertThat(given.text()).contains("is handing over slots " + SLOTS + " (state failover-granted)");
 
         assertThat(taken(1, false)).isFalse();
         assertThat(taken(0, true)).isFalse();
@@ -104,14 +107,14 @@ class AtomicSlotsIT {
             assertThat(System.nanoTime() - begun).isLessThan(2_000_000_000L);
         }
         CommandReply again = harness.order(0, migrate(500));
-        assertThat(again.result()).as("what comes late moves nothing").isEqualTo(Result.FAILED);
+        assertThat(again.result()).as("a late command migrates nothing").isEqualTo(Result.FAILED);
         assertThat(again.text()).contains("manually imported");
         harness.done(1, new SlotCommand.PurgeSlots(SLOTS, harness.id(0), 250));
         moveAll();
         assertThat(taken(1, false)).isTrue();
     }
 
-    /** Before it has granted them. */
+    /** The target dies before the source has granted the failover of the slots. */
     @Test
     void aSourceKeepsTheSlotsWhenTheTargetIsGone() {
         debug(0, "PREVENT-PAUSE", "1");

@@ -22,7 +22,9 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The guard against a real server: CONFIG REWRITE, restarts, and tools that ask a replica for an RDB. */
+/**
+ * Tests the boot guard against a real server: CONFIG REWRITE, restarts, and tools that request an RDB from a replica.
+ */
 @Tag("quick")
 class BootGuardIT {
     private static final Duration SOON = Duration.ofSeconds(15);
@@ -31,7 +33,7 @@ class BootGuardIT {
 
     @Test
     void aLaterAgentStillKnowsThatTheServerStartedWithTheGuard() {
-        assumeTrue(binary.major() >= 7, "Redis 6.2 cannot store the mark");
+        assumeTrue(binary.major() >= 7, "Redis 6.2 cannot store the marker");
         try (AgentHarness harness = AgentHarness.of(binary, 1, options -> options.withBootGuard(true));
                 RedisProbe node = new RedisProbe(harness.redis.server(0).address())) {
             harness.awaitCondition(0, condition -> condition.bootGuard() == BootGuard.PRESENT);

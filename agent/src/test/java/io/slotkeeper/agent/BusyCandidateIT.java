@@ -27,16 +27,25 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** A replica that is told to take over while it reads nothing, as during a slow command or a fork. Node 1 follows node 0. */
+/**
+ * Tests the promotion of a replica that is not reading its replication stream, as during a slow command or a fork. Node
+ * 1 is the replica of node 0.
+ */
 @Tag("quick")
 class BusyCandidateIT {
-    /** Several reads of the server. More need not fit into the replica's socket, and the host of a dead process may drop the rest. */
+    /**
+     * Enough writes for the server to need several reads. More might not fit into the replica's socket buffer, and the
+     * host of a dead process may drop the rest.
+     */
     private static final int FEW_WRITES = 56;
 
     private static final int MANY_WRITES = 3000;
     private static final String VALUE = "x".repeat(1000);
 
-    /** A line for each: number, own address, that of the peer, state, bytes that the peer has not confirmed. */
+    /**
+     * Has one line per socket: number, local address, peer address, state, and the bytes that the peer has not
+     * acknowledged.
+     */
     private static final Path SOCKETS = Path.of("/proc/net/tcp");
 
     private AgentHarness harness;
@@ -64,7 +73,7 @@ class BusyCandidateIT {
         assertPromotedWithAllKeys(reply);
     }
 
-    /** Their link stays up. */
+    /** The replication link stays up. */
     @ParameterizedTest
     @MethodSource("binaries")
     void itKeepsWhatItsFencedPrimaryHasSent(RedisBinary binary) {
@@ -77,7 +86,7 @@ class BusyCandidateIT {
         assertPromotedWithAllKeys(reply);
     }
 
-    /** The leader repeats an order whose outcome is unknown; after a failure it would pass the replica over. */
+    /** The leader repeats a command whose outcome is unknown. After a failure it would skip the replica. */
     @Test
     void anOrderThatExpiresMeanwhileIsToBeRepeated() {
         writeToAStoppedReplica(RedisBinary.find(), FEW_WRITES);
@@ -95,7 +104,10 @@ class BusyCandidateIT {
         assertPromotedWithAllKeys(promoteBefore(Long.MAX_VALUE));
     }
 
-    /** Its refusals name no link, and must not pass for a link that is down. After a failure the leader chooses another one. */
+    /**
+     * The BUSY replies have no link state and must not be mistaken for a link that is down. After a failure the leader
+     * chooses another replica.
+     */
     @Test
     void oneThatGoesOnWithALongScriptFails() {
         formPair(RedisBinary.find());
@@ -106,7 +118,7 @@ class BusyCandidateIT {
             harness.done(0, new AgentCommand.Fence());
             CommandReply reply = harness.promoted(1, promotion);
             assertThat(reply.result()).isEqualTo(Result.FAILED);
-            assertThat(reply.text()).contains("refuses to say how far it has read");
+            assertThat(reply.text()).contains("rejects INFO replication, so its replication offset is unknown");
         }
 
         assertPromotedWithAllKeys(promoteBefore(Long.MAX_VALUE));
@@ -117,9 +129,10 @@ class BusyCandidateIT {
         harness.formPair();
         primary = harness.redis.server(0);
         replica = harness.redis.server(1);
-        // An agent that has just started objects to every promotion.
+        // An agent that has just started refuses every promotion, so wait until that period is over.
         assertThat(harness.promoted(1, promotionOf("another process")).result()).isEqualTo(Result.FAILED);
-        // Nobody endorses a primary whose replica is stopped, so a late lease would fence it amid the writes.
+        // A primary whose replica is stopped gets no peer lease, so a late lease renewal would fence it during the
+        // writes.
         harness.lease = LeaseTiming.ofLease(10_000);
     }
 
@@ -137,12 +150,16 @@ class BusyCandidateIT {
             for (int i = from; i < to; i++) {
                 node.command("SET", "k" + i, VALUE);
             }
-            // The server may answer a write before it passes it on, but not a command later.
+            // The server may reply to a write before replicating it, but it replicates the write before replying to the
+            // next command.
             node.command("PING");
         }
     }
 
-    /** Its host may wait for a delayed ACK with the last writes, and drops them when the replica speaks to a process that is gone. */
+    /**
+     * Kills the primary once its send queues are empty. Its host may hold the last writes back for a delayed ACK, and
+     * drops them when the replica sends data to the dead process.
+     */
     private void killPrimaryOnceAllIsSent() {
         assumeTrue(Files.isReadable(SOCKETS), "needs " + SOCKETS);
         Pattern sending = Pattern.compile(": [0-9A-F]+:%04X [0-9A-F:]+ 01 (?!00000000)".formatted(primary.port()));
@@ -151,7 +168,10 @@ class BusyCandidateIT {
         primary.kill9();
     }
 
-    /** Returns when the agent has begun: it takes orders as they come, and refuses one of an old term without asking its node. */
+    /**
+     * Sends the promotion and returns once the agent has started it. The agent handles commands in arrival order, and
+     * refuses a command with an old term without querying its node.
+     */
     private Future<CommandReply> promoteBefore(long deadline) {
         Future<CommandReply> reply =
                 harness.send(1, promotionOf(harness.view(1).runId()), new Guard(harness.term, "s1", 1, deadline));

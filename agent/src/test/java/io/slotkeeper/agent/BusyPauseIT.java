@@ -22,7 +22,7 @@ import redis.clients.jedis.DefaultJedisClientConfig;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.util.SafeEncoder;
 
-/** A slow read keeps a primary busy while its writes are paused. */
+/** Tests a primary that a slow read keeps busy while its writes are paused. */
 @Tag("quick")
 class BusyPauseIT {
     private static final RedisBinary BINARY = RedisBinary.find();
@@ -53,7 +53,7 @@ class BusyPauseIT {
         }
     }
 
-    /** The first one may stand for slots that the log has given away. */
+    /** The first pause may protect slots that the Raft log has already assigned to another shard. */
     @Test
     void aSecondPauseThatIsConfirmedTooLateDoesNotEndTheFirst() throws IOException {
         try (AgentHarness harness = AgentHarness.of(BINARY, 1, options -> options.withLine(BINARY.debugLine()));
@@ -67,7 +67,7 @@ class BusyPauseIT {
             slow.getOutputStream().write(SafeEncoder.encode("DEBUG SLEEP 1\r\n"));
             assumeTrue(
                     harness.order(0, new AgentCommand.PauseWrites(100)).text().contains("too busy"),
-                    "too busy to come while it sleeps");
+                    "the machine is too busy to send the command during DEBUG SLEEP");
 
             Future<?> write = CompletableFuture.runAsync(() -> writer.command("SET", "k", "lost"));
             Awaitility.await()

@@ -10,7 +10,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A certificate that the other nodes would refuse is found out before a node gets it. */
+/** Tests that a certificate that the other nodes would reject is detected before a node loads it. */
 class CertificateTrialTest {
     @TempDir
     Path directory;
@@ -19,7 +19,7 @@ class CertificateTrialTest {
     void oneByTheAuthorityIsTaken() throws IOException {
         Certificates own = Certificates.in(directory);
         assertThat(objection(own.authority(), own)).isEmpty();
-        // As tools write it, with something in front and the authority behind.
+        // Tools often write text before the certificate, and the CA certificate after it.
         Files.writeString(
                 own.certificate(),
                 "subject=CN=node\r\n" + Files.readString(own.certificate()) + Files.readString(own.authority()));
@@ -31,22 +31,22 @@ class CertificateTrialTest {
         Certificates own = Certificates.in(Files.createDirectory(directory.resolve("own")));
         Certificates foreign = Certificates.in(Files.createDirectory(directory.resolve("foreign")));
         assertThat(objection(own.authority(), foreign).orElseThrow())
-                .contains(foreign.certificate().toString(), own.authority().toString(), "does not vouch for");
+                .contains(foreign.certificate().toString(), own.authority().toString(), "is not trusted by the CA");
     }
 
     @Test
     void oneThatHasEndedIsNot() throws IOException {
         Certificates expired = Certificates.expiredIn(directory);
         assertThat(objection(expired.authority(), expired).orElseThrow())
-                .contains(expired.certificate().toString(), "not valid now")
-                .doesNotContain("vouch");
+                .contains(expired.certificate().toString(), "has expired or is not valid yet")
+                .doesNotContain("not trusted");
     }
 
     @Test
     void fileWithoutOneIsNamed() throws IOException {
         Certificates own = Certificates.in(directory);
         Files.writeString(own.certificate(), Files.readString(own.key()));
-        assertThat(objection(own.authority(), own)).contains(own.certificate() + " holds no certificate");
+        assertThat(objection(own.authority(), own)).contains(own.certificate() + " contains no certificate");
     }
 
     private static Optional<String> objection(Path authority, Certificates shown) throws IOException {

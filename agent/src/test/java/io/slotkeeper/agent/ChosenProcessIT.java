@@ -12,7 +12,7 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** An order to promote is for one process of a real server. */
+/** Tests that a promotion applies only to the server process, identified by its run ID, that the leader has chosen. */
 @Tag("quick")
 class ChosenProcessIT {
 
@@ -30,7 +30,7 @@ class ChosenProcessIT {
             CommandReply refused = promote(harness, chosen);
 
             assertThat(refused.result()).isEqualTo(CommandReply.Result.FAILED);
-            assertThat(refused.text()).contains("process that was chosen");
+            assertThat(refused.text()).contains("may have restarted since it was chosen");
             assertThat(refused.report().nodeState().orElseThrow().role()).isEqualTo(NodeRole.REPLICA);
             assertThat(promote(harness, present).result()).isEqualTo(CommandReply.Result.DONE);
         }

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Two claims of one shard's slots on real Redis processes, the younger of which nobody has heard of. */
+/** Tests two claims to the same slots on real Redis processes, where the newer claim has not been gossiped yet. */
 @Tag("quick")
 class ConfigEpochIT {
     static Stream<RedisBinary> binaries() {
@@ -63,7 +63,10 @@ class ConfigEpochIT {
         }
     }
 
-    /** From its file it has its primary's config epoch, and the takeover keeps that. The former primary, which lives, would win the tie. */
+    /**
+     * A restarted replica loads its primary's config epoch from nodes.conf, and the takeover keeps that epoch. The
+     * former primary is still running and would win the tie.
+     */
     @ParameterizedTest
     @MethodSource("binaries")
     void aReplicaThatHasRestartedIsNotDemotedByThePrimaryBeforeIt(RedisBinary binary) {
@@ -74,7 +77,7 @@ class ConfigEpochIT {
             harness.redis.server(1).kill9();
             harness.await(1, report -> report.process() == ProcessState.GONE);
             harness.redis.server(1).restart();
-            // What it last said of itself stays in the reports until it answers again.
+            // The reports repeat the node's last known state until the node responds again.
             harness.await(
                     1,
                     report -> report.process() == ProcessState.UP
@@ -97,8 +100,8 @@ class ConfigEpochIT {
     }
 
     /**
-     * A node was promoted in the moment in which another one took a higher epoch, and a third one has heard of the first only. It would
-     * have the target give up what it got, with all keys.
+     * One node was promoted at the moment when the target bumped its epoch, and a third node has learned only of the
+     * promotion. The third node would make the target give up its new slots and all their keys.
      */
     @ParameterizedTest
     @MethodSource("binaries")
@@ -107,7 +110,8 @@ class ConfigEpochIT {
                 RedisProbe source = probe(harness, 0);
                 RedisProbe target = probe(harness, 1);
                 RedisProbe other = probe(harness, 2)) {
-            // The two have to hit one moment: that takes some attempts, each as long as gossip.
+            // Both nodes must bump their epoch at the same moment. That takes several attempts, and each waits for
+            // gossip.
             Awaitility.await().atMost(Duration.ofMinutes(2)).until(() -> {
                 other.command("CLUSTER", "BUMPEPOCH");
                 String highest = other.clusterInfo("cluster_current_epoch");
@@ -134,7 +138,10 @@ class ConfigEpochIT {
         }
     }
 
-    /** Until they hear of it they hold the slots that it gave up for its own, and have any successor with a lower epoch delete their keys. */
+    /**
+     * Until the other nodes learn of the change, they assign the yielded slots to the former primary, and make any
+     * successor with a lower epoch delete the keys of these slots.
+     */
     @ParameterizedTest
     @MethodSource("binaries")
     void aFormerPrimaryThatFollowsTellsAllButItsPrimary(RedisBinary binary) {
@@ -169,7 +176,10 @@ class ConfigEpochIT {
         return Long.parseLong(node.clusterInfo("cluster_my_epoch"));
     }
 
-    /** The primary takes epoch 3 while its replica is stopped, and dies before the replica reads on. */
+    /**
+     * Raises the primary's config epoch to 3 while its replica is stopped. The caller kills the primary before the
+     * replica resumes.
+     */
     private static void claimUnheard(AgentHarness harness) {
         harness.done(1, new AgentCommand.BumpEpoch(1));
         assertThat(harness.order(1, new AgentCommand.BumpEpoch(2)).result()).isEqualTo(Result.FAILED);

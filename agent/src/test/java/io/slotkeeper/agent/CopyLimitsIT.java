@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Copies of slots meet servers that have no memory or no time for them. */
+/** Tests slot copies between servers that are short of memory or too busy. */
 @Tag("quick")
 class CopyLimitsIT {
     private static final SlotSet SLOTS = SlotSet.parse("100-299");
@@ -34,7 +34,7 @@ class CopyLimitsIT {
             .filter(tag -> SLOTS.contains(KeySlot.of(tag.getBytes(StandardCharsets.US_ASCII))))
             .findFirst()
             .orElseThrow();
-    /** Compressed to next to nothing on their way. */
+    /** A value that compresses to almost nothing in transit. */
     private static final String VALUE = "x".repeat(20_000);
 
     private static final int KEYS = 1000;
@@ -74,7 +74,7 @@ class CopyLimitsIT {
         }
     }
 
-    /** Nobody has weighed it: it was written after the slots were opened. */
+    /** The key's size was never measured, because the key was written after the slots were set to IMPORTING. */
     @Test
     void aBigKeyThatDoesNotFitEvictsNothing() {
         try (AgentHarness harness = LooseEndsIT.formed(RedisBinary.find());
@@ -103,7 +103,7 @@ class CopyLimitsIT {
             COPY.prepare(harness);
             COPY.catchUp(harness);
 
-            // As when a client's buffer fills the memory between two looks.
+            // Simulates a client buffer that fills the memory between two memory checks.
             target.command("CONFIG", "SET", "maxmemory-policy", "allkeys-random");
             target.command("CONFIG", "SET", "maxmemory", "1");
             Awaitility.await().until(() -> target.dbSize() == 0);
@@ -146,7 +146,7 @@ class CopyLimitsIT {
         }
     }
 
-    /** Valkey's own ways to take keys from under a copy. */
+    /** Covers the Valkey-only commands that remove keys during a copy. */
     @Test
     void aFlushedSlotOrAKeyInAnotherDatabaseEndsTheCopy() {
         RedisBinary valkey = AgentHarness.serverOrSkip("Valkey 9", server -> server.isValkey() && server.major() >= 9);
@@ -157,15 +157,15 @@ class CopyLimitsIT {
             COPY.prepare(harness);
 
             assertThat(finishAfter(harness, source, () -> target.command("CLUSTER", "FLUSHSLOT", slot)))
-                    .contains("the target has deleted");
+                    .contains("the target ran CLUSTER FLUSHSLOT");
             assertThat(finishAfter(harness, source, () -> source.command("CLUSTER", "FLUSHSLOT", slot)))
-                    .contains("was deleted or exchanged");
+                    .contains("the source's data set was flushed or swapped");
             assertThat(finishAfter(harness, source, () -> source.command("MOVE", TAG, "1")))
                     .startsWith("OTHER_DATABASES: ");
         }
     }
 
-    /** Its writes are to wait, and it hears of that when the time for it is over. */
+    /** The source receives the write pause only after the pause's deadline has passed. */
     @ParameterizedTest
     @MethodSource("binaries")
     void aSourceThatIsBusyWhenItsWritesAreToWaitIsNotKilled(RedisBinary binary) {
@@ -177,7 +177,7 @@ class CopyLimitsIT {
             harness.done(0, COPY.command(harness, CopyStep.GO_ON));
             String run = harness.view(0).runId();
 
-            // As if it was writing out a big key for so long.
+            // Simulates a source that is blocked while it serializes a big key.
             harness.redis.server(0).sigstop();
             Future<CommandReply> reply = harness.send(
                     0, COPY.command(harness, CopyStep.FINISH), new Guard(harness.term, "s1", 1, Long.MAX_VALUE));
@@ -191,7 +191,7 @@ class CopyLimitsIT {
         }
     }
 
-    /** No leader asks for a while, and the names of the keys that change are more than an agent's heap. */
+    /** No leader sends a command for a while, and the names of the changed keys would exceed the agent's heap. */
     @Test
     void aCopyThatFallsFarBehindBeginsAnew() {
         try (AgentHarness harness = LooseEndsIT.formed(RedisBinary.find());
@@ -204,12 +204,12 @@ class CopyLimitsIT {
             }
 
             Awaitility.await().until(() -> figure(source, "replication", "connected_slaves") == 0);
-            assertThat(COPY.refusalToFinish(harness)).contains("too many keys have changed");
+            assertThat(COPY.refusalToFinish(harness)).contains("too many keys in slots " + SLOTS + " have changed");
             harness.done(0, COPY.command(harness, CopyStep.BEGIN));
         }
     }
 
-    /** Other words of that length are taken for values. */
+    /** Other arguments of this length are treated as values. */
     @Test
     void veryLongKeysAreFollowedWhereverTheyStandInACommand() {
         String name = TAG + "k".repeat(70_000);
@@ -250,7 +250,7 @@ class CopyLimitsIT {
         return reply.text();
     }
 
-    /** Cannot be compressed. */
+    /** Returns a string that cannot be compressed. */
     private static String noise(int length) {
         byte[] bytes = new byte[length / 4 * 3];
         new SplittableRandom(length).nextBytes(bytes);

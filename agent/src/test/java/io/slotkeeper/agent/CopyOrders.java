@@ -15,10 +15,10 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * The coordinator's part in a copy of slots from node 0 to node 1. An order whose time runs out is done with keys left, as any may be on a busy
- * machine; it is given again then.
+ * Sends the coordinator's commands for a slot copy from node 0 to node 1. On a busy machine any command may run out of
+ * time and report remaining keys; the command is then repeated.
  *
- * @param replicas how many of the target's have to confirm the keys
+ * @param replicas the number of the target's replicas that must acknowledge the keys
  */
 record CopyOrders(SlotSet slots, int replicas) {
     private static final int MOST_ORDERS = 100;
@@ -28,7 +28,7 @@ record CopyOrders(SlotSet slots, int replicas) {
         return new CopyOrders(slots, 0);
     }
 
-    /** Lets the target take the keys. */
+    /** Sets the slots to IMPORTING on the target. */
     void prepare(AgentHarness harness) {
         harness.done(1, new SlotCommand.SetSlots(List.of(new SlotStateChange(SlotStateChange.Kind.IMPORTING, slots, harness.id(0)))));
     }
@@ -42,20 +42,20 @@ record CopyOrders(SlotSet slots, int replicas) {
         return new SlotCommand.CopySlots(slots, harness.endpoint(1), step, replicas, limits);
     }
 
-    /** Begins, and goes on until few keys are left. */
+    /** Starts the copy, and continues it until few keys are left. */
     void catchUp(AgentHarness harness) {
         harness.done(0, command(harness, CopyStep.BEGIN));
         complete(harness, CopyStep.GO_ON);
     }
 
-    /** Repeats a step until it has nothing left to do. */
+    /** Repeats a step until no keys remain. */
     CommandReply complete(AgentHarness harness, CopyStep step) {
         CommandReply reply = lastReply(harness, step);
         assertThat(reply.result()).as(reply.text()).isEqualTo(Result.DONE);
         return reply;
     }
 
-    /** Why the copy cannot be finished. */
+    /** Expects the FINISH step to fail, and returns the reason. */
     String refusalToFinish(AgentHarness harness) {
         CommandReply reply = lastReply(harness, CopyStep.FINISH);
         assertThat(reply.result()).as("with %s", reply.stats()).isEqualTo(Result.FAILED);
@@ -68,6 +68,6 @@ record CopyOrders(SlotSet slots, int replicas) {
                 .filter(reply -> reply.result() != Result.DONE
                         || MoveStats.of(reply.stats()).remaining() == 0)
                 .findFirst()
-                .orElseThrow(() -> new AssertionError(step + " comes to no end"));
+                .orElseThrow(() -> new AssertionError(step + " does not complete"));
     }
 }

@@ -12,7 +12,7 @@ import io.slotkeeper.testkit.RedisProbe;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Copies of slots meet the scripts and functions of clients. */
+/** Tests slot copies while clients use scripts and functions. */
 @Tag("quick")
 class CopyScriptsIT {
     private static final String COUNTER = "{queue}:count";

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Slots are copied, given away and deleted by orders alone, while clients read and write them. */
+/** Tests the agent commands that copy, cut over and purge slots, while clients read and write those slots. */
 @Tag("quick")
 class CopySlotsIT {
     static final String FUNCTION =
@@ -74,7 +74,7 @@ class CopySlotsIT {
             assertThat(data.differences()).isEmpty();
             assertThat(harness.view(0).anomalies().openSlots()).isEmpty();
             assertThat(ask(harness, 0, "DBSIZE"))
-                    .as("copies, which some servers hide once the slots are another's")
+                    .as("leftover keys, which some servers hide once another node owns the slots")
                     .isEqualTo(0L);
             if (functions) {
                 assertThat(ask(harness, 1, "FCALL", "answer", "0")).isEqualTo(42L);
@@ -121,7 +121,7 @@ class CopySlotsIT {
 
             assertThat(ask(harness, 1, "DBSIZE")).isEqualTo(0L);
             assertThat((String) ask(harness, 1, "INFO", "commandstats"))
-                    .as("six steps at least, some of them with two slots")
+                    .as("at least six UNLINK calls, some of them for two slots")
                     .containsPattern("cmdstat_unlink:calls=([6-9]|1[0-9]),");
             assertThat(data.differences()).isEmpty();
         }
@@ -139,7 +139,7 @@ class CopySlotsIT {
         try (AgentHarness harness = LooseEndsIT.formed(binary);
                 SlotData data = new SlotData(harness.redis.addresses()).fill("g", EACH, 5, 2)) {
             assertThat(harness.order(0, COPY.command(harness, CopyStep.GO_ON)).text())
-                    .contains("begin anew");
+                    .contains("the copy must start again");
             for (int steps = 0; steps < 3; steps++) {
                 COPY.prepare(harness);
                 copy(harness, CopyStep.BEGIN, steps == 0 ? 100 : 0);
@@ -171,7 +171,7 @@ class CopySlotsIT {
             COPY.catchUp(harness);
             String slot = Integer.toString(SLOTS.first());
             source.command("CLUSTER", "SETSLOT", slot, "NODE", harness.id(1).hex());
-            assertThat(COPY.refusalToFinish(harness)).contains("not all the node's own");
+            assertThat(COPY.refusalToFinish(harness)).contains("the node no longer owns all of slots");
             assertThat(source.command("SET", "foo", "written at once")).isEqualTo("OK");
         }
     }
@@ -188,7 +188,10 @@ class CopySlotsIT {
         }
     }
 
-    /** A replica of Valkey that was away when they arrived still has those marks when it is promoted. */
+    /**
+     * A Valkey replica that was disconnected when the slots arrived still has them in the IMPORTING state after its
+     * promotion.
+     */
     @Test
     void soAreOwnSlotsThatTheNodeStillImports() throws IOException {
         try (AgentHarness harness = LooseEndsIT.formed(RedisBinary.find())) {
@@ -232,7 +235,7 @@ class CopySlotsIT {
         }
     }
 
-    /** Its own keys were to go, and the copies went with them. */
+    /** FLUSHALL was meant for the target's own keys, but also deleted the copied keys. */
     @ParameterizedTest
     @MethodSource("binaries")
     void aCopyDoesNotCountWhenSomebodyHasDeletedAllKeysOfTheTarget(RedisBinary binary) {
@@ -241,7 +244,7 @@ class CopySlotsIT {
             COPY.prepare(harness);
             COPY.catchUp(harness);
             assertThat(ask(harness, 1, "FLUSHALL")).isEqualTo("OK");
-            // The server may tell that a moment after its answer.
+            // The server may send the flush notification shortly after its reply.
             Awaitility.await()
                     .until(() -> harness.order(0, COPY.command(harness, CopyStep.GO_ON))
                                     .result()
@@ -250,7 +253,7 @@ class CopySlotsIT {
         }
     }
 
-    /** A throttled copy says nothing on some of its connections for long. */
+    /** A throttled copy leaves some of its connections idle for a long time. */
     @ParameterizedTest
     @MethodSource("binaries")
     void serversThatCloseQuietConnectionsHoldNoCopyUp(RedisBinary binary) {
@@ -276,7 +279,10 @@ class CopySlotsIT {
         }
     }
 
-    /** Since 7.0 it waits until all who follow its stream have confirmed it; writes wait meanwhile. */
+    /**
+     * Since Redis 7.0, SHUTDOWN pauses writes and waits until every reader of the replication stream has acknowledged
+     * it.
+     */
     @ParameterizedTest
     @MethodSource("binaries")
     void aCopyHoldsNoShutdownUp(RedisBinary binary) {
@@ -298,7 +304,10 @@ class CopySlotsIT {
                 .orElseThrow();
     }
 
-    /** The server looks for such keys once a second here; until then a node that does not own their slot takes them for missing. */
+    /**
+     * With hz 1 the server deletes expired keys once per second. Until then, a node that does not own their slot treats
+     * them as missing.
+     */
     @ParameterizedTest
     @MethodSource("binaries")
     void keysThatHaveJustExpiredDoNotKeepTheOthers(RedisBinary binary) {

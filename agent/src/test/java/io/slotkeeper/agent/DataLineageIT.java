@@ -28,7 +28,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The data of a real server says how old it is, whatever file it comes back from; and what keeps a replica from getting newer data. */
+/**
+ * Tests that the replication history in a real server's data identifies the data's age, whichever file the server
+ * loads. Also tests the conditions that keep a replica from receiving newer data.
+ */
 @Tag("quick")
 class DataLineageIT {
     private static final RedisBinary BINARY = RedisBinary.find();
@@ -36,7 +39,7 @@ class DataLineageIT {
     @TempDir
     private Path backup;
 
-    @ParameterizedTest(name = "append-only file: {0}")
+    @ParameterizedTest(name = "AOF: {0}")
     @ValueSource(booleans = {true, false})
     void anOldFileDoesNotPassForNewData(boolean appendOnly) throws IOException {
         try (AgentHarness harness = AgentHarness.of(BINARY, 2, options -> options.withPersistence(appendOnly))) {
@@ -66,7 +69,10 @@ class DataLineageIT {
         }
     }
 
-    /** As by {@code FUNCTION DUMP} there and {@code RESTORE} here. With its election this primary would pass for later than its successors. */
+    /**
+     * Simulates {@code FUNCTION DUMP} on another shard and {@code FUNCTION RESTORE} on this one. With the foreign
+     * election number, this primary's data would appear newer than that of its successors.
+     */
     @Test
     void theNoteOfAnotherShardIsNotBuiltOn() {
         try (AgentHarness harness = AgentHarness.of(BINARY, 2)) {
@@ -90,7 +96,7 @@ class DataLineageIT {
         }
     }
 
-    /** Taken for empty, it would be overwritten by a primary that comes back without its data. */
+    /** If the replica were mistaken for empty, a primary that restarts without its data would overwrite it. */
     @Test
     void aReplicaThatServesNoStaleDataStillTellsWhatItHolds() {
         try (AgentHarness harness =
@@ -114,7 +120,7 @@ class DataLineageIT {
         }
     }
 
-    /** As in a cluster that was adopted: nothing in the restarted server says that Slotkeeper is in charge. */
+    /** As in an adopted cluster, nothing in the restarted server shows that Slotkeeper manages it. */
     @Test
     void aPrimaryWithAPlainRedisConfHoldsBackCopiesFromItsFirstReportOn() {
         try (AgentHarness harness = new AgentHarness(BINARY, 1, RedisServerOptions::withRedisDefaults)) {
@@ -124,16 +130,17 @@ class DataLineageIT {
 
             assertThat(firstViewAfterRestart(harness).fullSyncBlocked()).isTrue();
             assertThat(firstViewAfterRestart(harness).fullSyncBlocked())
-                    .as("with no order between")
+                    .as("without a command in between")
                     .isTrue();
 
             harness.redis.server(0).kill9();
             harness.order(0, new AgentCommand.Release(NodeConfig.DEFAULTS));
             assertThat(firstViewAfterRestart(harness).fullSyncBlocked())
-                    .as("once handed back")
+                    .as("after the release")
                     .isFalse();
 
-            // An agent that has started with its node is no wiser than this one, until a leader speaks.
+            // An agent that has started together with its node is in the same state: it blocks nothing until a leader
+            // sends a command.
             CommandReply configured = harness.done(0, new AgentCommand.Configure(NodeConfig.REQUIRED));
             assertThat(configured.report().nodeState().orElseThrow().fullSyncBlocked()).isTrue();
             assertThat(harness.done(0, new AgentCommand.Report())
@@ -146,7 +153,7 @@ class DataLineageIT {
         }
     }
 
-    /** In a pause no leader sets anything. */
+    /** During a maintenance pause the leader sends no settings. */
     @Test
     void aLeaseSaysAsWellThatSlotkeeperIsInCharge() {
         try (AgentHarness harness = new AgentHarness(BINARY, 1, RedisServerOptions::withRedisDefaults)) {
@@ -203,7 +210,7 @@ class DataLineageIT {
         }
     }
 
-    /** The lineage once it says that these writes are in the data. */
+    /** Writes 100 keys, and returns the replication history once it has advanced. */
     private static ReplicationHistory written(AgentHarness harness, String value) {
         ReplicationHistory before = harness.awaitData(0, data -> true).history().orElseThrow();
         for (int i = 0; i < 100; i++) {

@@ -19,7 +19,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** {@code appendonly yes} is declared, and redis.conf does not have it: the server starts again without what its file holds. */
+/**
+ * Tests {@code appendonly yes} as a managed setting that is missing from redis.conf, so that the server restarts
+ * without loading its AOF.
+ */
 @Tag("quick")
 class DeclaredAppendOnlyIT {
     private static final Duration PATIENCE = Duration.ofSeconds(30);
@@ -47,8 +50,8 @@ class DeclaredAppendOnlyIT {
     @Test
     void theFileIsLeftUntilTheServerHasReadIt() {
         CommandReply toldAgain = harness.order(0, new AgentCommand.Declare(APPENDS, false));
-        assertThat(toldAgain.text()).contains("without reading its append-only file");
-        // Nor does that stand in the way of other declarations.
+        assertThat(toldAgain.text()).contains("without loading its AOF");
+        // The problem does not block other managed settings.
         harness.done(0, new AgentCommand.Declare(APPENDS.with(Declared.SETTING + "hz", Optional.of("20")), true));
 
         RedisServer plain = harness.redis.server(0);

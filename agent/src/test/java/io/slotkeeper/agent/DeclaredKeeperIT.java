@@ -25,7 +25,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** A keeper that is told when to look, so that a look can meet the node at a bad moment. */
+/** Triggers each check of the reconciler explicitly, so that a check can run at an unfavourable moment. */
 @Tag("quick")
 class DeclaredKeeperIT {
     private static final Declared USER = Declared.NONE.with(Declared.USER + "app", Optional.of("on nopass +get ~*"));
@@ -93,7 +93,7 @@ class DeclaredKeeperIT {
 
         harness.restart(0);
 
-        // The first may still use the old connection.
+        // The first check may still use the old connection.
         assertThat(changedByHand()).isEmpty();
         assertThat(changedByHand()).isEmpty();
     }

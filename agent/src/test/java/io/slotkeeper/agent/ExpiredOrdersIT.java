@@ -17,7 +17,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Orders that come in time, to a node that stands still until they have expired. The leader may have decided otherwise by then. */
+/**
+ * Tests commands that arrive in time, but expire while the node is stopped. The leader may have changed its decision by
+ * then.
+ */
 @Tag("quick")
 class ExpiredOrdersIT {
     private final AgentHarness harness = AgentHarness.of(RedisBinary.find(), 1);

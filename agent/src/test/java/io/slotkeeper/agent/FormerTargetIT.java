@@ -17,7 +17,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** What keeps a former primary of Valkey from winning slots. Node 1 owns slot 8 and imports slot 7, with a key in each; node 3 follows it. */
+/**
+ * Tests what keeps a former Valkey primary from claiming slots. Node 1 owns slot 8 and imports slot 7, with one key in
+ * each. Node 3 is its replica.
+ */
 @Tag("quick")
 class FormerTargetIT {
     private static final SlotSet OWN = SlotSet.parse("8");

@@ -27,12 +27,12 @@ import org.junit.jupiter.params.provider.ValueSource;
 import redis.clients.jedis.exceptions.JedisConnectionException;
 import redis.clients.jedis.exceptions.JedisException;
 
-/** Leases, endorsements, fences and kills beside real redis-server processes. */
+/** Tests leases, peer leases, fencing and kills with real redis-server processes. */
 @Tag("quick")
 class GuardIT {
     private static final RedisBinary BINARY = RedisBinary.find();
 
-    /** A node that stands still for a moment while it is fenced is not killed for that. */
+    /** Lease timing that does not kill a node that stalls briefly while it is being fenced. */
     private static final LeaseTiming PATIENT = new LeaseTiming(1000, 400, 1000, 10);
 
     @Test
@@ -65,7 +65,7 @@ class GuardIT {
         }
     }
 
-    /** With 0, the server counts no replicas at all, and accepts writes however many are wanted. */
+    /** With min-replicas-max-lag 0 the server ignores min-replicas-to-write and accepts all writes. */
     @Test
     void aFenceHoldsWhereNoLagIsConfigured() {
         try (AgentHarness harness = AgentHarness.of(BINARY, 2);
@@ -111,12 +111,12 @@ class GuardIT {
             assertThat(harness.promoted(1, "").result()).isEqualTo(Result.DONE);
             assertThat(harness.awaitView(1, view -> view.role() == NodeRole.PRIMARY)
                             .resumePoint())
-                    .as("the end of a dump: it was a primary at its start, and a replica since")
+                    .as("resume point of a node that started as a primary and then became a replica")
                     .isEqualTo(ResumePoint.UNKNOWN);
         }
     }
 
-    /** Before any leader has lifted its fence. The view in the answer is read in one pipeline with the takeover. */
+    /** No leader has lifted the fence yet. The node state in the reply is read in the same pipeline as the takeover. */
     @Test
     void aFormerPrimaryTakesWritesWithItsTakeover() {
         try (AgentHarness harness = AgentHarness.of(BINARY, 2)) {
@@ -145,7 +145,7 @@ class GuardIT {
             harness.redis.server(0).sigstop();
             harness.await(0, report -> report.process() == ProcessState.HUNG);
 
-            assertThat(harness.order(0, new AgentCommand.KillNode("another")).text()).contains("another process");
+            assertThat(harness.order(0, new AgentCommand.KillNode("another")).text()).contains("has restarted with another run ID");
             assertThat(harness.order(0, new AgentCommand.KillNode(view.runId())).result())
                     .isEqualTo(Result.DONE);
             harness.await(0, report -> report.process() == ProcessState.GONE);
@@ -175,7 +175,7 @@ class GuardIT {
             harness.await(0, report -> report.guardStatus().canKill());
             assertThat(harness.order(0, new AgentCommand.Drill(DrillFault.CRASH, "another", 0, false))
                             .text())
-                    .contains("another process");
+                    .contains("has restarted since the drill was planned");
             assertThat(harness.order(0, new AgentCommand.Drill(DrillFault.KILL_AGENT, view.runId(), 0, true))
                             .text())
                     .contains("shares its process");
@@ -195,7 +195,7 @@ class GuardIT {
             harness.awaitView(0, v -> true);
             harness.await(0, report -> report.guardStatus().canKill());
             try (RedisProbe probe = new RedisProbe(harness.redis.server(0).address())) {
-                // How long it takes is up to the machine, so the next one is longer.
+                // The script's duration depends on the machine, so each attempt runs twice as long.
                 for (long turns = 400_000_000; turns < 2_000_000_000 && !wasBusy(harness); turns *= 2) {
                     runToItsEnd(probe, "for i = 1, " + turns + " do end");
                 }

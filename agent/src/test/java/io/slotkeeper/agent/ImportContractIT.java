@@ -28,8 +28,8 @@ import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.exceptions.JedisDataException;
 
 /**
- * What agents make of the command by which Redis 8.4 moves slots. They have never met such a server: real ones stand behind fronts that
- * answer {@code CLUSTER MIGRATION} as its source ({@code cluster_asm.c}) and its documentation say.
+ * Tests how agents use the atomic slot migration of Redis 8.4, without needing that server. Proxies in front of real
+ * servers answer {@code CLUSTER MIGRATION} according to the Redis source ({@code cluster_asm.c}) and documentation.
  */
 @Tag("quick")
 class ImportContractIT {
@@ -44,13 +44,13 @@ class ImportContractIT {
     private NodeId sourceId;
     private NodeId targetId;
 
-    /** One that has a task at most. */
+    /** A simulated Redis 8.4 server with at most one migration task. */
     private static final class Server implements AutoCloseable {
         final RedisProbe real;
         final ServerFront front;
         final List<String> heard = new CopyOnWriteArrayList<>();
         volatile String operation;
-        /** State and error. */
+        /** The task's state and last error. */
         volatile Optional<List<String>> task = Optional.empty();
 
         volatile Optional<String> refusal = Optional.empty();
@@ -149,9 +149,12 @@ class ImportContractIT {
                 .get(SlotCommand.SettleSlots.TAKEN);
     }
 
-    /** With the newer claim, as at the end of a task: else the source's gossip may take the slots back. */
+    /**
+     * Assigns the slots to the target with a higher config epoch, as a completed task does. Otherwise the source's
+     * gossip could take the slots back.
+     */
     private void handOver() {
-        Awaitility.await("the newer claim").until(() -> {
+        Awaitility.await("a higher config epoch on the target").until(() -> {
             target.real.command("CLUSTER", "BUMPEPOCH");
             return source.epoch() < target.epoch()
                     && source.real.clusterInfo("cluster_current_epoch").equals("" + target.epoch());
@@ -177,26 +180,26 @@ class ImportContractIT {
 
         assertThat(MoveStats.of(migrate(1).stats()).remaining()).isEqualTo(1);
         assertThat(MoveStats.of(migrate(1).stats()).remaining()).isEqualTo(1);
-        assertThat(target.heard).as("begun once").containsExactly("CLUSTER MIGRATION IMPORT 100 102 400 400");
+        assertThat(target.heard).as("started once").containsExactly("CLUSTER MIGRATION IMPORT 100 102 400 400");
 
         handOver();
         target.task = Optional.of(List.of("completed", ""));
         CommandReply done = migrate(1);
         assertThat(done.result()).isEqualTo(Result.DONE);
         assertThat(MoveStats.of(done.stats()).remaining()).isZero();
-        // The handover above may take so long that the agent, which nobody asks meanwhile, cancels.
+        // The handover above may take so long that the agent, which receives no command meanwhile, cancels the task.
         assertThat(target.heard).filteredOn(command -> !command.equals(CANCEL)).hasSize(1);
     }
 
     @Test
     void whatTheServerSaysIsPassedOn() {
         target.refusal = Optional.of("ERR all slot states must be STABLE to start a slot migration task.");
-        assertThat(migrate(1).text()).contains("refused to take slots", "must be STABLE");
+        assertThat(migrate(1).text()).contains("the target refused the server-side slot import", "must be STABLE");
         target.task = Optional.of(List.of("failed", "RDB channel - Connection is closed"));
-        assertThat(migrate(1).text()).contains("could not take slots: RDB channel");
+        assertThat(migrate(1).text()).contains("the server-side slot import failed: RDB channel");
     }
 
-    /** A server has one task at a time. */
+    /** A server runs one migration task at a time. */
     @Test
     void slotsWaitForTheirTurn() {
         target.refusal = Optional.of("ERR another ASM task is already in progress");
@@ -216,7 +219,7 @@ class ImportContractIT {
         assertThat(target.heard).containsExactly("CLUSTER MIGRATION IMPORT 100 102 400 400");
     }
 
-    /** It may have been cut off, and its shard have another primary. */
+    /** The target may be partitioned, and its shard may already have another primary. */
     @Test
     void aTargetThatNobodyAsksGivesUp() {
         migrate(1);
@@ -232,12 +235,12 @@ class ImportContractIT {
         assertThat(marks()).contains("[100-<-" + sourceId.hex());
     }
 
-    /** The source's agent reaches the target's server itself, where no front stands. */
+    /** The source's agent connects directly to the target's server, not through the proxy. */
     @Test
     void theSourceTellsATargetWhoseAgentIsGone() {
         source.task = Optional.of(List.of("stream-eof", ""));
         assertThat(taken(0)).isZero();
         assertThat(marks()).contains("[100-<-" + sourceId.hex());
-        assertThat(source.heard).as("its writes wait no longer").containsExactly(CANCEL);
+        assertThat(source.heard).as("the source's write pause ends").containsExactly(CANCEL);
     }
 }

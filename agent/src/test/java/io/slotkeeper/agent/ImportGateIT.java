@@ -28,8 +28,8 @@ import redis.clients.jedis.Jedis;
 import redis.clients.jedis.args.ClientPauseMode;
 
 /**
- * A source gives a connection up when it gets no answer, and sends the keys again over another. What it had written to the first still arrives when
- * the network is back.
+ * Tests keys that reach the target late. A source that gets no reply abandons its connection and sends the keys again
+ * over a new one. The data on the first connection still arrives when the network recovers.
  */
 @Tag("quick")
 class ImportGateIT {
@@ -111,7 +111,10 @@ class ImportGateIT {
         assertThat(atTarget(name + 1)).isEqualTo("newer");
     }
 
-    /** The attempt may be one that the source has given up; a client has deleted the key there and written it here. */
+    /**
+     * The source may have abandoned this attempt, and a client may have deleted the key on the source and written it on
+     * the target.
+     */
     @Test
     void theGateDeletesNothing() throws IOException {
         migrate("rewritten", "first");
@@ -139,7 +142,7 @@ class ImportGateIT {
         }
     }
 
-    /** Sources on one host are told apart by their slots. */
+    /** The gate distinguishes sources on the same host by their slots. */
     @Test
     void aNewerConnectionLeavesOtherSlotsAlone() throws IOException {
         try (Sender early = new Sender("slow", "first");
@@ -151,7 +154,10 @@ class ImportGateIT {
         assertThat(atTarget("slow")).isEqualTo("first");
     }
 
-    /** The target holds the hash in another encoding than it came in, which says nothing of clients. */
+    /**
+     * The target stores the hash in a different encoding than the one it received. That difference does not indicate a
+     * client write.
+     */
     @Test
     void aKeyThatTheSourceWasToldToKeepIsTheSources() throws IOException {
         AtomicInteger tries = new AtomicInteger();
@@ -160,7 +166,7 @@ class ImportGateIT {
             mute.getOutputStream().write("REPLCONF listening-port 7\r\n".getBytes(US_ASCII));
             assertThat(mute.getInputStream().readNBytes(5)).asString(US_ASCII).isEqualTo("+OK\r\n");
             mute.getOutputStream().write("PSYNC ? -1\r\n".getBytes(US_ASCII));
-            // For a moment the gate may still take its node for one without replicas.
+            // For a moment the gate may still assume that its node has no replicas.
             Awaitility.await().until(() -> {
                 try (Sender first = new Sender("{kept}" + tries.incrementAndGet(), hashTable("first"))) {
                     return first.send().startsWith("-TRYAGAIN");
@@ -173,12 +179,15 @@ class ImportGateIT {
             target.configResetStat();
             assertThat(again.send()).isEqualTo("-" + ImportGate.STALE_COPY);
             assertThat(target.info("commandstats"))
-                    .as("a value may not fit into the agent")
+                    .as("a value may not fit into the agent's heap")
                     .doesNotContain("cmdstat_dump");
         }
     }
 
-    /** As when a replica of the source, which had not heard of the deletion, has taken over and has been written to. */
+    /**
+     * This happens when a replica of the source is promoted before it has received the deletion, and a client then
+     * writes the key there.
+     */
     @Test
     void whenNobodyCanTellWhetherClientsHaveChangedTheCopyPeopleDecide() throws IOException {
         try (Sender first = new Sender("unclear", hashTable("first"))) {
@@ -201,7 +210,9 @@ class ImportGateIT {
         assertThat(atTarget("written")).isEqualTo("newer");
     }
 
-    /** A small hash that has been large once. */
+    /**
+     * Returns a writer for a small hash that keeps the hashtable encoding, because the hash first gets a large value.
+     */
     private static Consumer<String> hashTable(String text) {
         return key -> {
             source.hset(key, "field", "x".repeat(1000));
@@ -224,7 +235,7 @@ class ImportGateIT {
         return target.get(key);
     }
 
-    /** A connection to the gate, for a key of the source whose slot the target imports. */
+    /** A connection to the gate that sends one key of the source. The target imports the key's slot. */
     private static final class Sender implements AutoCloseable {
         private final Socket socket = new Socket(InetAddress.getLoopbackAddress(), gate());
         private final BufferedReader answers =
@@ -245,7 +256,7 @@ class ImportGateIT {
             assertThat(ask(new RespWriter().command("SELECT", "0"))).isEqualTo("+OK");
         }
 
-        /** Returns the answer; null when the gate hangs up. */
+        /** Returns the reply, or null if the gate closes the connection. */
         String send(String... options) throws IOException {
             return ask(restore(options));
         }

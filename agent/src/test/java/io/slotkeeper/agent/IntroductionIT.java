@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 
 @Tag("quick")
 class IntroductionIT {
-    /** The first handshake makes them acquainted, and only a message after it tells of slots. */
+    /** The first handshake only introduces the nodes. Slot ownership is exchanged in the next message. */
     @Test
     void aNewPrimaryTellsWhomItMeetsOfItsSlotsWithoutWaitingForAHeartbeat() {
         try (AgentHarness harness = AgentHarness.of(RedisBinary.find(), 2);

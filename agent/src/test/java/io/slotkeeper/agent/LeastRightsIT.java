@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The rights that {@code docs/operations.md} names are enough for a user of the agents. */
+/** Tests that the ACL permissions listed in the documentation are sufficient for the agents' user. */
 @Tag("quick")
 class LeastRightsIT {
     private static final String RIGHTS = "+asking +client +cluster +command +config +del +dump +exec +flushall"
@@ -59,14 +59,17 @@ class LeastRightsIT {
         }
     }
 
-    /** Until a node has heard of another one's config epoch, it may take the same one with a slot, and lose the slot again. */
+    /**
+     * Waits until a node has learned the owner's config epoch. Before that, the node may take a slot with the same
+     * epoch and lose the slot again.
+     */
     private static void awaitNewsOf(RedisProbe owner, RedisProbe hearer) {
         ListedNode newest = owner.myself();
         Awaitility.await().until(() -> hearer.clusterNodes().stream()
                 .anyMatch(known -> known.id().equals(newest.id()) && known.configEpoch() >= newest.configEpoch()));
     }
 
-    /** Slots go from node 0 to node 1. */
+    /** Migrates the slots from node 0 to node 1. */
     private static void copy(AgentHarness harness) {
         CopyOrders copy = new CopyOrders(FOO, 1);
         copy.prepare(harness);

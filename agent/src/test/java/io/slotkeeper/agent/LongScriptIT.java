@@ -18,7 +18,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** A script can end between two steps of an order. The refusals before must not pass for "no keys", "nothing differs" or "no primary". */
+/**
+ * Tests commands during a long script, which can end between two steps of a command. The earlier BUSY replies must not
+ * be mistaken for "no keys", "no difference" or "not a primary".
+ */
 @Tag("quick")
 class LongScriptIT {
     private static final SlotSet SLOTS = SlotSet.parse("100-109");
@@ -38,10 +41,10 @@ class LongScriptIT {
             LongScript script = new LongScript(harness.redis.server(0).address());
             try (script) {
                 assertThat(harness.order(0, new AgentCommand.ResumeWrites(true)).text())
-                        .contains("a primary still");
+                        .contains("the node is still a primary");
                 assertThat(commands)
                         .allSatisfy(command ->
-                                assertThat(harness.order(0, command).text()).startsWith("the node does not serve: BUSY"));
+                                assertThat(harness.order(0, command).text()).startsWith("the node is not serving commands: BUSY"));
                 assertThat(harness.order(0, new AgentCommand.Report()).stats()).containsKey(AgentCommand.Report.OUTDATED);
             }
             assertThat(harness.done(0, new AgentCommand.Report()).stats()).isEmpty();
@@ -66,7 +69,7 @@ class LongScriptIT {
         }
     }
 
-    /** Else the target would pass for one without a limit of memory. */
+    /** Otherwise the target would be mistaken for a node without a memory limit. */
     @Test
     void oneAtTheTargetEndsACopy() {
         try (AgentHarness harness = LooseEndsIT.formed(RedisBinary.find())) {
@@ -77,7 +80,7 @@ class LongScriptIT {
             try (script) {
                 Awaitility.await().untilAsserted(() -> assertThat(harness.order(0, copy.command(harness, CopyStep.GO_ON))
                                 .text())
-                        .contains("the target runs a long script"));
+                        .contains("the target is running a long script"));
             }
         }
     }

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Open slots and nodes without connection, as real Redis processes tell them, and how an agent ends them. */
+/** Tests how an agent reports and clears open slots and disconnected peers on real Redis processes. */
 @Tag("quick")
 class LooseEndsIT {
     private static final int SLOT = KeySlot.of("foo");
@@ -64,10 +64,10 @@ class LooseEndsIT {
             assertThat(harness.done(1, new SlotCommand.CountKeys(SLOTS)).offset()).isEqualTo(1);
             CommandReply kept = harness.order(1, new SlotCommand.CloseSlots(SLOTS));
             assertThat(kept.result()).isEqualTo(Result.FAILED);
-            assertThat(kept.text()).contains("holds keys of slots that it does not own: " + SLOT);
+            assertThat(kept.text()).contains("holds keys in slots that it does not own: " + SLOT);
             harness.awaitView(1, v -> v.anomalies().openSlots().size() == 1);
 
-            // A node that migrates a slot takes no keys of it.
+            // A node accepts no keys for a slot in the MIGRATING state.
             source.command("CLUSTER", "SETSLOT", "" + SLOT, "STABLE");
             target.command("MIGRATE", "127.0.0.1", "" + harness.redis.server(0).port(), "foo", "0", "2000");
             for (int node = 0; node < 2; node++) {
@@ -106,7 +106,10 @@ class LooseEndsIT {
         }
     }
 
-    /** Which server hides keys must not hang on a right that users may have left out. */
+    /**
+     * Detecting a server that hides keys must not depend on the COMMAND permission, which an operator may not have
+     * granted.
+     */
     @Test
     void hiddenKeysAreCountedAndDeletedWithoutTheRightToCommand() {
         RedisBinary hiding =
@@ -126,17 +129,20 @@ class LooseEndsIT {
         }
     }
 
-    /** Leaves the slot marked. */
+    /** Writes a key to the target, and leaves the key's slot in the IMPORTING state. */
     private static void importKey(RedisProbe target, int slot, NodeId owner) {
         target.command("CLUSTER", "SETSLOT", "" + slot, "IMPORTING", owner.hex());
-        // On a busy machine the short node timeout of the formation may have taken the cluster down.
+        // On a busy machine, the short node timeout during formation may have put the cluster into the fail state.
         Awaitility.await().pollDelay(Duration.ZERO).ignoreExceptions().until(() -> {
             target.command("ASKING");
             return target.command("SET", HashTags.forSlot(slot), "moved").equals("OK");
         });
     }
 
-    /** A node that keeps forgetting the slots' owner closes their marks as this test does, and Redis 8 hides their keys then. */
+    /**
+     * A node that repeatedly forgets the slots' owner clears their IMPORTING state, as this test does. Redis 8 then
+     * hides the keys of those slots.
+     */
     @ParameterizedTest
     @MethodSource("io.slotkeeper.local.RedisBinary#all")
     void copiesAreNotTakenForDeletedWhenTheirMarksGo(RedisBinary binary) {
@@ -176,24 +182,24 @@ class LooseEndsIT {
         harness.awaitView(1, v -> v.anomalies().disconnectedPeers().equals(List.of(first)));
     }
 
-    /** Two primaries: the first owns all slots, the second none. */
+    /** Forms a cluster of two primaries: node 0 owns all slots, and node 1 owns none. */
     static AgentHarness formed(RedisBinary binary) {
         return formed(binary, 2, UnaryOperator.identity());
     }
 
-    /** As {@link #formed(RedisBinary)}, and each has a replica: nodes 2 and 3. */
+    /** Like {@link #formed(RedisBinary)}, with one replica for each primary: nodes 2 and 3. */
     static AgentHarness formedWithReplicas(RedisBinary binary) {
         return formedWithReplicas(binary, UnaryOperator.identity());
     }
 
-    /** The same, of servers with other options. */
+    /** Like {@link #formedWithReplicas(RedisBinary)}, with changed server options. */
     static AgentHarness formedWithReplicas(RedisBinary binary, UnaryOperator<RedisServerOptions> change) {
         AgentHarness harness = formed(binary, 4, change);
         addReplicas(harness);
         return harness;
     }
 
-    /** Nodes 2 and 3 follow nodes 0 and 1. */
+    /** Makes nodes 2 and 3 the replicas of nodes 0 and 1. */
     static void addReplicas(AgentHarness harness) {
         for (int primary = 0; primary < 2; primary++) {
             int replica = primary + 2;
@@ -204,14 +210,14 @@ class LooseEndsIT {
         }
     }
 
-    /** So many primaries, of which the first owns all slots. */
+    /** Forms a cluster of the given number of primaries, in which node 0 owns all slots. */
     static AgentHarness formed(RedisBinary binary, int nodes, UnaryOperator<RedisServerOptions> change) {
         AgentHarness harness = AgentHarness.of(binary, nodes, change);
         form(harness, nodes);
         return harness;
     }
 
-    /** All know each other, and node 0 owns all slots. */
+    /** Introduces all nodes to each other, and assigns all slots to node 0. */
     static void form(AgentHarness harness, int nodes) {
         for (int node = 0; node < nodes; node++) {
             harness.awaitView(node, view -> true);
@@ -221,7 +227,7 @@ class LooseEndsIT {
                 1,
                 new AgentCommand.Meet(
                         IntStream.range(0, nodes).mapToObj(harness::endpoint).toList()));
-        // Primaries without slots join only after their node timeout, or 5 s.
+        // Primaries without slots join only after the node timeout, which is capped at 5 s for this purpose.
         nodeTimeout(harness, 500);
         for (int node = 0; node < nodes; node++) {
             harness.awaitView(node, view -> view.knownNodes() == nodes && view.clusterOk());

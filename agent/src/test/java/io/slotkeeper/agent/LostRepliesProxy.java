@@ -40,7 +40,7 @@ final class LostRepliesProxy implements AutoCloseable {
                     other) {
                 from.getInputStream().transferTo(to);
             } catch (IOException closed) {
-                // Either end may hang up at any time.
+                // Either side may close the connection at any time.
             }
         });
     }

@@ -13,7 +13,10 @@ import java.util.TreeSet;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** What an agent reports before slots move. {@code TIME} stands in for a search module: it also returns a list of two strings. */
+/**
+ * Tests what an agent reports before a slot migration. {@code TIME} stands in for a search module's index list, because
+ * it also returns a list of two strings.
+ */
 @Tag("quick")
 class MigrationTraitsIT {
     @Test

@@ -24,21 +24,21 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What servers show after a crash is not always what has happened. */
+/** Tests crashes and hangs after which a server's visible state is misleading. */
 @Tag("quick")
 class MisleadingServerIT {
     static Stream<RedisBinary> binaries() {
         return Stream.of(RedisBinary.find(), RedisBinary.embedded());
     }
 
-    /** The child has the connections of the dead server, the agent's too, and keeps them open. */
+    /** The forked child inherits the dead server's connections, including the agent's, and keeps them open. */
     @Test
     void aServerThatDiesWhileItSavesIsGone() {
         try (AgentHarness harness = AgentHarness.of(RedisBinary.find(), 2)) {
             harness.formPair();
             RedisServer server = harness.redis.server(0);
             command(server, "SET", "k", "1");
-            // The child that sent the replica its copy is waited for only ten times a second.
+            // The server reaps the child of the replica's full sync only in its cron, ten times per second.
             await().until(() -> command(server, "INFO", "persistence").contains("rdb_bgsave_in_progress:0"));
             command(server, "CONFIG", "SET", "rdb-key-save-delay", "100000000");
             command(server, "BGSAVE");
@@ -61,7 +61,10 @@ class MisleadingServerIT {
         }
     }
 
-    /** The kernel frees the memory first. On a busy machine agent or test may not be run in that time, so there are several attempts. */
+    /**
+     * The kernel frees the memory before it closes the port. On a busy machine the agent or the test may not be
+     * scheduled in that time, so the test makes several attempts.
+     */
     @Test
     @EnabledOnOs(value = OS.LINUX, disabledReason = "the agent sees processes in /proc")
     void aLargeServerIsGoneWhileItsPortStillTakesConnections() {
@@ -94,7 +97,7 @@ class MisleadingServerIT {
         }
     }
 
-    /** The agent gives its connection up after 1.5 s here, and every further one sooner. */
+    /** With this timing the agent closes its first connection after 1.5 s, and each later one sooner. */
     @ParameterizedTest
     @ValueSource(strings = {"600000", "50"})
     @EnabledOnOs(value = OS.LINUX, disabledReason = "the agent sees processes in /proc")
@@ -141,7 +144,7 @@ class MisleadingServerIT {
         }
     }
 
-    /** Redis 6.2 tells the offset 1 from then on: the replica would pass for one that has nothing. */
+    /** Redis 6.2 reports offset 1 after that, so the replica would be mistaken for an empty one. */
     @ParameterizedTest
     @MethodSource("binaries")
     void aReplicaKeepsItsOffsetWhenThePrimaryThatHoldsItsCopyBackDies(RedisBinary binary) {

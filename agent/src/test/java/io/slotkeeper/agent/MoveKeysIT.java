@@ -23,7 +23,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Keys leave node 0 by {@code MIGRATE}. */
+/** Tests moving keys from node 0 with {@code MIGRATE}. */
 @Tag("quick")
 class MoveKeysIT {
     private static final SlotSet SLOTS = SlotSet.parse("0-40");
@@ -54,7 +54,7 @@ class MoveKeysIT {
         assertThat(target.dbSize()).isEqualTo(302);
     }
 
-    /** The leader has had only the first keys of the slot weighed. */
+    /** The leader has measured only the first keys of the slot. */
     @Test
     void aBigKeyThatNobodyExpectsGoesAloneWithMoreTime() {
         for (int i = 0; i < 20; i++) {
@@ -68,7 +68,7 @@ class MoveKeysIT {
         assertWentAloneWithMoreTime(key(1, 10, 0));
     }
 
-    /** Else it would get the time of a small key again and again. */
+    /** Otherwise every retry would get the timeout of a small key. */
     @Test
     void aKeyThatLooksSmallIsWeighedCloselyWhenItHasNotArrivedInTime() {
         String key = key(1, 0, 0);
@@ -77,7 +77,7 @@ class MoveKeysIT {
         }
         assumeTrue(
                 (Long) source.command("MEMORY", "USAGE", key) < 1_000_000,
-                "this server weighs lists exactly, as Redis 8.8 does");
+                "this server measures the size of lists exactly, as Redis 8.8 does");
         AgentCommand move = openSlots();
         target.command("CLIENT", "PAUSE", "60000", "WRITE");
         assertThat(harness.order(0, move).text()).contains("IOERR");
@@ -89,7 +89,10 @@ class MoveKeysIT {
         assertWentAloneWithMoreTime(key);
     }
 
-    /** The target has the copy, and the source times out. A client deletes the key as soon as the source lets it. */
+    /**
+     * The target has received the key, but the source times out. A client deletes the key as soon as the source accepts
+     * the write.
+     */
     @Test
     void aKeyThatIsDeletedAfterAFailedAttemptStaysDeleted() throws IOException {
         String key = key(1, 0, 0);
@@ -124,7 +127,7 @@ class MoveKeysIT {
         assertThat(source.command("SLOWLOG", "GET", "10000").toString()).doesNotContain("REPLACE, KEYS");
     }
 
-    /** As after a restart of the source's agent: only the gate knows where the copy came from. */
+    /** As after a restart of the source's agent, only the gate knows where the target's copy came from. */
     @Test
     void aStaleCopyIsDeletedAndOneOfUnknownOriginIsNot() {
         String stale = key(1, 0, 0);
@@ -180,7 +183,7 @@ class MoveKeysIT {
         return "{" + HashTags.forSlot(slot) + "}" + number + "n".repeat(length);
     }
 
-    /** Returns the order that moves their keys. */
+    /** Sets the slots to IMPORTING and MIGRATING, and returns the command that moves their keys. */
     private AgentCommand openSlots() {
         mark(1, SlotStateChange.Kind.IMPORTING);
         mark(0, SlotStateChange.Kind.MIGRATING);
@@ -193,11 +196,13 @@ class MoveKeysIT {
         return new SlotCommand.MoveKeys(SLOTS, target, new MoveLimits(0, 500, 20, 0));
     }
 
-    /** A batch that a busy target does not take in time fails its order. */
+    /**
+     * Repeats the command until the source is empty. A command fails if a busy target does not accept a batch in time.
+     */
     private void moveAll(AgentCommand command) {
         for (int orders = 0; source.dbSize() > 0; orders++) {
             CommandReply reply = harness.order(0, command);
-            assertThat(orders).as("orders; the last said: %s", reply.text()).isLessThan(MOST_ORDERS);
+            assertThat(orders).as("commands sent; the last reply was: %s", reply.text()).isLessThan(MOST_ORDERS);
         }
     }
 

@@ -39,7 +39,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.slf4j.LoggerFactory;
 import redis.clients.jedis.HostAndPort;
 
-/** Agents beside servers that cannot be used, that come late, or that ask for a password. */
+/** Tests agents whose servers are unusable, start late, or require a password. */
 @Tag("quick")
 class NodeProblemIT {
     private static final String PASSWORD = "s3cret-for-test";
@@ -94,7 +94,7 @@ class NodeProblemIT {
         }
     }
 
-    /** It could neither be fenced nor kept from failing over by itself. */
+    /** Without CONFIG the agent could neither fence the node nor disable its built-in failover. */
     @Test
     void aServerWithoutConfigIsTold() {
         try (AgentHarness harness =
@@ -103,7 +103,7 @@ class NodeProblemIT {
         }
     }
 
-    /** The first PING comes before the login. */
+    /** The agent sends its first PING before it logs in. */
     @Test
     void aDefaultUserWithoutRightsIsNoObstacle() {
         try (AgentHarness harness = new AgentHarness(
@@ -180,10 +180,10 @@ class NodeProblemIT {
             AgentHarness.get(harness.vertx
                     .createNetServer()
                     .connectHandler(agent -> {
-                        // What comes before there is a handler would be lost.
+                        // Data that arrives before a handler is set would be lost.
                         agent.pause();
                         client.connect(real, "127.0.0.1").onSuccess(redis -> {
-                            // By lines: a read may end in the middle of the version.
+                            // Split by lines, because a read may end in the middle of the version.
                             redis.handler(RecordParser.newDelimited(
                                     "\n", line -> agent.write(aged(line).appendString("\n"))));
                             redis.closeHandler(end -> agent.close());
@@ -201,7 +201,7 @@ class NodeProblemIT {
         }
     }
 
-    /** What a server of version 5 would say of itself; all else stays as it is. */
+    /** Rewrites the version in a reply to Redis 5, and leaves everything else unchanged. */
     private static Buffer aged(Buffer answer) {
         String text = answer.toString(StandardCharsets.ISO_8859_1);
         return Buffer.buffer(

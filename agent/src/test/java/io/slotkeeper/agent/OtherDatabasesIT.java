@@ -16,7 +16,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Keys in other databases than 0 count as keys. Slots are open from node 0 to node 1, whose clients use database 2. */
+/**
+ * Tests that keys in databases other than 0 are counted. The slots are migrating from node 0 to node 1, and the clients
+ * use database 2.
+ */
 @Tag("quick")
 class OtherDatabasesIT {
     private static final SlotSet SLOTS = SlotSet.parse("6-8");
@@ -45,7 +48,7 @@ class OtherDatabasesIT {
         harness.close();
     }
 
-    /** As a replica that is taken for empty, it would be overwritten by a primary that has lost its data. */
+    /** A replica that is mistaken for empty would be overwritten by a primary that has lost its data. */
     @Test
     void neitherTheSourceNorItsSlotPassesForEmpty() {
         assertThat(harness.view(0).keys()).isEqualTo(1);

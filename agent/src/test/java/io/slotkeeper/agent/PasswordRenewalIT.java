@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The password of a node is changed while its agent runs. */
+/** Tests changing a node's password while its agent is running. */
 @Tag("quick")
 class PasswordRenewalIT {
     private static final String OLD = "old-for-test";

@@ -21,14 +21,20 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Which slots a real replica takes when it is promoted, whatever gossip has told it, and when it is not promoted. */
+/**
+ * Tests which slots a real replica takes when it is promoted, whatever gossip it has received, and when a promotion is
+ * refused.
+ */
 @Tag("quick")
 class PromoteIT {
     static Stream<RedisBinary> binaries() {
         return AgentIT.binaries();
     }
 
-    /** It follows a primary that has just taken over, and has heard only that the one before gave the slots up. */
+    /**
+     * The replica's primary has just taken over. The replica has learned only that the previous primary gave up the
+     * slots.
+     */
     @ParameterizedTest
     @MethodSource("binaries")
     void aReplicaThatKnowsNoOwnerOfItsSlotsTakesThem(RedisBinary binary) {
@@ -51,7 +57,10 @@ class PromoteIT {
         }
     }
 
-    /** It loses its slots in two steps, so it deletes its keys and does not follow by itself. Its offset says nothing of that. */
+    /**
+     * The former primary loses its slots in two steps, so it deletes its keys and does not become a replica by itself.
+     * Its offset does not reflect the deletion.
+     */
     @ParameterizedTest
     @MethodSource("binaries")
     void aFormerPrimaryThatHasDeletedItsKeysCopiesAllAgain(RedisBinary binary) {
@@ -79,7 +88,7 @@ class PromoteIT {
         }
     }
 
-    /** It was told to follow a primary that died before it had told of its slots. */
+    /** The replica was attached to a primary that died before announcing its slots. */
     @ParameterizedTest
     @MethodSource("binaries")
     void aReplicaTakesTheSlotsOfAnEarlierPrimaryAndNoneOfAnotherShards(RedisBinary binary) {
@@ -102,7 +111,7 @@ class PromoteIT {
                     List.of(),
                     List.of());
             Awaitility.await()
-                    .until(() -> harness.order(1, beside).text().contains("has not heard yet that slots 0-99"));
+                    .until(() -> harness.order(1, beside).text().contains("has not learned yet that slots 0-99"));
             assertThat(harness.view(1).role()).isEqualTo(NodeRole.REPLICA);
 
             assertThat(harness.promoted(1, run).text()).isEmpty();
@@ -110,7 +119,10 @@ class PromoteIT {
         }
     }
 
-    /** Its primary has died with the first slots of a new shard, before it had told of them. Nobody else would ever tell. */
+    /**
+     * The primary received the first slots of a new shard, and died before announcing them. No other node would ever
+     * announce them.
+     */
     @ParameterizedTest
     @MethodSource("binaries")
     void aReplicaTakesTheFirstSlotsOfItsShardUnheard(RedisBinary binary) {
@@ -124,7 +136,7 @@ class PromoteIT {
             target.command("SET", key, "copied");
             Awaitility.await().until(() -> target.command("WAIT", "1", "100").equals(1L));
             String run = harness.view(1).runId();
-            // The source's nodes too, which stands for its having given the slots up.
+            // Also kill the source's nodes, which simulates that the source has given up the slots.
             List.of(0, 1, 2).forEach(node -> harness.redis.server(node).kill9());
             List<SlotStateChange> given = List.of(new SlotStateChange(SlotStateChange.Kind.NODE, first, harness.id(3)));
 
@@ -139,11 +151,13 @@ class PromoteIT {
         }
     }
 
-    /** It has heard that its primary follows another node, and not that it has taken over since. */
+    /**
+     * The replica has learned that its primary replicates another node, but not that its primary has taken over since.
+     */
     @ParameterizedTest
     @MethodSource("binaries")
     void aReplicaOfAReplicaTakesTheSlotsOfItsShard(RedisBinary binary) {
-        Assumptions.assumeFalse(binary.isValkey(), "Valkey lets no replica follow a replica");
+        Assumptions.assumeFalse(binary.isValkey(), "Valkey does not allow a replica of a replica");
         try (AgentHarness harness = AgentHarness.of(binary, 3)) {
             harness.formPair();
             harness.done(2, new AgentCommand.Meet(List.of(harness.endpoint(0), harness.endpoint(1))));
@@ -165,7 +179,10 @@ class PromoteIT {
         }
     }
 
-    /** A replica claims what it takes for its primary's, with a newer epoch; and offsets of two histories say nothing. */
+    /**
+     * A promoted replica claims, with a higher epoch, all slots that it attributes to its primary. Offsets of different
+     * replication histories are not comparable.
+     */
     @ParameterizedTest
     @MethodSource("binaries")
     void isNotPromotedWithTheSlotsOfAnotherShardNorByTheOffsetOfAnotherHistory(RedisBinary binary) {
@@ -177,14 +194,14 @@ class PromoteIT {
             harness.awaitView(1, view -> view.offset() > 1);
             CommandReply greedy = harness.order(1, promotion(harness, SlotSet.parse("100-200"), 0, ""));
             assertThat(greedy.result()).isEqualTo(Result.FAILED);
-            assertThat(greedy.text()).contains("has not heard yet that slots 100-200 belong to another shard");
+            assertThat(greedy.text()).contains("has not learned yet that slots 100-200 belong to another shard");
 
             CommandReply other = harness.order(
                     1,
                     promotion(harness, SlotSet.empty(), 1, "0".repeat(40)),
                     new Guard(harness.term, "s1", 1, System.nanoTime() + 2_000_000_000L));
             assertThat(other.result()).isEqualTo(Result.FAILED);
-            assertThat(other.text()).contains("of history 000");
+            assertThat(other.text()).contains("of replication ID 000");
             assertThat(harness.view(1).role()).isEqualTo(NodeRole.REPLICA);
 
             String history = harness.view(0).replicationId();
@@ -194,7 +211,10 @@ class PromoteIT {
         }
     }
 
-    /** A promise to the primary, whose lease may come late on a busy machine, is no obstacle to it. */
+    /**
+     * Builds a promotion that a peer lease for the primary does not block. On a busy machine the primary's lease
+     * renewal may be late.
+     */
     private static AgentCommand promotion(AgentHarness harness, SlotSet others, long offset, String history) {
         return new AgentCommand.Promote(
                 SlotSet.all(),

@@ -11,7 +11,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** States in which the server serves its agent and refuses or blocks ordinary clients. */
+/** Tests states in which the server responds to its agent, but refuses or blocks ordinary clients. */
 @Tag("quick")
 class RefusedClientsIT {
     private final RedisBinary binary = RedisBinary.find();
@@ -39,7 +39,8 @@ class RefusedClientsIT {
         try (AgentHarness harness = AgentHarness.of(binary, 1);
                 RedisProbe node = new RedisProbe(harness.redis.server(0).address())) {
             String port = node.config("port");
-            // By its second check the agent has been admitted at the announced address. A new user shows that check.
+            // By its second check the agent has connected to the announced address. A new user in the report proves
+            // that this check has run.
             harness.awaitCondition(0, condition -> true);
             node.command("ACL", "SETUSER", "marker");
             harness.awaitCondition(0, condition -> condition

@@ -20,7 +20,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** What depends on a replica's acknowledgements, when its own timer is late. Node 1 follows node 0. */
+/**
+ * Tests behaviour that depends on a replica's REPLCONF ACK when the replica's own timer is late. Node 1 is the replica
+ * of node 0.
+ */
 @Tag("quick")
 class ReplicaAcksIT {
     private static final Duration PATIENCE = Duration.ofSeconds(30);
@@ -29,7 +32,7 @@ class ReplicaAcksIT {
     private RedisProbe primary;
     private RedisProbe replica;
 
-    /** Redis 8 sends the writes beside the copy. */
+    /** Excludes Redis 8, which streams the writes in parallel with the full sync. */
     static Stream<RedisBinary> binaries() {
         return Stream.concat(RedisBinary.all(), Stream.of(RedisBinary.embedded()))
                 .filter(binary -> binary.isValkey() || binary.major() < 8);
@@ -75,14 +78,17 @@ class ReplicaAcksIT {
         }
 
         harness.awaitView(1, view -> view.keys() == 2);
-        await("the end of the agent's asking").atMost(PATIENCE).until(() -> !isAsked());
+        await("the agent to stop requesting acknowledgements").atMost(PATIENCE).until(() -> !isAsked());
     }
 
     private boolean isAsked() {
         return replica.command("CLIENT", "LIST", "TYPE", "normal").toString().contains("cmd=replconf");
     }
 
-    /** The child ends when its server has read all from it: while that is stopped, it can be caught in between. */
+    /**
+     * Starts a full sync, stops the RDB child just before it exits, and returns the child's PID. The child exits once
+     * the server has read all its output, so the child can be caught while the server is stopped.
+     */
     private long copyByAChildThatIsStoppedBeforeItsEnd() throws IOException {
         RedisServer server = harness.redis.server(0);
         Path log = server.options().directory().resolve("redis.log");
@@ -91,7 +97,7 @@ class ReplicaAcksIT {
         primary.command("CONFIG", "SET", "rdb-key-save-delay", "900000");
         harness.done(0, new AgentCommand.AllowSync());
         harness.done(1, new AgentCommand.Follow(harness.id(0)));
-        await("a copy").atMost(PATIENCE).until(() -> !primary.info("total_forks")
+        await("a full sync").atMost(PATIENCE).until(() -> !primary.info("total_forks")
                 .equals("0"));
         server.sigstop();
         try {
@@ -102,7 +108,7 @@ class ReplicaAcksIT {
                     .findAny()
                     .orElseThrow()
                     .pid();
-            await("the child's last words").atMost(PATIENCE).until(() -> Files.readString(log)
+            await("the child's last log line").atMost(PATIENCE).until(() -> Files.readString(log)
                     .contains(child + ":C"));
             Signals.send("STOP", child);
             return child;

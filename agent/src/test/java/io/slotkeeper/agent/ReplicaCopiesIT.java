@@ -17,7 +17,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** A source that hears of a new owner by gossip deletes its keys, and before Redis 7.2 those of its replica stay. */
+/**
+ * Tests leftover keys on the source's replica. A source that learns of a new slot owner by gossip deletes its keys, but
+ * before Redis 7.2 its replica keeps them.
+ */
 @Tag("quick")
 class ReplicaCopiesIT {
     private static final SlotSet SLOTS = SlotSet.parse("100-102");
@@ -28,7 +31,9 @@ class ReplicaCopiesIT {
         return AgentIT.binaries();
     }
 
-    /** A node that is full cannot delete them, and must not hold the move up for that. */
+    /**
+     * A node that is out of memory cannot delete the leftover keys, and must not block the migration for that reason.
+     */
     @ParameterizedTest
     @MethodSource("binaries")
     void theyAreDeletedAsSoonAsThatIsPossible(RedisBinary binary) {
@@ -53,7 +58,7 @@ class ReplicaCopiesIT {
             source.command("CONFIG", "SET", "maxmemory", "1");
             purge(harness);
             source.command("CONFIG", "SET", "maxmemory", "0");
-            // A replica that a busy machine holds up for half a second is passed over.
+            // The purge skips a replica that a busy machine delays for half a second.
             for (int i = 0; i < 3 && replica.dbSize() > 1; i++) {
                 purge(harness);
             }

@@ -25,7 +25,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Slots were given away, and their new owner may have lost the keys: the copies that the old one still holds bring them back. */
+/**
+ * Tests restoring keys after a cutover. The new owner may have lost keys, and the former owner's leftover keys replace
+ * them.
+ */
 @Tag("quick")
 class RestoreKeysIT {
     private static final SlotSet SLOTS = SlotSet.parse("100-139");
@@ -34,12 +37,15 @@ class RestoreKeysIT {
             .filter(key -> SLOTS.contains(KeySlot.of(key.getBytes(StandardCharsets.US_ASCII))))
             .toList();
 
-    /** One slot holds more than the agent takes at once. */
+    /** One slot holds more keys than the agent processes in one batch. */
     private static final List<String> KEYS = Stream.concat(
                     SCATTERED.stream(), IntStream.range(0, 600).mapToObj(i -> "{" + SCATTERED.get(3) + "}" + i))
             .toList();
 
-    /** A restore gets a step further even if its time is over before that: so the number of orders does not depend on the machine. */
+    /**
+     * A restore processes at least one batch even without a time budget, so the number of commands does not depend on
+     * the machine.
+     */
     private static final long NO_TIME = 0;
 
     private static final int MOST_ORDERS = 200;
@@ -48,7 +54,7 @@ class RestoreKeysIT {
         return AgentIT.binaries();
     }
 
-    /** The point of a history that the owner's data does not go back to. */
+    /** A position that is not in the replication history of the owner's data. */
     private static final Optional<ReplicationPosition> LOST = Optional.of(new ReplicationPosition(1, 1));
 
     @ParameterizedTest
@@ -64,7 +70,7 @@ class RestoreKeysIT {
             repeat(harness, restore(harness, SLOTS, LOST));
             harness.done(0, new SlotCommand.PurgeSlots(SLOTS, harness.id(1), NO_TIME));
             assertThat(source.command("DBSIZE"))
-                    .as("after a purge that is late")
+                    .as("after a purge without a time budget")
                     .isEqualTo((long) KEYS.size());
             repeat(harness, new SlotCommand.PurgeSlots(SLOTS, harness.id(1), 10_000));
 
@@ -77,7 +83,10 @@ class RestoreKeysIT {
         }
     }
 
-    /** A new leader does not know where the copy ended, and asks the agent that made it; a new source's agent is told by the leader. */
+    /**
+     * A new leader does not know the position at which the copy ended, and relies on the agent that made the copy. The
+     * agent of a new source gets the position from the leader.
+     */
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void whatClientsHaveDeletedStaysDeleted(boolean told) {
@@ -98,8 +107,9 @@ class RestoreKeysIT {
     }
 
     /**
-     * A node that is made to give slots up deletes their keys, and its history says nothing of that. Those that it has got back since prove
-     * nothing: not when a new leader asks, not when the agent has to begin anew.
+     * A node that is forced to give up slots deletes their keys, and its replication history does not reflect that.
+     * Keys that have been restored since do not prove that the rest is present, neither for a new leader nor when the
+     * agent restarts the restore.
      */
     @Test
     void anOwnerWithoutAnyKeyGetsThemAll() {
@@ -119,7 +129,7 @@ class RestoreKeysIT {
         }
     }
 
-    /** As while it runs a long script. */
+    /** An owner also refuses the count while it runs a long script. */
     @Test
     void anOwnerThatRefusesToCountIsNotTakenForEmpty() {
         RedisBinary binary = RedisBinary.find();
@@ -139,7 +149,7 @@ class RestoreKeysIT {
         }
     }
 
-    /** As after a restart from an older file. */
+    /** Simulates a restart from an older file. */
     @Test
     void anOwnerThatLosesKeysAgainGetsThemAgain() {
         try (AgentHarness harness = LooseEndsIT.formed(RedisBinary.find());
@@ -185,7 +195,7 @@ class RestoreKeysIT {
         assertThat((Long) target.command("DBSIZE")).isBetween(1L, KEYS.size() - 1L);
     }
 
-    /** Breaks the connections to the owner, and lets an order find that out. */
+    /** Kills the connections to the owner, and repeats the command until it fails because of that. */
     private static void cutOff(AgentHarness harness, AgentCommand command, RedisProbe target) {
         target.command("CLIENT", "KILL", "TYPE", "normal");
         assertThat(IntStream.range(0, MOST_ORDERS)
@@ -201,7 +211,10 @@ class RestoreKeysIT {
         return MoveStats.of(reply.stats()).remaining() == 0;
     }
 
-    /** Copies all keys and gives the slots away; the source keeps its copies. Returns where the target's history was. */
+    /**
+     * Copies all keys and cuts the slots over; the source keeps its leftover keys. Returns the target's replication
+     * position at the end of the copy.
+     */
     private static Optional<ReplicationPosition> give(AgentHarness harness, RedisProbe source) {
         KEYS.forEach(key -> source.command("SET", key, "old"));
         source.command("PEXPIRE", KEYS.get(2), "100000000");

@@ -19,10 +19,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Nodes that leave their cluster. */
+/** Tests nodes that leave their cluster. */
 @Tag("quick")
 class RetireIT {
-    @ParameterizedTest(name = "append-only file: {0}")
+    @ParameterizedTest(name = "AOF: {0}")
     @ValueSource(booleans = {true, false})
     void aReplicaLeavesNoKeyInItsFilesAndAPrimaryKeepsAll(boolean appendOnly) {
         try (AgentHarness harness =
@@ -64,7 +64,7 @@ class RetireIT {
         }
     }
 
-    /** The agent's connection outlives the history in which it has last written. */
+    /** The agent's connection outlives the replication history of its last write. */
     @Test
     void aNodeDeletesCopiesInAShorterHistoryThanItsFormerOne() {
         RedisBinary binary = AgentHarness.serverOrSkip("Redis 8", server -> server.major() >= 8 && !server.isValkey());

@@ -14,13 +14,13 @@ import java.time.Duration;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** A replica is asked what the keys of some slots weigh. */
+/** Tests measuring the key sizes of some slots on a replica. */
 @Tag("quick")
 class ScanSlotsIT {
     private static final AgentCommand SCAN = new SlotCommand.ScanSlots(SlotSet.parse("0-99"), 1000);
     private static final long ORDER_NANOS = Duration.ofSeconds(1).toNanos();
 
-    /** Its leader has asked again by then, and the scans would pile up at a node that is too slow for one. */
+    /** The leader has sent the next scan by then, and scans would pile up on a node that is too slow for one. */
     @Test
     void aScanThatNobodyWaitsForEnds() {
         try (AgentHarness harness = AgentHarness.of(RedisBinary.find(), 2)) {

@@ -20,15 +20,20 @@ import redis.clients.jedis.exceptions.JedisConnectionException;
 import redis.clients.jedis.exceptions.JedisDataException;
 
 /**
- * Stands before a real server and answers some commands in its place, so that a client meets a server that knows them. Answers are
- * strings, numbers, lists of them, or a {@link JedisDataException} for an error. One thread for each connection.
+ * A proxy that answers some commands itself and forwards the rest to a real server, so that the server appears to
+ * support those commands. A reply is a string, a number, a list of replies, or a {@link JedisDataException} for an
+ * error. Each connection has its own thread.
  */
 final class ServerFront implements AutoCloseable {
     private final ServerSocket door;
     private final HostAndPort server;
     private final Function<List<String>, Optional<Object>> answers;
 
-    /** @param answers by the words of a command; empty for what the server itself is to answer */
+    /**
+     * Starts the proxy.
+     *
+     * @param answers returns the reply for the words of a command, or empty to forward the command to the server
+     */
     ServerFront(HostAndPort server, Function<List<String>, Optional<Object>> answers) {
         this.server = server;
         this.answers = answers;
@@ -72,7 +77,7 @@ final class ServerFront implements AutoCloseable {
                 out.flush();
             }
         } catch (IOException | JedisConnectionException gone) {
-            // One side has closed the connection, and so does this.
+            // One side has closed its connection, so the proxy closes the other one.
         }
     }
 
@@ -86,7 +91,7 @@ final class ServerFront implements AutoCloseable {
         return words;
     }
 
-    /** What stands after a sign, up to the end of the line. */
+    /** Reads the number between a RESP type byte and the end of the line. */
     private static int number(DataInputStream in) throws IOException {
         in.readByte();
         int number = 0;

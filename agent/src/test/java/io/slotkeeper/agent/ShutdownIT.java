@@ -26,7 +26,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** A server that saves its RDB before it exits. */
+/** Tests a server that saves its RDB before it exits. */
 @Tag("quick")
 class ShutdownIT {
     private static final int KEYS = 100;
@@ -37,7 +37,7 @@ class ShutdownIT {
     private final RedisServer server = harness.redis.server(0);
     private final Path rdb = server.options().directory().resolve("dump.rdb");
 
-    /** Each save takes three seconds. */
+    /** Fills the server so that each save takes three seconds. */
     @BeforeEach
     void fill() {
         assumeTrue(Files.exists(Path.of("/proc/self/root")), "needs /proc");

@@ -18,7 +18,7 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Valkey is told of many slots over several connections. */
+/** Tests that the agent sends CLUSTER SETSLOT for many slots to Valkey over several connections. */
 @Tag("quick")
 class SlotLanesIT {
     private static final SlotSet SLOTS = SlotSet.parse("100-499");
@@ -42,7 +42,9 @@ class SlotLanesIT {
         }
     }
 
-    /** A primary passes a mark on before it sets it, and gives up when its replica is late. */
+    /**
+     * A primary replicates a slot state before applying it, and gives up if its replica does not acknowledge in time.
+     */
     @Test
     void aMarkThatOnlyTheReplicaHasIsClosedByItsPrimary() {
         try (AgentHarness harness = LooseEndsIT.formedWithReplicas(valkey);
@@ -68,7 +70,7 @@ class SlotLanesIT {
         }
     }
 
-    /** To mark them all takes longer than one order has. */
+    /** Setting all these slots to IMPORTING takes longer than one command may run. */
     @Test
     void copiesInManySlotsAreDeleted() {
         try (AgentHarness harness = LooseEndsIT.formedWithReplicas(valkey);
@@ -86,10 +88,10 @@ class SlotLanesIT {
                             MoveStats.of(harness.done(1, purge).stats()).remaining() == 0);
 
             assertThat(target.dbSize()).isZero();
-            // The primary counts a command twice that has waited for it.
+            // Check the replica, because the primary counts a command twice if the command has waited for the replica.
             try (RedisProbe replica = new RedisProbe(harness.redis.server(3).address())) {
                 assertThat((String) replica.command("INFO", "commandstats"))
-                        .as("each slot was marked once, and closed once")
+                        .as("each slot was set to IMPORTING once and to STABLE once")
                         .contains("setslot:calls=" + 2 * SLOTS.size() + ",");
             }
         }
@@ -147,19 +149,22 @@ class SlotLanesIT {
                 node, view -> OpenSlotGroup.all(view.anomalies().openSlots()).equals(SLOTS));
     }
 
-    /** How many the target takes while its agent carries the order out. */
+    /** Returns the number of connections that the target accepts while its agent executes the command. */
     private static long connectionsFor(AgentHarness harness, SlotCommand.SetSlots command, RedisProbe target) {
         long before = Long.parseLong(target.info("total_connections_received"));
         tellTarget(harness, command);
         return Long.parseLong(target.info("total_connections_received")) - before;
     }
 
-    /** Until it is done, as the leader does it: on a slow disk one order has not the time for all slots. */
+    /**
+     * Repeats the command until it succeeds, as the leader does. On a slow disk one attempt does not have time for all
+     * slots.
+     */
     private static void tellTarget(AgentHarness harness, SlotCommand.SetSlots command) {
         Awaitility.await().atMost(Duration.ofMinutes(1)).untilAsserted(() -> harness.done(1, command));
     }
 
-    /** Marks are passed on only to one that the primary calls online. */
+    /** Waits until the primary lists its replica as online. Slot states are replicated only to online replicas. */
     private static void awaitReplica(RedisProbe primary) {
         Awaitility.await()
                 .until(() -> primary.command("INFO", "replication").toString().contains("state=online"));

@@ -17,12 +17,12 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import redis.clients.jedis.exceptions.JedisConnectionException;
 
-/** A replica that gossip has made call itself a primary, on the servers that have this fault. */
+/** Tests a replica that lists itself as a primary after a gossip message, on the server versions that have this bug. */
 @Tag("quick")
 class StrayReplicaIT {
     private static final int KEYS = 3;
 
-    /** The fault is a race between two messages, which about one attempt in eight loses. */
+    /** The bug is a race between two messages. About one attempt in eight does not trigger it. */
     private static final int ATTEMPTS = 8;
 
     @Test
@@ -57,7 +57,7 @@ class StrayReplicaIT {
                 leadAstray(harness);
                 astray = replica.myself().primary();
             } catch (JedisConnectionException e) {
-                // The other fault of these servers: a replica that was down during a takeover may never answer again.
+                // A second bug of these servers: a replica that was down during a takeover may never respond again.
                 if (!(e.getCause() instanceof SocketTimeoutException)) {
                     throw e;
                 }
@@ -70,10 +70,13 @@ class StrayReplicaIT {
                 return harness;
             }
         }
-        throw new AssertionError("the server did not show its fault in " + ATTEMPTS + " attempts");
+        throw new AssertionError("the server did not show the bug in " + ATTEMPTS + " attempts");
     }
 
-    /** Node 0 becomes the replica of node 1 while that is down, and tells it so when node 1 is the replica of node 2. */
+    /**
+     * Triggers the bug. Node 0 becomes the replica of node 1 while node 1 is down, and gossips that to node 1 after
+     * node 1 has become the replica of node 2.
+     */
     private static void leadAstray(AgentHarness harness) {
         NodeId first = harness.id(0);
         NodeId second = harness.id(1);
@@ -82,7 +85,7 @@ class StrayReplicaIT {
             harness.done(node, new AgentCommand.Configure(NodeConfig.REQUIRED));
         }
         harness.done(0, new AgentCommand.AllowSync());
-        // The first slots that are tried hold keys.
+        // Put keys into the first slots that the agent tries.
         for (int slot = 0; slot < KEYS; slot++) {
             command(harness, 0, "SET", "{" + HashTags.forSlot(slot) + "}", "");
         }
@@ -105,14 +108,17 @@ class StrayReplicaIT {
         harness.restart(0);
         try (RedisProbe teller = new RedisProbe(harness.redis.server(0).address());
                 RedisProbe replica = new RedisProbe(harness.redis.server(1).address())) {
-            // Once node 0 has heard of node 2 it tells that no more.
+            // Node 0 stops sending the outdated gossip once it has learned of node 2.
             Awaitility.await()
                     .until(() -> replica.myself().primary()
                             || teller.myself().primaryId().equals(Optional.of(third.hex())));
         }
     }
 
-    /** As the node has it on its disk: it writes that down before it answers again. */
+    /**
+     * Waits until the node replicates the primary. The node has saved that to nodes.conf by then, because it writes the
+     * file before it responds again.
+     */
     private static void awaitFollowing(AgentHarness harness, int node, NodeId primary) {
         try (RedisProbe probe = new RedisProbe(harness.redis.server(node).address())) {
             Awaitility.await().until(() -> probe.myself().primaryId().equals(Optional.of(primary.hex())));

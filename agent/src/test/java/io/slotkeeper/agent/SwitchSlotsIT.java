@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The connections of a switch are opened during the copy, and much can happen to them before they are used. */
+/** Tests the cutover's connections, which are opened during the copy and can break before they are used. */
 @Tag("quick")
 class SwitchSlotsIT {
     static Stream<RedisBinary> binaries() {
@@ -52,7 +52,7 @@ class SwitchSlotsIT {
             finish(harness, 21);
             harness.done(0, change(harness, 21));
             awaitSwitchConnections(harness, 0);
-            assertThat(ask(harness, 0, "GET", key(20))).as("given up").isEqualTo("first");
+            assertThat(ask(harness, 0, "GET", key(20))).as("after an aborted copy").isEqualTo("first");
             assertThat(ask(harness, 1, "GET", key(21))).isEqualTo("first");
 
             copy(harness, 30);

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Agents beside nodes that speak nothing but TLS. */
+/** Tests agents whose nodes accept only TLS connections. */
 @Tag("quick")
 class TlsNodesIT {
     @TempDir
@@ -78,14 +78,14 @@ class TlsNodesIT {
                                 .contains(Presence.ITSELF);
                     }
                     assertThat(probe.command("INFO", "commandstats").toString())
-                            .as("each connection begins with one")
+                            .as("each new connection starts with a PING")
                             .doesNotContain("cmdstat_ping");
                 });
             }
         }
     }
 
-    /** A server reads its certificate only when it starts, unless it is told. */
+    /** A server reads its certificate only at startup, or when CONFIG SET makes it reload the file. */
     @Test
     void aNodeShowsItsNewCertificate() throws IOException {
         Certificates served = Certificates.in(Files.createDirectory(directory.resolve("served")));
@@ -106,7 +106,10 @@ class TlsNodesIT {
         }
     }
 
-    /** The gate has begun with the foreign certificate: the source's first attempt fails and has it read the new one. */
+    /**
+     * Asserts that the gate accepts keys. The gate has started with the foreign certificate, so the source's first
+     * attempt fails and makes the gate load the new one.
+     */
     private static void assertTakesKeysIn(AgentHarness harness) {
         String gate = Integer.toString(harness.last(0).guardStatus().importPort());
         try (RedisProbe source = new RedisProbe(

@@ -24,7 +24,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A takeover of Valkey 9 deletes the keys of slots that it takes for another's, and then counts as a write. Node 3 follows node 1. */
+/**
+ * Tests the takeover of Valkey 9, which deletes the keys of slots that the node attributes to another shard, and then
+ * counts as a write. Node 3 is the replica of node 1.
+ */
 @Tag("quick")
 class ValkeyTakeoverIT {
     private static final String SLOT = "7";
@@ -32,7 +35,7 @@ class ValkeyTakeoverIT {
 
     private AgentHarness harness;
 
-    /** Both hold a key of a slot that they take node 0 for the owner of. */
+    /** Gives nodes 1 and 3 a key in a slot that they attribute to node 0. */
     @BeforeEach
     void form() {
         harness = LooseEndsIT.formedWithReplicas(AgentHarness.serverOrSkip("Valkey", RedisBinary::isValkey));
@@ -55,7 +58,10 @@ class ValkeyTakeoverIT {
         }
     }
 
-    /** Its replicas would take over in turn, or end by it, and so would the node itself when it reads its append-only file. */
+    /**
+     * A replicated takeover would make the node's replicas take over too, or crash them. The same would happen to the
+     * node itself when it loads its AOF.
+     */
     @ParameterizedTest(name = "serves stale data: {0}, new slots: {1}")
     @CsvSource({"yes, ''", "no, ''", "no, 100"})
     void theTakeoverIsPassedOnToNobody(String stale, String slots) throws IOException {
@@ -89,9 +95,9 @@ class ValkeyTakeoverIT {
                 .isEqualTo(1);
     }
 
-    /** Their source has yet to give them away, and deletes its own keys when it hears of a claim. */
+    /** The source has not given up the slots yet, and would delete its own keys if it learned of a claim to them. */
     @ParameterizedTest(name = "{0}")
-    @CsvSource({"the log has given them to its shard, 100-16383", "their keys come one by one, 0-16383"})
+    @CsvSource({"the Raft log has assigned the slots to the shard, 100-16383", "the keys are migrated one by one, 0-16383"})
     void keysStayOfSlotsThatItIsToImportAndNobodyHearsOfAClaim(String when, String ofOthers) {
         SlotSet window = SlotSet.parse("0-99");
         List<SlotStateChange> marks = List.of(new SlotStateChange(SlotStateChange.Kind.IMPORTING, window, harness.id(0)));
@@ -114,7 +120,7 @@ class ValkeyTakeoverIT {
         assertThat(harness.view(0).keys()).isEqualTo(1);
     }
 
-    /** Three commands for each, in one transaction: far more than one write takes. */
+    /** The transaction has three commands per slot, far more than fits into one socket write. */
     @Test
     void theTargetOfAllSlotsTakesOver() {
         List<SlotStateChange> marks = List.of(new SlotStateChange(SlotStateChange.Kind.IMPORTING, SlotSet.all(), harness.id(0)));
@@ -141,7 +147,7 @@ class ValkeyTakeoverIT {
         promote(new AgentCommand.Promote(slots, SlotSet.empty(), 0, "", "", LeaseTiming.defaults(), List.of(), List.of()));
     }
 
-    /** An agent that has just started refuses it. */
+    /** Retries the promotion, because an agent that has just started refuses it. */
     private void promote(AgentCommand command) {
         Awaitility.await().untilAsserted(() -> harness.done(3, command));
     }

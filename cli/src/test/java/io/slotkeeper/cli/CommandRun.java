@@ -12,7 +12,7 @@ import java.util.concurrent.CompletableFuture;
 import picocli.CommandLine;
 import picocli.CommandLine.Help.Ansi;
 
-/** What a command printed and returned. */
+/** The exit code and the output of a command. */
 public record CommandRun(int code, String out, String err) {
     /** Runs a command with an environment and without colours. */
     public static CommandRun of(Map<String, String> environment, String... args) {
@@ -29,12 +29,12 @@ public record CommandRun(int code, String out, String err) {
         return new CommandRun(code, out.toString(), err.toString());
     }
 
-    /** As above, with an empty environment. */
+    /** Runs a command with an empty environment and without colours. */
     public static CommandRun of(String... args) {
         return of(Map.of(), args);
     }
 
-    /** Fails with the settings as the text, so that tests can read them. */
+    /** Fails every start with the settings as the exception message, so that tests can read the settings. */
     private static final class RefusingLauncher implements ProcessLauncher {
         @Override
         public StartingServer startCoordinator(CoordinatorSettings settings) {

@@ -21,7 +21,7 @@ class SubcommandProviderTest {
                 .contains("Usage: slotkeeper from-another-module", "Exit codes:");
     }
 
-    /** Named in META-INF/services of the tests. */
+    /** Registered in the tests' META-INF/services. */
     public static final class Provider implements SubcommandProvider {
         @Override
         public List<Object> commands() {

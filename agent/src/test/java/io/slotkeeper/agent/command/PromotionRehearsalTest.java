@@ -24,7 +24,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class PromotionRehearsalTest {
-    /** It comes to the takeover, for which it sends as many questions as there would be commands. */
+    /** The warm-up runs up to the takeover, and sends harmless queries in place of the takeover's commands. */
     @Test
     void tellsTheNodeNothing() {
         Vertx vertx = Vertx.vertx();
@@ -38,7 +38,7 @@ class PromotionRehearsalTest {
         vertx.close();
     }
 
-    /** Answers everything at once, and all but the question for its role with OK. */
+    /** Replies immediately: to INFO replication with its role, and to everything else with OK. */
     private static final class RecordingNode implements WatchedNode {
         final List<String> commands = new ArrayList<>();
 

@@ -32,7 +32,7 @@ class ChangeScannerTest {
 
         @Override
         public void ackRequested() {
-            heard.add("HOW FAR?");
+            heard.add("ACK REQUESTED");
         }
     });
 
@@ -76,7 +76,7 @@ class ChangeScannerTest {
         assertThat(heard).contains("ALL");
     }
 
-    /** {@code rename-command} changes what the stream says, too. */
+    /** {@code rename-command} also changes the command names in the replication stream. */
     @Test
     void theDeletionOfAllKeysIsKnownByAnyName() {
         scanner.scan(stream("wipe"));
@@ -92,7 +92,7 @@ class ChangeScannerTest {
     @Test
     void tellsWhenTheNodeWaitsForItsReplicas() {
         scanner.scan(stream("REPLCONF GETACK *"));
-        assertThat(heard).contains("HOW FAR?");
+        assertThat(heard).contains("ACK REQUESTED");
     }
 
     @Test

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What a server tells of changed keys. */
+/** Tests the key invalidations that a server sends for CLIENT TRACKING. */
 @Tag("quick")
 class SideChangesIT {
     @Test
@@ -49,14 +49,14 @@ class SideChangesIT {
             client.command("EVAL", "redis.call('SET', KEYS[1], 1); redis.call('DEL', KEYS[2])", "2", "{t}3", "{t}1");
             get(changes.awaitDelivery());
             assertThat(heard).containsExactlyInAnyOrder("{t}1", "{t}2", "", "{t}3", "{t}1");
-            // Vert.x closes a client that nobody refers to.
+            // Keep a reference to the client until here, because Vert.x closes an unreferenced client.
             get(sockets.close());
         } finally {
             get(vertx.close());
         }
     }
 
-    /** No server here has such a module. */
+    /** Uses a fake reply, because no test server has such a module. */
     @ParameterizedTest
     @CsvSource({"timeseries, true", "vectorset, false"})
     void modulesAreKnownByInfo(String module, boolean possible) {

@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** The shared parts of the agent reach Redis Cluster only through {@link NodeDriver}. */
+/** Checks that the shared parts of the agent use Redis Cluster only through {@link NodeDriver}. */
 class DriverBoundaryTest {
     private static final Path SOURCES = Path.of("src/main/java/io/slotkeeper/agent");
     private static final List<String> CLUSTER_PACKAGES = List.of("driver/cluster", "slots", "copy", "gate");

@@ -42,7 +42,7 @@ class RestoreScannerTest {
             word(stream, bytes(name));
             assertThatThrownBy(() -> new RestoreScanner(command -> {}).scan(stream))
                     .as(name)
-                    .hasMessageContaining("a command that is none of");
+                    .hasMessageContaining("the command is not one of");
         }
     }
 

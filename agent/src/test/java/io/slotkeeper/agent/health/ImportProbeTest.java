@@ -6,7 +6,7 @@ import io.slotkeeper.core.protocol.UnfinishedImport;
 import io.vertx.core.Future;
 import org.junit.jupiter.api.Test;
 
-/** An import counts as running while its marker changes. */
+/** Tests that an import counts as running while its marker changes. */
 class ImportProbeTest {
     private static final long SECOND = 1_000_000_000L;
 

@@ -19,7 +19,10 @@ class ClosedPortTest {
     private static final InetAddress LOOPBACK = InetAddress.getLoopbackAddress();
     private static final String HOST = LOOPBACK.getHostAddress();
 
-    /** A kernel under load may put the refusal off, so one of several has to come at once. */
+    /**
+     * A kernel under load may delay the refusal, so the test requires only one of several probes to be refused
+     * immediately.
+     */
     @Test
     @EnabledOnOs(value = OS.LINUX, disabledReason = "other kernels refuse later")
     void knowsAPortAtWhichNobodyListens() throws IOException {

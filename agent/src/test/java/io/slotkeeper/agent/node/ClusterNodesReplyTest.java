@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Replies of Redis 7.0.15 and 6.2.6. */
+/** Uses CLUSTER NODES replies of Redis 7.0.15 and 6.2.6. */
 class ClusterNodesReplyTest {
     private static final String MIGRATING_7 = """
             29c44641dff39ede59ad1a1673b694364b86d6dc 127.0.0.1:26194@36194,node-a.example myself,master - 0 0 1 connected 0-100 200 [5->-b3cb537d7ebee78a79730ce2999ca5562da7e6c6]
@@ -138,6 +138,6 @@ class ClusterNodesReplyTest {
     void refusesOtherTexts() {
         assertThatThrownBy(() -> ClusterNodesReply.parse("HTTP/1.1 400 Bad Request"))
                 .isInstanceOf(IllegalArgumentException.class);
-        assertThatThrownBy(() -> ClusterNodesReply.parse("")).hasMessageContaining("does not list");
+        assertThatThrownBy(() -> ClusterNodesReply.parse("")).hasMessageContaining("has no line with the myself flag");
     }
 }

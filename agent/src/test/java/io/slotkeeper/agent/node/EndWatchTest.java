@@ -11,7 +11,10 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** For how long a look at a process counts, and for which one. No real process ends slowly at a test's command. */
+/**
+ * Tests how long the result of a process check stays valid, and for which process. The checks are faked, because a test
+ * cannot make a real process exit slowly.
+ */
 class EndWatchTest {
     private static final Vertx VERTX = Vertx.vertx();
     private static final long MILLIS = 1_000_000;
@@ -31,7 +34,7 @@ class EndWatchTest {
         watch.checkProcess(0);
     }
 
-    /** A successor may have begun since the look, however late its result is heard. */
+    /** A new process may have started since the check began, however late the check's result arrives. */
     @Test
     void anEndingCountsFromTheBeginningOfTheLook() {
         look.complete(ProcessLiveness.EXITING);
@@ -70,7 +73,7 @@ class EndWatchTest {
         assertThat(watch.isExiting(MILLIS)).isFalse();
     }
 
-    /** Its address is free: only a new connection tells who is there. */
+    /** The address is free, so only a new connection can show which process listens there. */
     @Test
     void aProcessThatHasEndedIsNotEnding() {
         look.complete(ProcessLiveness.EXITED);

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 
-/** Replies of Redis 7.0.15 and 6.2.6 to INFO replication. */
+/** Uses INFO replication replies of Redis 7.0.15 and 6.2.6. */
 class InfoReplyTest {
     private static final String REPLICA = """
             # Replication\r

@@ -15,10 +15,10 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class NodeSocketsTest {
-    /** More than the other end takes unread, and less than the kernel holds for it. */
+    /** More than the receiver's socket buffer holds, and less than the sender's. */
     private static final int BYTES = 12_000;
 
-    /** A peer that does not read holds data back at the sender as a cut link does. */
+    /** A peer that does not read keeps the data in the sender's buffer, as a network partition does. */
     @Test
     void whatHasNotLeftWhenAConnectionIsGivenUpNeverArrives() throws IOException {
         InetAddress loopback = InetAddress.getLoopbackAddress();

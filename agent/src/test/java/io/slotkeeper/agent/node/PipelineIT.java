@@ -86,7 +86,7 @@ class PipelineIT {
     @Test
     void aCallerThatThrowsCostsTheNextOneNothing() throws TimeoutException {
         NodeReply second = talk(node -> {
-            // So that both answers come in one chunk.
+            // WAIT delays the next two replies, so that they arrive in one chunk.
             node.run(NodeRequests.of("WAIT", "1", "50"));
             node.run(List.of(echo("first"))).onComplete(first -> {
                 throw new IllegalStateException("on purpose");

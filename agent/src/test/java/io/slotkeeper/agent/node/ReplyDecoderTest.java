@@ -81,7 +81,7 @@ class ReplyDecoderTest {
     @Test
     void takesNoRoomWithoutBound() {
         assertThatThrownBy(() -> decode(RespWriter.bytes("$1001\r\n"), 1))
-                .hasMessage("an answer has 1001 bytes, and the agent has room for 1000");
+                .hasMessage("a reply of 1001 bytes exceeds the agent's limit of 1000 bytes");
         assertThatThrownBy(() -> decode(RespWriter.bytes("+".repeat(70_000)), 1000))
                 .isInstanceOf(ProtocolException.class);
     }

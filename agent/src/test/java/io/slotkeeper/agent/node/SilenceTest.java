@@ -26,7 +26,7 @@ class SilenceTest {
         assertThat(silence.measureNanos(20_100, 20_300)).isEqualTo(200);
     }
 
-    /** {@link System#nanoTime()} may begin anywhere and pass its greatest value. */
+    /** {@link System#nanoTime()} may start at any value and may overflow. */
     @Test
     void theClockMayOverflow() {
         long start = Long.MAX_VALUE - 50;

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The death of a real server is told although nobody has a connection to it or asks for it. */
+/** Tests that the death of a real server is reported without a connection to it and without polling. */
 @Tag("quick")
 class ExitAlarmIT {
     private final Vertx vertx = Vertx.vertx();
@@ -38,7 +38,7 @@ class ExitAlarmIT {
 
     @BeforeAll
     static void needsANewKernel() {
-        assumeTrue(ThreadExits.isSupported(), "only Linux 6.9 and later tells of the exit of a thread");
+        assumeTrue(ThreadExits.isSupported(), "only Linux 6.9 and later reports the exit of a thread");
     }
 
     @BeforeEach
@@ -54,7 +54,7 @@ class ExitAlarmIT {
         vertx.close().await();
     }
 
-    /** On a busy machine the alarm's thread may not be run in that time, so there are several attempts. */
+    /** On a busy machine the alarm's thread may not be scheduled in that time, so the test makes several attempts. */
     @Test
     void itComesWhileTheMemoryIsStillBeingFreed() {
         assertThat(IntStream.range(0, 8).anyMatch(attempt -> killLarge("run" + attempt) == ProcessLiveness.EXITING))

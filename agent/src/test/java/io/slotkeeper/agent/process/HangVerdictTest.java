@@ -6,7 +6,7 @@ import io.slotkeeper.core.protocol.ProcessState;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** Times are milliseconds; hang-after is 1000, busy-after 15000. */
+/** Times are in milliseconds; hang-after is 1000 and busy-after is 15000. */
 class HangVerdictTest {
     private final HangDetector verdict = new HangDetector(1_000_000_000L, 15_000_000_000L);
     private long waitedMillis;
@@ -43,7 +43,7 @@ class HangVerdictTest {
         assertThat(judge(15_000, 15_000)).isEqualTo(ProcessState.HUNG);
     }
 
-    /** A processor limit, or a crowd on the machine. */
+    /** The cause may be a CPU limit or an overloaded machine. */
     @Test
     void processThatWaitsForAProcessorIsNotHung() {
         waitedMillis = 7000;

@@ -21,12 +21,12 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Which process is the node's. */
+/** Tests how the agent identifies the node's process. */
 @EnabledOnOs(value = OS.LINUX, disabledReason = "processes are looked up in /proc")
 @Tag("quick")
 class NodeProcessIT {
 
-    /** A server tells its up-time by the wall clock, which somebody has set since. */
+    /** A server computes its uptime from the wall clock, which may have been changed since the server started. */
     @Test
     void aServerIsRecognisedByItsPortWhenItsUpTimeIsWrong(@TempDir Path directory) throws Exception {
         int port = FreePorts.reserve();

@@ -18,15 +18,15 @@ class ProcessStatTest {
 
     @ParameterizedTest(name = "{0}")
     @CsvSource({
-        "at work,                         R, 0x400100, 5, RUNNING",
+        "running,                         R, 0x400100, 5, RUNNING",
         "stopped,                         T, 0x400100, 5, RUNNING",
         "waits for a disk,                D, 0x400100, 5, RUNNING",
-        "a kernel that tells no flags,    S, 0x0,      5, RUNNING",
-        "dumps its core,                  R, 0x400700, 5, ENDING",
-        "the main thread frees the memory, R, 0x40050c, 1, ENDING",
-        "the same after a shutdown,       R, 0x40010c, 1, ENDING",
-        "another thread frees the memory, Z, 0x40850c, 2, ENDING",
-        "its parent has not looked,       Z, 0x40850c, 1, ENDED"
+        "a kernel that reports no flags,  S, 0x0,      5, RUNNING",
+        "dumps its core,                  R, 0x400700, 5, EXITING",
+        "the main thread frees the memory, R, 0x40050c, 1, EXITING",
+        "the same after a shutdown,       R, 0x40010c, 1, EXITING",
+        "another thread frees the memory, Z, 0x40850c, 2, EXITING",
+        "not yet reaped by its parent,    Z, 0x40850c, 1, EXITED"
     })
     void tellsHowFarTheEndIs(String what, char state, String flags, int threads, ProcessLiveness life) {
         String line = "4711 (redis-server) " + state + " 1 2 3 4 5 " + Long.decode(flags) + " 7 8 9 10 120 30 0 0 20 0 "

@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class BackupVerifyCommandTest {
     private static final Path GOLDEN = Path.of("src/test/resources/golden/0.2.0/backup-redis-7.0");
-    /** Version 3 of the format, without a checksum: the key a with the value b. */
+    /** An RDB of version 3, which has no checksum, with the key a and the value b. */
     private static final String RDB = "REDIS0003\376\000\000\001a\001b\377";
 
     private static final String COMMAND = "*2\r\n$3\r\nDEL\r\n$1\r\na\r\n";

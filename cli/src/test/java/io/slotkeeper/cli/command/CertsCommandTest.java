@@ -39,10 +39,10 @@ class CertsCommandTest {
 
     @Test
     void saysWhatIsWrongWithANameAndMakesNothing() {
-        assertThat(certs().err()).contains("Say who needs a certificate");
-        assertThat(certs("--for-agent=ca").err()).contains("'ca' names no certificate");
+        assertThat(certs().err()).contains("Name at least one certificate to issue");
+        assertThat(certs("--for-agent=ca").err()).contains("'ca' is not a valid certificate name");
         assertThat(certs("--for-agent=a1=10.0.0.1;x").err()).contains("is neither a host name nor an IP address");
-        assertThat(certs("--for-agent=a1", "--for-coordinator=a1").err()).contains("Two certificates would be called");
+        assertThat(certs("--for-agent=a1", "--for-coordinator=a1").err()).contains("The certificate name a1 is used twice");
         assertThat(directory.resolve("certs")).doesNotExist();
     }
 

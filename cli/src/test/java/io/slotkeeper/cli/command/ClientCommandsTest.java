@@ -43,7 +43,7 @@ class ClientCommandsTest {
                 "drill",
                 "--yes");
         assertThat(run.code()).isEqualTo(1);
-        assertThat(run.err()).contains("Only a healthy cluster is drilled", "shard s1: x");
+        assertThat(run.err()).contains("A drill needs a healthy cluster", "shard s1: x");
     }
 
     @ParameterizedTest
@@ -51,7 +51,7 @@ class ClientCommandsTest {
         "crash-everything, not a fault: use crash-primary",
         "--hang-for=1ms, 100ms to 60s",
         "--hang-for=2m, 100ms to 60s",
-        "--bound=0, nothing is that fast",
+        "--bound=0, it must be at least 1ms",
         "--redis-user=joe, has no password",
     })
     void aDrillThatCannotBeMeantIsRefused(String word, String text) {
@@ -166,7 +166,7 @@ class ClientCommandsTest {
 
     @Test
     void anUnknownOutcomeIsExitCodeFour() throws IOException {
-        String problem = "{\"status\":504,\"detail\":\"no majority answered\",\"code\":\"OUTCOME_UNKNOWN\"}";
+        String problem = "{\"status\":504,\"detail\":\"no quorum responded\",\"code\":\"OUTCOME_UNKNOWN\"}";
         assertThat(run(504, problem, "failover", "s1").code()).isEqualTo(4);
     }
 
@@ -176,7 +176,7 @@ class ClientCommandsTest {
                 FakeCoordinator other = new FakeCoordinator(200, "{}")) {
             CommandRun run = CommandRun.of("failover", "s1", "--coordinator", silent.url() + "," + other.url());
             assertThat(run.code()).isEqualTo(4);
-            assertThat(run.err()).contains("look at `slotkeeper history` before repeating");
+            assertThat(run.err()).contains("check `slotkeeper history` before retrying");
             assertThat(silent.requests()).hasSize(1);
             assertThat(other.requests()).isEmpty();
         }
@@ -206,18 +206,18 @@ class ClientCommandsTest {
     @CsvSource(delimiter = '|', textBlock = """
                     slots 16384                      | '16384' is not a slot: slots are 0 to 16383
                     slots x                          | 'x' is not a slot
-                    slots 1 --key k                  | SLOT 1 and --key were both given
+                    slots 1 --key k                  | SLOT 1 and --key cannot be combined
                     failover                         | Missing required parameter: 'SHARD'
                     switchover s1 --timeout 1ms      | --timeout is 1 ms; it must be 100ms to 60s
-                    status -o xml                    | 'xml' is not a form of output: use human or json
-                    status --coordinator 127.0.0.1   | write http://HOST:PORT
+                    status -o xml                    | 'xml' is not an output format: use human or json
+                    status --coordinator 127.0.0.1   | use http://HOST:PORT
                     status --colour                  | Unknown option: '--colour'
                     history --limit 0                | use 1 to 1000
                     watch --since -2                 | --since is -2
-                    quickstart --coordinators 2      | an even group survives no more losses than one less
-                    quickstart --coordinators 7      | use 1, 3 (survives the loss of one) or 5 (of two)
-                    coordinator --data-dir d --peers c1=h:1,c1=h:2 | --peers names c1 twice
-                    coordinator --data-dir d --peers c1=h:1,c2     | 'c2' is not a coordinator: write ID=HOST:PORT
+                    quickstart --coordinators 2      | an even number adds no fault tolerance
+                    quickstart --coordinators 7      | use 1, 3 (tolerates one failure) or 5 (tolerates two)
+                    coordinator --data-dir d --peers c1=h:1,c1=h:2 | --peers lists c1 twice
+                    coordinator --data-dir d --peers c1=h:1,c2     | 'c2' is not a valid coordinator: use ID=HOST:PORT
                     quickstart --restart-delay 3     | '3' is not a duration
                     stauts                           | stauts
                     """)

@@ -6,7 +6,7 @@ import java.io.BufferedReader;
 import java.io.StringReader;
 import org.junit.jupiter.api.Test;
 
-/** What confirms the cut-over of an import. */
+/** Tests which input confirms the cutover of an import. */
 class CutOverPromptTest {
     private static boolean confirms(String input, boolean terminal) {
         return new CutOverPrompt(new BufferedReader(new StringReader(input)), terminal, message -> {})

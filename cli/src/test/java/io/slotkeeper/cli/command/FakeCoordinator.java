@@ -11,13 +11,13 @@ import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/** Gives its answers in turn, the last one again and again, and remembers what was asked. */
+/** An HTTP server that sends the given responses in order, repeats the last one, and records the requests. */
 public final class FakeCoordinator implements AutoCloseable {
     private final HttpServer server;
     private final List<String> requests = new CopyOnWriteArrayList<>();
     private final Deque<Answer> answers;
 
-    /** A status of 0 is none: the connection is closed. */
+    /** An HTTP response. Status 0 closes the connection without a response. */
     public record Answer(int status, String body) {}
 
     FakeCoordinator(int status, String body) throws IOException {
@@ -35,7 +35,7 @@ public final class FakeCoordinator implements AutoCloseable {
         return "http://127.0.0.1:" + server.getAddress().getPort();
     }
 
-    /** {@code METHOD path body}. */
+    /** Returns the recorded requests, each as {@code METHOD path body}. */
     public List<String> requests() {
         return requests;
     }
@@ -46,7 +46,7 @@ public final class FakeCoordinator implements AutoCloseable {
             requests.add((exchange.getRequestMethod() + " " + exchange.getRequestURI() + " " + given).strip());
             Answer answer = answers.size() > 1 ? answers.remove() : answers.element();
             if (answer.status() == 0) {
-                // Closing without an answer: the client cannot know what became of its request.
+                // Close without a response, so that the client cannot know the outcome of its request.
                 return;
             }
             byte[] bytes = answer.body().getBytes(StandardCharsets.UTF_8);

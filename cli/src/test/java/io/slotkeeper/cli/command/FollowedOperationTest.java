@@ -27,7 +27,7 @@ class FollowedOperationTest {
     private static final String FIELDS = "{\"id\":4,\"text\":\"rebalance by moving 9 slots.\",\"endedAt\":%s,"
             + "\"state\":\"%s\",\"reason\":\"%s\",\"progress\":{\"slots\":9,\"slotsDone\":0,\"keys\":0}}";
     private static final Answer RUNNING = answer("null", "running", "");
-    private static final Answer QUEUED = answer("null", "queued", "It waits until operation 3 has ended.");
+    private static final Answer QUEUED = answer("null", "queued", "It starts when operation 3 has finished.");
     private static final Answer DONE = answer("\"2026-11-25T10:00:00Z\"", "done", "");
     private static final Answer UNAVAILABLE = new Answer(503, "{\"status\":503,\"detail\":\"no leader\"}");
     private static final Answer NOTHING =
@@ -40,8 +40,8 @@ class FollowedOperationTest {
         assertThat(run.err().lines())
                 .containsExactly(
                         "Operation 4: rebalance by moving 9 slots. Ctrl-C only stops watching;"
-                                + " `slotkeeper operations 4 --abort` ends it.",
-                        "Operation 4 is queued: It waits until operation 3 has ended.");
+                                + " `slotkeeper operations 4 --abort` aborts the operation.",
+                        "Operation 4 is queued: It starts when operation 3 has finished.");
         assertThat(run.out()).contains("Operation 4 is done");
     }
 
@@ -49,7 +49,7 @@ class FollowedOperationTest {
     void isWatchedAcrossARestartOfTheCoordinator() throws IOException {
         CommandRun run = run("rebalance", RUNNING, new Answer(0, ""), UNAVAILABLE, DONE);
         assertThat(run.code()).as(run.toString()).isZero();
-        assertThat(run.err()).containsOnlyOnce("No coordinator tells how operation 4 is; asking again for 30 s.");
+        assertThat(run.err()).containsOnlyOnce("No coordinator reports the state of operation 4; retrying for 30 s.");
     }
 
     @Test
@@ -65,7 +65,7 @@ class FollowedOperationTest {
                     Duration.ZERO);
             assertThatExceptionOfType(CommandFailure.class)
                     .isThrownBy(() -> follower.follow(RUNNING.body()))
-                    .withMessageContainingAll("Operation 4 goes on", "operations 4 --follow", "no leader");
+                    .withMessageContainingAll("Operation 4 continues", "operations 4 --follow", "no leader");
             assertThat(coordinator.requests()).hasSize(2);
         }
     }
@@ -73,7 +73,7 @@ class FollowedOperationTest {
     @Test
     void goesOnAfterCtrlC() throws IOException, InterruptedException {
         assumeThat(Signals.defaultSigintPrefix()).as("SIGINT is ignored here").isEmpty();
-        // Else a command that does not heed the signal would end the tests.
+        // Without this handler, a command that does not handle SIGINT would terminate the test JVM.
         Object before = org.jline.utils.Signals.register("INT", () -> {});
         try (FakeCoordinator coordinator = new FakeCoordinator(RUNNING)) {
             CompletableFuture<CommandRun> run = CompletableFuture.supplyAsync(
@@ -82,7 +82,7 @@ class FollowedOperationTest {
             Signals.send("INT", ProcessHandle.current().pid());
             assertThat(run).succeedsWithin(Duration.ofSeconds(5)).satisfies(stopped -> {
                 assertThat(stopped.code()).isEqualTo(ExitCode.INTERRUPTED.code());
-                assertThat(stopped.err()).contains("Stopped watching. Operation 4 goes on");
+                assertThat(stopped.err()).contains("Stopped watching. Operation 4 continues");
             });
         } finally {
             org.jline.utils.Signals.unregister("INT", before);

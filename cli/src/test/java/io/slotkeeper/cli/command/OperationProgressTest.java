@@ -40,9 +40,9 @@ class OperationProgressTest {
         OperationProgress progress = new OperationProgress(terminal, true, () -> 80);
         progress.show(running("a moment", 4096));
         for (int i = 0; i < 10; i++) {
-            progress.show(running("a5 has yet to copy its primary", 4096));
+            progress.show(running("a5 has not finished its full sync", 4096));
         }
-        assertThat(err.toString().lines()).containsExactly("Operation 4 waits: a5 has yet to copy its primary.");
+        assertThat(err.toString().lines()).containsExactly("Operation 4 is waiting: a5 has not finished its full sync.");
         assertThat(out.toString()).doesNotContain("a5");
     }
 

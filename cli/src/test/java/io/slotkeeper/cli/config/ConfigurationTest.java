@@ -54,7 +54,10 @@ class ConfigurationTest {
                 .contains("http=9003");
     }
 
-    /** Without a fallback value picocli takes a switch for the opposite of its default, which the environment may have set. */
+    /**
+     * Without a fallback value, picocli sets a boolean flag to the opposite of its default, and the environment may
+     * have set that default.
+     */
     @Test
     void everySwitchMeansYesWhateverTheEnvironmentSays() {
         assertThat(new Cli(Map.of(), new DefaultLauncher())
@@ -117,11 +120,11 @@ class ConfigurationTest {
         String data = directory.resolve("c1").toString();
         assertThat(CommandRun.of("coordinator", "restore", file("{}"), "--data-dir", data)
                         .err())
-                .contains("is no backup");
+                .contains("is not a coordinator backup");
         assertThat(CommandRun.of("coordinator", "backup", "--data-dir", data).err())
                 .contains("Unknown option");
         assertThat(CommandRun.of("coordinator", "rest", "--data-dir", data).err())
-                .contains("'rest' is nothing that a coordinator does");
+                .contains("'rest' is not a valid argument");
     }
 
     @ParameterizedTest
@@ -130,18 +133,18 @@ class ConfigurationTest {
                     'zzzzzzzz: 1'             | api-tokens-file, bridge-port, cluster-ca-file
                     'http-port: abc'          | 'abc' is not a port: use 1 to 65535 (from
                     'http-port: 70000'        | '70000' is not a port
-                    'http-port: [1, {a: b}]'  | must be a text, number, truth value or list of those
+                    'http-port: [1, {a: b}]'  | must be a string, number, boolean or list of those
                     'http-port: {a: b}'       | not a mapping
                     'http-port:'              | has no value
                     'shards: 0'               | '0' is not a number of shards: use 1 to 500
                     'replicas: -1'            | use 0 to 5
-                    'failover-min-interval: 5'| '5' is not a duration: write a whole number and ms, s, m or h
+                    'failover-min-interval: 5'| '5' is not a duration: use a whole number with ms, s, m or h
                     'failover-min-interval: 2h'| '2h' is too long: use 0 to 1h
-                    'seeds: nohost'           | 'nohost' is not an address: write HOST:PORT
-                    'seeds: a/b:1'            | 'a/b:1' is not an address: write HOST:PORT
-                    'peers: c2=h:1'           | does not name this coordinator, --id c1
-                    '- a'                     | settings are expected as "name: value"
-                    '"unclosed'               | this is not YAML
+                    'seeds: nohost'           | 'nohost' is not an address: use HOST:PORT
+                    'seeds: a/b:1'            | 'a/b:1' is not an address: use HOST:PORT
+                    'peers: c2=h:1'           | does not include this coordinator (--id c1)
+                    '- a'                     | expected one "name: value" per line
+                    '"unclosed'               | invalid YAML
                     """)
     void refusesWrongFiles(String content, String expected) throws IOException {
         CommandRun run = coordinator(Map.of(), "--config", file(content));
@@ -178,7 +181,7 @@ class ConfigurationTest {
     @Test
     void saysWhatIsWrongWithAPasswordInAnotherEncoding() throws IOException {
         Path secret = Files.write(directory.resolve("latin"), "h\u00FCnter".getBytes(StandardCharsets.ISO_8859_1));
-        assertRefused("it is no text in UTF-8; save it as text in UTF-8", "--redis-password-file", secret.toString());
+        assertRefused("it is not valid UTF-8 text; save it as UTF-8 text", "--redis-password-file", secret.toString());
     }
 
     @ParameterizedTest
@@ -205,7 +208,7 @@ class ConfigurationTest {
     void refusesAKeyGivenTwice() throws IOException {
         CommandRun run = coordinator(Map.of(), "--config", file("shards: 3\nhttp-port: 1\nshards: 4\n"));
         assertThat(run.code()).isEqualTo(2);
-        assertThat(run.err()).contains("settings.yaml:3: setting \"shards\" was given in line 1 already");
+        assertThat(run.err()).contains("settings.yaml:3: setting \"shards\" is already set in line 1");
     }
 
     @Test
@@ -245,7 +248,7 @@ class ConfigurationTest {
         Path empty = Files.createFile(directory.resolve("empty"));
         assertThat(CommandRun.of("agent", "--name", "a1", "--redis-password-file", empty.toString())
                         .err())
-                .contains("must hold the password in one line");
+                .contains("must contain only the password, on one line");
         CommandRun missing = CommandRun.of("agent", "--name", "a1", "--redis-password-file", "/nowhere/password");
         assertThat(missing.code()).isEqualTo(2);
         assertThat(missing.err()).contains("/nowhere/password cannot be read");
@@ -258,13 +261,13 @@ class ConfigurationTest {
         assertRefused("need --redis-tls", "--redis-ca-file", certificate);
         assertRefused("--redis-tls needs --redis-ca-file", "--redis-tls");
         assertRefused("/nowhere/ca cannot be read", "--redis-tls", "--redis-ca-file", "/nowhere/ca");
-        assertRefused("must hold a certificate", "--redis-tls", "--redis-ca-file", key);
+        assertRefused("must contain a certificate", "--redis-tls", "--redis-ca-file", key);
         String[] flags = {"--redis-tls", "--redis-ca-file", certificate, "--redis-cert-file", certificate};
-        assertRefused("belong together", flags);
+        assertRefused("must be used together", flags);
         for (String wrong : List.of(certificate, pem("ENCRYPTED PRIVATE KEY"))) {
-            assertRefused("must hold a private key", with(flags, "--redis-key-file", wrong));
+            assertRefused("must contain an unencrypted private key", with(flags, "--redis-key-file", wrong));
         }
-        assertThat(agent(with(flags, "--redis-key-file", key)).err()).contains("authority=" + certificate);
+        assertThat(agent(with(flags, "--redis-key-file", key)).err()).contains("caFile=" + certificate);
     }
 
     private String pem(String kind) throws IOException {

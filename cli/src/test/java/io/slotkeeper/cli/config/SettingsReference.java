@@ -6,7 +6,7 @@ import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
-/** Writes docs/settings.md from the commands themselves, so that it cannot differ from them. */
+/** Generates docs/settings.md from the command definitions, so that the page always matches them. */
 public final class SettingsReference {
     private static final String HEAD = """
             # Settings
@@ -37,7 +37,7 @@ public final class SettingsReference {
 
     private SettingsReference() {}
 
-    /** The page for a command with all its subcommands. */
+    /** Returns the page for a command and all its subcommands. */
     public static String of(CommandLine root) {
         return HEAD
                 + "\n## Client flags\n\nEvery command that talks to a coordinator also takes these flags.\n"

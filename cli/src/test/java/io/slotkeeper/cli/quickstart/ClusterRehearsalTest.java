@@ -10,7 +10,10 @@ import java.net.URI;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** The whole of it runs on a real cluster before the system tests, for their archive; a refusal comes there by chance only. */
+/**
+ * Tests the retry of a refused switchover. The whole workload runs on a real cluster to build the system tests' CDS
+ * archive, but a refusal occurs there only by chance.
+ */
 class ClusterRehearsalTest {
     @Test
     void aRefusedSwitchoverIsAskedForAgain() throws IOException {

@@ -51,7 +51,7 @@ class QuickstartChecksTest {
         try (QuickstartDirectory first = QuickstartDirectory.open(settings(1))) {
             assertThat(first.root()).exists();
             assertThatThrownBy(() -> QuickstartDirectory.open(settings(1)))
-                    .hasMessageContaining("Another quickstart runs on");
+                    .hasMessageContaining("Another quickstart is using");
         }
     }
 
@@ -69,7 +69,7 @@ class QuickstartChecksTest {
             directory.markFormed();
         }
         assertThatThrownBy(() -> QuickstartDirectory.open(settings(1)))
-                .hasMessageContaining("the log of coordinator c1");
+                .hasMessageContaining("the Raft log of coordinator c1");
         Files.createDirectories(root().resolve("coordinator/c1/raft"));
         assertThatThrownBy(() -> QuickstartDirectory.open(settings(1)))
                 .hasMessageContaining("nodes.conf is missing or empty");
@@ -91,7 +91,7 @@ class QuickstartChecksTest {
     void nodesWithoutManifestAreRefused() throws IOException {
         Files.createDirectories(root().resolve("nodes/7000"));
         assertThatThrownBy(() -> QuickstartDirectory.open(settings(1)))
-                .hasMessageContaining("holds nodes, but no quickstart.yaml");
+                .hasMessageContaining("contains nodes, but no quickstart.yaml");
     }
 
     @Test

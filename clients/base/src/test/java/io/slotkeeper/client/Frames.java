@@ -3,17 +3,17 @@ package io.slotkeeper.client;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** Frames as coordinators send them. */
+/** Builds stream frames in the format that coordinators send. */
 final class Frames {
     private Frames() {}
 
-    /** A map of one shard with all slots; node ids begin with the name of the cluster. */
+    /** Returns a snapshot with one shard that owns all slots. Node IDs start with the cluster name. */
     static String snapshot(String cluster, long version) {
         return "{\"type\":\"snapshot\",\"version\":" + version + ",\"shards\":[" + shard(cluster, "active", 7000, 7001)
                 + "],\"migrations\":[],\"later\":{\"more\":[1]}}";
     }
 
-    /** The primary of that shard is at another port now. */
+    /** Returns a change that gives the shard a primary and a replica at the given ports. */
     static String change(String cluster, long version, int primary, int replica) {
         return "{\"type\":\"change\",\"version\":" + version + ",\"cause\":\"PRIMARY_CRASHED\",\"shards\":["
                 + shard(cluster, "active", primary, replica) + "],\"removedShards\":[]}";
@@ -33,7 +33,7 @@ final class Frames {
                 + ",\"zone\":\"a\",\"rack\":7}";
     }
 
-    /** A map of so many shards of two nodes; 3,000 nodes make some 500 KiB. */
+    /** Returns a snapshot with the given number of two-node shards. 3,000 nodes take about 500 KiB. */
     static String large(long version, int shards) {
         return "{\"type\":\"snapshot\",\"version\":" + version + ",\"shards\":["
                 + IntStream.range(0, shards)

@@ -70,6 +70,6 @@ class RetryPolicyTest {
     void refusesNegativePatience() {
         assertThat(ErrorReply.isPassing(null)).isFalse();
         assertThatThrownBy(() -> RetryPolicy.DEFAULT.withPatience(Duration.ofSeconds(-1)))
-                .hasMessageContaining("cannot be negative");
+                .hasMessageContaining("must not be negative");
     }
 }

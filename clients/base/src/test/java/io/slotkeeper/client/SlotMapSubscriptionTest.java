@@ -23,7 +23,7 @@ class SlotMapSubscriptionTest {
             assertThat(slots.replicasOf("k")).isEmpty();
             List<Long> heard = new CopyOnWriteArrayList<>();
             slots.addListener(map -> {
-                throw new IllegalStateException("a listener that fails harms nobody else");
+                throw new IllegalStateException("a failing listener must not affect other listeners");
             });
             slots.addListener(map -> heard.add(map.version()));
 
@@ -45,7 +45,7 @@ class SlotMapSubscriptionTest {
         }
     }
 
-    /** Adapters wait anew after every refusal, and the next map may be months away. */
+    /** Adapters wait again after every rejected command, and the next slot map may be months away. */
     @Test
     void forgetsWhoWaitsNoMore() throws Exception {
         try (StreamServer server = new StreamServer();
@@ -62,7 +62,9 @@ class SlotMapSubscriptionTest {
         }
     }
 
-    /** More fields and other kinds of frames are passed over; what it cannot read costs the connection, not the map. */
+    /**
+     * Unknown fields and frame types are skipped. An unreadable frame closes the connection, but the slot map is kept.
+     */
     @Test
     void keepsTheLastMapWhenTheCoordinatorSpeaksAnotherVersion() throws Exception {
         try (StreamServer server = new StreamServer();
@@ -82,7 +84,10 @@ class SlotMapSubscriptionTest {
         }
     }
 
-    /** An application knows nodes of its cluster; a coordinator that was named by mistake must not lead it to another. */
+    /**
+     * An application knows some nodes of its cluster. A wrongly configured coordinator address must not lead it to
+     * another cluster.
+     */
     @Test
     void dropsTheMapOfAnotherClusterThanIsMeant() throws Exception {
         try (StreamServer stranger = new StreamServer().serving(Frames.snapshot("b", 9));
@@ -102,7 +107,7 @@ class SlotMapSubscriptionTest {
         }
     }
 
-    /** A coordinator that has not formed or observed a cluster yet knows less than the nodes. */
+    /** A coordinator that has not formed or observed a cluster yet has less information than the nodes. */
     @Test
     void anEmptyMapIsNotLive() throws Exception {
         try (StreamServer server = new StreamServer();

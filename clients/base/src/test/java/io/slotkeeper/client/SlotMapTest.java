@@ -10,15 +10,15 @@ import org.junit.jupiter.params.provider.CsvSource;
 class SlotMapTest {
     @ParameterizedTest(name = "{0}")
     @CsvSource({
-        "a failover,                  failing-over,   2, active,       7001, true",
-        "one that is not over,        failing-over,   2, failing-over, 7000, false",
-        "one that was given up,       failing-over,   2, active,       7000, false",
-        "one that was not seen,       active,         3, active,       7001, true",
-        "one that the nodes made,     active,         2, active,       7001, true",
-        "one with the next under way, failing-over,   3, failing-over, 7001, true",
-        "a switchover,                switching-over, 2, active,       7001, false",
-        "one whose end was not seen,  switching-over, 4, active,       7001, true",
-        "other changes,               active,         4, active,       7000, false",
+        "completed failover,                failing-over,   2, active,       7001, true",
+        "failover in progress,              failing-over,   2, failing-over, 7000, false",
+        "aborted failover,                  failing-over,   2, active,       7000, false",
+        "failover whose start was missed,   active,         3, active,       7001, true",
+        "built-in failover of the nodes,    active,         2, active,       7001, true",
+        "second failover in progress,       failing-over,   3, failing-over, 7001, true",
+        "completed switchover,              switching-over, 2, active,       7001, false",
+        "switchover whose end was missed,   switching-over, 4, active,       7001, true",
+        "other changes,                     active,         4, active,       7000, false",
     })
     void aPrimaryWithASuccessorIsLostUnlessItWasSeenToHandOver(
             String what, String before, long version, String now, int primary, boolean lost) throws IOException {

@@ -107,7 +107,7 @@ class SlotStreamTest implements SlotStream.Listener {
             stream.doubt();
             next.next().writeTextMessage(Frames.change("a", 8));
             awaitVersions(7, 8);
-            assertThat(troubles).singleElement().asString().contains("silent");
+            assertThat(troubles).singleElement().asString().contains("the coordinator stopped responding");
         }
     }
 
@@ -216,7 +216,7 @@ class SlotStreamTest implements SlotStream.Listener {
     private void awaitVersions(long... versions) {
         Awaitility.await().atMost(Duration.ofSeconds(20)).untilAsserted(() -> assertThat(
                         frames.stream().mapToLong(SlotFrame::version).toArray())
-                .as("versions; troubles: %s", troubles)
+                .as("versions; problems: %s", troubles)
                 .containsExactly(versions));
     }
 

@@ -14,7 +14,9 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** The stream of a coordinator over a real WebSocket server; the test decides what each connection gets. */
+/**
+ * Serves a coordinator's slot map stream over a real WebSocket server. The test decides what each connection receives.
+ */
 final class StreamServer implements AutoCloseable {
     private final Vertx vertx = Vertx.vertx();
     private final List<String> requests = new CopyOnWriteArrayList<>();
@@ -58,13 +60,13 @@ final class StreamServer implements AutoCloseable {
         }
     }
 
-    /** What {@code /v1/slots} says, which the client asks for before it resumes. */
+    /** Sets the response of {@code /v1/slots}, which the client requests before it resumes. */
     StreamServer serving(String snapshot) {
         map = snapshot;
         return this;
     }
 
-    /** Begins to say what {@code /v1/slots} has, and does not end. */
+    /** Makes {@code /v1/slots} send half of the snapshot and never complete the response. */
     StreamServer servingHalfOf(String snapshot) {
         halfOfMap = true;
         return serving(snapshot);
@@ -75,7 +77,7 @@ final class StreamServer implements AutoCloseable {
         return this;
     }
 
-    /** Answers nothing from now on, not even a ping, though its connections stay open. */
+    /** Stops responding, even to pings, but keeps the connections open. */
     void stall() throws InterruptedException {
         CountDownLatch stalled = new CountDownLatch(1);
         context.runOnContext(none -> {
@@ -86,7 +88,7 @@ final class StreamServer implements AutoCloseable {
                 Thread.currentThread().interrupt();
             }
         });
-        // What comes before that is still answered.
+        // Wait until the event loop is blocked, because earlier requests still get a response.
         stalled.await();
     }
 
@@ -98,16 +100,16 @@ final class StreamServer implements AutoCloseable {
         return server.actualPort();
     }
 
-    /** Path with query of every connection. */
+    /** Returns the path and query of every stream connection. */
     List<String> requests() {
         return requests;
     }
 
-    /** The next connection. */
+    /** Waits for the next connection and returns it. */
     ServerWebSocket next() throws InterruptedException, TimeoutException {
         ServerWebSocket socket = sockets.poll(20, TimeUnit.SECONDS);
         if (socket == null) {
-            throw new TimeoutException("nobody connected within 20 s");
+            throw new TimeoutException("no client connected within 20 s");
         }
         return socket;
     }

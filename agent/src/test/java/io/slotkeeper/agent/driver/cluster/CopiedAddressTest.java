@@ -10,13 +10,16 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Which primary a replica follows, by what CLUSTER NODES and INFO say of its address. */
+/** Tests how a replica's primary is determined from the addresses in CLUSTER NODES and INFO. */
 class CopiedAddressTest {
     private static final String PRIMARY = "a".repeat(40);
 
     private final PrimaryAddressTracker address = new PrimaryAddressTracker();
 
-    /** The list names the port that suits the connection, or none over a unix socket; replication may use the one with TLS. */
+    /**
+     * CLUSTER NODES lists the port that matches the connection type, or 0 over a Unix socket. Replication may use the
+     * TLS port.
+     */
     @ParameterizedTest
     @CsvSource({"0, 21651", "21501, 21601", "21651, 21651"})
     void aNodeWithTwoPortsIsOneNode(int listed, int copied) {

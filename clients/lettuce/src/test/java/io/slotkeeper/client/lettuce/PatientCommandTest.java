@@ -26,7 +26,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What becomes of a command that waits in Lettuce's own buffer for a node. No cluster can be made to close that at the right moment. */
+/**
+ * Tests a command that waits in Lettuce's own buffer for a node's connection. The endpoints are faked, because a real
+ * cluster cannot be made to close that connection at the right moment.
+ */
 class PatientCommandTest {
     private final AsyncCommand<String, String, Long> increment = new AsyncCommand<>(new Command<>(
             CommandType.INCR, new IntegerOutput<>(StringCodec.UTF8), new CommandArgs<>(StringCodec.UTF8).addKey("k")));

@@ -28,9 +28,9 @@ class ShardDumpIT {
                             "", nodes.owner().getHost(), nodes.owner().getPort())));
             try (ShardSnapshot prepared = ShardSnapshot.prepare(shard, ACCESS)) {
                 nodes.startMigration();
-                assertThatThrownBy(prepared::start).hasMessageContainingAll("the slots 77 of", "half moved");
+                assertThatThrownBy(prepared::start).hasMessageContainingAll("the slots 77 of", "half migrated");
             }
-            assertThatThrownBy(() -> ShardSnapshot.prepare(shard, ACCESS)).hasMessageContaining("half moved");
+            assertThatThrownBy(() -> ShardSnapshot.prepare(shard, ACCESS)).hasMessageContaining("half migrated");
         }
     }
 }

@@ -11,7 +11,7 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What is done about the commands of a replication stream. */
+/** Tests how the commands of a replication stream are turned into replays and rereads. */
 class BatchTest {
     private static final int LARGE = 1 << 17;
 

@@ -25,7 +25,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The import may wait for a minute for a node of the cluster. Applications that write to the source must not. */
+/**
+ * Tests the fence on an import's source. The import may wait up to a minute for a cluster node, but the applications
+ * that write to the source must not wait that long.
+ */
 class SourceFenceIT {
     private static final Duration SOON = Duration.ofSeconds(30);
     private static final Duration PAUSE = Duration.ofMillis(200);
@@ -81,7 +84,7 @@ class SourceFenceIT {
 
     @Test
     void oneThatIsKeptOutlastsItsTime() throws IOException {
-        // Its lock keeps it from ending in between, however slow the machine is.
+        // Holding the fence's lock keeps the fence from expiring between the two calls, however slow the machine is.
         SourceFence locked = fence;
         synchronized (locked) {
             fence.fenceFor(PAUSE.toNanos());

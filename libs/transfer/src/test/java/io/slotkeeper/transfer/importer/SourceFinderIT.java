@@ -21,7 +21,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import redis.clients.jedis.HostAndPort;
 
-/** One node's address stands for its whole cluster, whichever server it is. */
+/** Tests that the address of one node is enough to find its whole cluster, with every kind of server. */
 class SourceFinderIT {
     private static final NodeAccess ACCESS = new NodeAccess(RedisAccess.none(), Optional.empty(), false);
 
@@ -41,7 +41,7 @@ class SourceFinderIT {
         }
     }
 
-    /** It would say that there is nothing to follow, and nothing to fence. */
+    /** Such a node would report that there is nothing to replicate and nothing to fence. */
     @Test
     void aNodeThatHasLeftItsClusterIsNotBelieved() throws IOException {
         try (NativeCluster cluster = NativeCluster.start(RedisBinary.find(), 1, 1, NODE_TIMEOUT);
@@ -53,11 +53,11 @@ class SourceFinderIT {
 
             assertThat(finder.find()).isEqualTo(before).hasSize(1);
             assertThatThrownBy(finder(cluster.addresses().get(1))::find)
-                    .hasMessageContaining("knows no node that has slots");
+                    .hasMessageContaining("knows no node that owns slots");
         }
     }
 
-    /** Should it hear of it in time, it says that nobody has the slot. */
+    /** If the node learns of the change in time, it reports that the slot has no owner. */
     @Test
     void aNodeThatHasNotHeardOfAChangeIsNotBelieved() throws IOException {
         try (NativeCluster cluster = NativeCluster.start(RedisBinary.find(), 2, 0, NODE_TIMEOUT);
@@ -67,7 +67,7 @@ class SourceFinderIT {
 
             last.command("CLUSTER", "DELSLOTS", "16383");
 
-            assertThatThrownBy(finder::find).hasMessageMatching(".*(disagree about the slots|no owner of the slots).*");
+            assertThatThrownBy(finder::find).hasMessageMatching(".*(disagree about the slots|no longer knows an owner of the slots).*");
         }
     }
 

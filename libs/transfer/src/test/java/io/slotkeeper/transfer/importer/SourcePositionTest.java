@@ -7,7 +7,7 @@ import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Which servers still have all that was imported up to offset 100 of history A. */
+/** Tests which servers still hold everything that was imported up to offset 100 of replication history A. */
 class SourcePositionTest {
     private static final SourcePosition IMPORTED = new SourcePosition("host:1", "first", "A", 100);
 

@@ -28,7 +28,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** While a script runs for long, the source says {@code BUSY} to everything. That says nothing of its data. */
+/**
+ * Tests a source that replies {@code BUSY} to every command during a long script. That reply carries no information
+ * about the data.
+ */
 class SourceReaderIT {
     private static final Duration SOON = Duration.ofSeconds(30);
     private static final Duration BUSY = Duration.ofMillis(300);
@@ -81,7 +84,7 @@ class SourceReaderIT {
         assertThat(afterTheScript(() -> reader.ask("DBSIZE")).integer()).isOne();
     }
 
-    /** Else the import would take itself for up to date. */
+    /** Otherwise the import would consider itself up to date. */
     @Test
     void whoCannotWaitGetsNoAnswer() {
         assertThat(reader.askOnce("INFO", "replication")).isEmpty();

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class SpoolTest {
-    /** Needs a second file. */
+    /** Large enough to need a second file. */
     private static final int MUCH = 70 << 20;
 
     @TempDir
@@ -52,9 +52,9 @@ class SpoolTest {
                 out.write(7);
             }
             assertThat(spool.take(new byte[9], 0, 0, 0)).as("not the end yet").isZero();
-            spool.end(new IOException("the line is cut"));
+            spool.end(new IOException("the connection is broken"));
             assertThat(spool.take(new byte[9], 0, 9, 0)).isEqualTo(1);
-            assertThatThrownBy(() -> spool.take(new byte[9], 0, 9, 0)).hasMessage("the line is cut");
+            assertThatThrownBy(() -> spool.take(new byte[9], 0, 9, 0)).hasMessage("the connection is broken");
         }
     }
 

@@ -23,7 +23,10 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 class NodeLinkIT {
-    /** One that saves does not either, and gives its dump up when that is not read for a minute. */
+    /**
+     * A server that is saving does not close its end either, and it aborts a full sync whose RDB is not read for a
+     * minute.
+     */
     @Test
     void anEncryptedLinkIsClosedThoughTheServerDoesNotCloseItsEnd(@TempDir Path directory)
             throws IOException, GeneralSecurityException {
@@ -39,11 +42,13 @@ class NodeLinkIT {
         }
     }
 
-    /** A stopped server takes in a part of it, and the rest waits at the sender, as behind a network that is cut. */
+    /**
+     * A stopped server receives part of the data. The rest stays in the sender's buffer, as during a network partition.
+     */
     @Test
     @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
     void whatWasStillOnItsWayDoesNotArriveAfterTheLinkIsClosed() throws IOException {
-        assumeTrue(OS.LINUX.isCurrentOs(), "counts on the sizes of Linux's socket buffers");
+        assumeTrue(OS.LINUX.isCurrentOs(), "depends on the sizes of Linux's socket buffers");
         try (LocalRedisGroup group = LocalRedisGroup.start(RedisBinary.find(), 1, options -> options);
                 RedisProbe probe = new RedisProbe(group.server(0).address())) {
             try (NodeLink link = NodeLink.open(

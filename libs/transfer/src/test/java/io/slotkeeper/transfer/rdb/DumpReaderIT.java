@@ -31,12 +31,12 @@ import redis.clients.jedis.exceptions.JedisDataException;
 import redis.clients.jedis.params.RestoreParams;
 import redis.clients.jedis.params.XReadGroupParams;
 
-/** Every value of a dump that a real server wrote is taken back by that server, and is the same. */
+/** Tests that every value in a real server's RDB can be restored to that server unchanged. */
 class DumpReaderIT {
     private static final int FEW = 3;
     private static final int MANY = 2000;
 
-    /** What only some servers have. */
+    /** Commands that only some servers support. */
     private static final List<String> NEWER = List.of(
             "HEXPIRE hash3 1000 FIELDS 1 first",
             "HEXPIRE hash2000 1000 FIELDS 1 first",
@@ -103,7 +103,9 @@ class DumpReaderIT {
         }
     }
 
-    /** Each type, as it is kept when it is small and when it is not, and texts that are written as numbers or compressed. */
+    /**
+     * Writes every type in its small and its large encoding, and strings that the RDB stores as integers or compressed.
+     */
     private static void fill(Jedis redis) {
         redis.set("-12", "numbers as names");
         redis.set("70000", "-70000");

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 class DumpReaderTest {
     private static final int TEXT = 0;
 
-    /** A dump of one key {@code k} whose value is a text. */
+    /** Returns an RDB with one key {@code k} that has a string value. */
     private static byte[] dump(String magic, int type, boolean summed) {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         out.writeBytes(magic.getBytes(StandardCharsets.US_ASCII));
@@ -58,16 +58,16 @@ class DumpReaderTest {
         byte[] changed = dump.clone();
         changed[15]++;
         assertThatThrownBy(() -> read(changed)).hasMessageContaining("its checksum is wrong");
-        assertThatThrownBy(() -> read(Arrays.copyOf(dump, dump.length - 9))).hasMessageContaining("ends in the middle");
+        assertThatThrownBy(() -> read(Arrays.copyOf(dump, dump.length - 9))).hasMessageContaining("the data is truncated");
         assertThatThrownBy(() -> read("{\"format\":1}".getBytes(StandardCharsets.US_ASCII)))
-                .hasMessageContaining("does not begin as a dump does");
+                .hasMessageContaining("does not start with an RDB header");
     }
 
     @Test
     void whatIsNewerThanThisProgramIsNamed() {
         assertThatThrownBy(() -> read(dump("REDIS0019", 99, true)))
                 .isInstanceOf(RdbFormatException.class)
-                .hasMessageContaining("a value of type 99 of version 19");
+                .hasMessageContaining("a value of type 99 of RDB version 19");
         assertThatThrownBy(() -> read(dump("VALKEY080", 24, true)))
                 .as("a type of Redis in an RDB of Valkey")
                 .hasMessageContaining("type 24");
@@ -75,7 +75,7 @@ class DumpReaderTest {
 
     @Test
     void compressedTextsAreRead() {
-        // "ab", and seven more signs copied from two before.
+        // The literal "ab", followed by seven bytes copied from two positions back.
         byte[] compressed = {1, 'a', 'b', (byte) 0xa0, 1};
         assertThat(Lzf.decompress(compressed, 9)).hasValue("ababababa".getBytes(StandardCharsets.US_ASCII));
         assertThat(Lzf.decompress(compressed, 8)).isEmpty();

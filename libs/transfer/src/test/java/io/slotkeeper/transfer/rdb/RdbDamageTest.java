@@ -23,7 +23,10 @@ import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-/** Damaged input yields a RdbFormatException, and the memory that the reader allocates follows the bytes that it has read. */
+/**
+ * Tests that damaged input causes an RdbFormatException, and that the reader allocates memory only in proportion to the
+ * bytes that it has read.
+ */
 class RdbDamageTest {
     private static final int MIB = 1 << 20;
     private static final ThreadMXBean THREADS = (ThreadMXBean) ManagementFactory.getThreadMXBean();
@@ -96,7 +99,7 @@ class RdbDamageTest {
         });
     }
 
-    /** Replaces one byte with another byte or with a long length. */
+    /** Replaces one byte with another byte, or with the encoding of a large length. */
     private static byte[] damage(Input input, byte[] valid) {
         int at = input.draw("position", ints(0, valid.length - 1));
         byte[] replacement = input.draw("long length", booleans())

@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 import redis.clients.jedis.exceptions.JedisDataException;
 
-/** Values move between all available servers in every direction, from an RDB and from {@code DUMP}. */
+/** Tests transferring values between all available servers in every direction, from an RDB and from {@code DUMP}. */
 class RdbDialectIT {
     private static final Map<RedisBinary, SampleServer> SERVERS = new LinkedHashMap<>();
     private static final Map<RedisBinary, byte[]> FILES = new LinkedHashMap<>();

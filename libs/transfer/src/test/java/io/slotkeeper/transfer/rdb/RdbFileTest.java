@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The records around the values of an RDB, and what may follow its end. */
+/** Tests the records around the values of an RDB, and the bytes that may follow its end. */
 class RdbFileTest {
     private static final byte[] KEY = bytes(0, "k", "v");
     private static final String MARKER = "0123456789abcdef0123456789abcdef01234567";
@@ -64,7 +64,7 @@ class RdbFileTest {
             assertThat(keys(bytes(ascii("REDIS000" + version), KEY, 255), true)).hasSize(1);
         }
         assertThatThrownBy(() -> keys(bytes(ascii("REDIS0005"), KEY, 255), true))
-                .hasMessageContaining("ends in the middle");
+                .hasMessageContaining("the data is truncated");
     }
 
     @Test

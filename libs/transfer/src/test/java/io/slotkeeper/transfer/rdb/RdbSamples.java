@@ -5,7 +5,7 @@ import static io.slotkeeper.transfer.rdb.RdbBytes.listpack;
 
 /** Small serialized values, without their type. */
 final class RdbSamples {
-    /** One class that may be ignored, with the number 7. */
+    /** Key metadata with one ignorable class whose value is 7. */
     static final byte[] METADATA = bytes(243, 1, 0x09, 0x4b, 0x00, 0x2c, 2, 7, 0);
 
     static final byte[] MANDATORY_METADATA = bytes(243, 1, 0x08, 0x4b, 0x00, 0x2c, 2, 7, 0);
@@ -16,12 +16,12 @@ final class RdbSamples {
 
     private RdbSamples() {}
 
-    /** The field f with the value 5 and an expiry time below 128. */
+    /** Returns a listpack with the field f, the value 5 and the given expiry time, which must be below 128. */
     static byte[] ttlListpack(int expiresAt) {
         return listpack(3, 0x81, (int) 'f', 2, 5, 1, expiresAt, 1);
     }
 
-    /** An empty stream with one group, one consumer and one pending entry. */
+    /** Returns an empty stream with one group, one consumer and one pending entry. */
     static byte[] stream(int encoding, boolean producer, boolean released) {
         return bytes(
                 bytes(0, 0, 9, 1),

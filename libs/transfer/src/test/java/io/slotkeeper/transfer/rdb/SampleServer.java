@@ -77,7 +77,7 @@ final class SampleServer implements AutoCloseable {
         }
     }
 
-    /** Strings of the lengths that {@link ListpackPadding} affects. */
+    /** Writes strings of the lengths that {@link ListpackPadding} affects. */
     private void fillPaddedSizes() {
         String shorter = "c".repeat(16_378);
         String longer = "d".repeat(2_097_146);
@@ -116,9 +116,9 @@ final class SampleServer implements AutoCloseable {
     }
 
     /**
-     * The content of a key.
+     * Returns the content of a key in a comparable form.
      *
-     * @param common what the servers that are compared both have
+     * @param common the dialect that both compared servers support
      */
     Object describe(String key, RdbDialect common) {
         return switch (redis.type(key)) {
