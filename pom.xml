@@ -43,16 +43,19 @@
 
   <properties>
     <maven.compiler.release>17</maven.compiler.release>
-    <!-- What a module may use of this project besides core, resp, the transport and, in its tests, testkit; the modules at the top override it. -->
+    <!-- The project modules that a module may depend on, besides core, resp, the transport and, in tests, testkit.
+         Higher-level modules override this property. -->
     <layer.may-use>io.slotkeeper:slotkeeper-core</layer.may-use>
-    <!-- What all may use; libraries for applications override it, for nothing of Hazelcast may come along with them. -->
+    <!-- The module that all modules may depend on. The client libraries override this property, because they must
+         not pull in Hazelcast. -->
     <layer.shared>io.slotkeeper:slotkeeper-bus</layer.shared>
-    <!-- What comes along with those. -->
+    <!-- The modules that the allowed modules may pull in transitively. -->
     <layer.transitive>io.slotkeeper:slotkeeper-core</layer.transitive>
     <classes.directory>classes</classes.directory>
-    <!-- Integration tests of so many classes at a time: more where they mostly wait, one where they need the whole machine. -->
+    <!-- The number of integration test classes that run in parallel: more in modules whose tests mostly wait, one
+         where they need the whole machine. -->
     <it.forks>1</it.forks>
-    <!-- The same for all other tests. -->
+    <!-- The number of unit test classes that run in parallel. -->
     <unit.forks>1</unit.forks>
     <!-- The quick tier, as JUnit tag expressions; the profiles at the end select other tests. CONTRIBUTING.md describes the tiers. -->
     <tier.unit-tests>!full</tier.unit-tests>
@@ -60,9 +63,10 @@
     <!-- Whether to skip the CDS archives (dist, and the JVMs of system tests) and the packages (dist). -->
     <rehearsal.skip>true</rehearsal.skip>
     <packages.skip>true</packages.skip>
-    <!-- Most tests end before a compiler has earned what it costs; the modules that compute override it. -->
+    <!-- Most tests finish before the optimising JIT compiler pays off. Modules with CPU-heavy tests override this
+         property. -->
     <tests.compiler>-XX:TieredStopAtLevel=1 -XX:CICompilerCount=1 -XX:CompileThresholdScaling=3 -XX:ReservedCodeCacheSize=128m</tests.compiler>
-    <!-- With its own limits for inlining it takes two fifths of their processor time. -->
+    <!-- With its default inlining limits, the optimising compiler uses two fifths of those tests' CPU time. -->
     <tests.optimising-compiler>-XX:FreqInlineSize=60 -XX:InlineSmallCode=600 -XX:MaxInlineLevel=8 -XX:LoopOptsCount=5</tests.optimising-compiler>
     <tests.stacks/>
     <tests.common-pool/>
@@ -87,7 +91,7 @@
     <jna.version>5.19.1</jna.version>
     <jline.version>4.5.0</jline.version>
     <jedis.version>8.0.2</jedis.version>
-    <!-- What that release of Jedis is built on. -->
+    <!-- The version that this Jedis release depends on. -->
     <commons-pool.version>2.13.1</commons-pool.version>
     <lettuce.version>7.9.0.RELEASE</lettuce.version>
     <spring-data-redis.version>4.2.0</spring-data-redis.version>
@@ -95,7 +99,7 @@
     <aws-sdk.version>2.61.7</aws-sdk.version>
     <jmh.version>1.37</jmh.version>
     <josdk.version>5.2.3</josdk.version>
-    <!-- What that release of the Java Operator SDK is built on. -->
+    <!-- The version that this release of the Java Operator SDK depends on. -->
     <fabric8.version>7.5.2</fabric8.version>
 
     <junit.version>5.13.4</junit.version>
@@ -395,7 +399,7 @@
         <groupId>com.github.codemonstur</groupId>
         <artifactId>embedded-redis</artifactId>
         <version>${embedded-redis.version}</version>
-        <!-- Only its server programs are used. -->
+        <!-- Only the server binaries of this dependency are used. -->
         <exclusions>
           <exclusion>
             <groupId>redis.clients</groupId>
@@ -476,7 +480,8 @@
             <parameters>true</parameters>
             <showWarnings>true</showWarnings>
             <compilerArgs>
-              <!-- Concatenation through invokedynamic costs its first use milliseconds, and a failover is often a first use. -->
+              <!-- The first use of each invokedynamic string concatenation takes milliseconds, and a failover often
+                   runs code for the first time. -->
               <arg>-XDstringConcat=inline</arg>
             </compilerArgs>
           </configuration>
@@ -495,7 +500,7 @@
             <forkCount>${unit.forks}</forkCount>
             <argLine>${tests.jvm}</argLine>
             <excludes>
-              <!-- Test* would include them, and failsafe runs them anyway. -->
+              <!-- The default pattern Test* would match some integration tests, which Failsafe already runs. -->
               <exclude>**/*IT.java</exclude>
               <exclude>**/*$*</exclude>
             </excludes>
@@ -558,11 +563,11 @@
                   <ignoredUsedUndeclaredDependency>*</ignoredUsedUndeclaredDependency>
                 </ignoredUsedUndeclaredDependencies>
                 <ignoredUnusedDeclaredDependencies>
-                  <!-- Aggregators and annotation processors: nothing in them is named by our classes. -->
+                  <!-- Aggregators and annotation processors: our classes reference none of their classes. -->
                   <ignoredUnusedDeclaredDependency>org.junit.jupiter:junit-jupiter</ignoredUnusedDeclaredDependency>
                   <ignoredUnusedDeclaredDependency>org.junit.platform:junit-platform-suite</ignoredUnusedDeclaredDependency>
                   <ignoredUnusedDeclaredDependency>org.openjdk.jmh:jmh-generator-annprocess</ignoredUnusedDeclaredDependency>
-                  <!-- Only orders the build. -->
+                  <!-- Only sets the build order. -->
                   <ignoredUnusedDeclaredDependency>io.slotkeeper:*:pom</ignoredUnusedDeclaredDependency>
                   <!-- Used through the testkit's Browser. -->
                   <ignoredUnusedDeclaredDependency>org.seleniumhq.selenium:*</ignoredUnusedDeclaredDependency>
@@ -570,9 +575,11 @@
                   <ignoredUnusedDeclaredDependency>ch.qos.logback:logback-classic</ignoredUnusedDeclaredDependency>
                 </ignoredUnusedDeclaredDependencies>
                 <ignoredNonTestScopedDependencies>
-                  <!-- Comes with the bus; a test of the coordinator looks at its members. -->
+                  <!-- A transitive dependency of the bus. A coordinator test uses it to inspect the Hazelcast
+                       members. -->
                   <ignoredNonTestScopedDependency>com.hazelcast:hazelcast</ignoredNonTestScopedDependency>
-                  <!-- Comes with the Kubernetes client, which elects the operator's leader with it; tests look at the lease. -->
+                  <!-- A transitive dependency of the Kubernetes client, which uses it for the Kubernetes operator's
+                       leader election. Tests inspect the Lease. -->
                   <ignoredNonTestScopedDependency>io.fabric8:kubernetes-model-coordination</ignoredNonTestScopedDependency>
                 </ignoredNonTestScopedDependencies>
               </configuration>
@@ -669,7 +676,7 @@
   </build>
 
   <profiles>
-    <!-- The static checks. Only the launcher's own build leaves them out. -->
+    <!-- The static checks. Only the build that the launcher starts skips them. -->
     <profile>
       <id>checks</id>
       <activation>
@@ -684,7 +691,8 @@
               <groupId>org.apache.maven.plugins</groupId>
               <artifactId>maven-compiler-plugin</artifactId>
               <configuration>
-                <!-- As a plugin of javac, Error Prone would be loaded and warmed up anew for each directory of sources. -->
+                <!-- As a javac plugin, Error Prone would be loaded and JIT-compiled again for each source
+                     directory. -->
                 <compilerId>javac-with-errorprone</compilerId>
                 <compilerArgs combine.children="append">
                   <arg>-Xlint:all,-processing,-serial,-options,-classfile</arg>
@@ -739,7 +747,8 @@
         <classes.directory>unchecked-classes</classes.directory>
       </properties>
     </profile>
-    <!-- As in the launcher: a call in the interpreter takes half the time. JVMs of other machines refuse the value. -->
+    <!-- The launcher uses the same option, which halves the time of a call in the interpreter. JVMs on other
+         platforms refuse the value. -->
     <profile>
       <id>small-stacks</id>
       <activation>
@@ -753,7 +762,8 @@
         <tests.stacks>-XX:StackShadowPages=10</tests.stacks>
       </properties>
     </profile>
-    <!-- Tests wait in CompletableFuture.runAsync. On two cores earlier JDKs give each such task a thread; these have one for all, and for the answers of HttpClient. -->
+    <!-- Tests block in CompletableFuture.runAsync. On two cores, earlier JDKs start a thread for each such task.
+         JDK 25 and later share one thread among all these tasks and the responses of HttpClient. -->
     <profile>
       <id>common-pool</id>
       <activation>
@@ -783,7 +793,7 @@
         <packages.skip>false</packages.skip>
       </properties>
     </profile>
-    <!-- Tests that are selected by name or by tag run whatever their tier is. -->
+    <!-- Tests that are selected by name or by tag run regardless of their tier. -->
     <profile>
       <id>named-unit-tests</id>
       <activation>
@@ -822,7 +832,7 @@
         <packages.skip>false</packages.skip>
       </properties>
     </profile>
-    <!-- A build without tests is meant for use, so it has archives and packages. -->
+    <!-- A build without tests is meant for use, so it builds the CDS archives and the packages. -->
     <profile>
       <id>without-tests</id>
       <activation>
@@ -847,7 +857,8 @@
         <packages.skip>false</packages.skip>
       </properties>
     </profile>
-    <!-- Tests of the whole, for a quiet machine: with 1 s leases two busy cores still cause errors now and then while pods are rolled. -->
+    <!-- End-to-end tests, which need an idle machine. With 1 s leases, two busy cores still cause occasional errors
+         during rolling restarts. -->
     <profile>
       <id>e2e</id>
       <modules>

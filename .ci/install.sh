@@ -3,18 +3,18 @@
 
 cache=${XDG_CACHE_HOME:-$HOME/.cache}/slotkeeper-ci
 
-# One line per reason; add a package where its first user appears.
+# One line per purpose. Add a package together with the first test that needs it.
 packages=(
   redis-server redis-tools # the servers under test, and redis-cli / redis-benchmark
-  iproute2 procps util-linux # ip and ss, ps, unshare and nsenter: faults and their diagnosis
-  nftables faketime # links that lose packets, wall clocks that are set
-  curl jq ca-certificates # REST from scripts
+  iproute2 procps util-linux # ip and ss, ps, unshare and nsenter: fault injection and diagnosis
+  nftables faketime # packet loss and wall clock changes
+  curl jq ca-certificates # REST calls from scripts
   prometheus # promtool checks the alerts
-  chromium chromium-driver # the dashboard in a browser
+  chromium chromium-driver # browser tests of the dashboard
   git shellcheck # the previous release is built from git; .ci/lint
 )
 
-# A package's service must not start by itself: it would take port 6379. An existing policy is put back.
+# A package's service must not start by itself: it would take port 6379. An existing policy is restored afterwards.
 policy=/usr/sbin/policy-rc.d
 saved_policy=
 restore_policy() {
@@ -43,7 +43,7 @@ install_packages() {
   trap - EXIT
 }
 
-# Installs an S3 server and names it in TEST_S3_SERVER. Its test skips if micromamba is missing.
+# Installs an S3 server and sets TEST_S3_SERVER. Its test skips if micromamba is missing.
 install_s3_server() {
   command -v micromamba >/dev/null || return 0
   local program=$cache/seaweedfs/bin/weed

@@ -9,7 +9,7 @@
   </parent>
   <artifactId>slotkeeper-agent</artifactId>
   <name>Slotkeeper agent</name>
-  <description>The sidecar beside every Redis node.</description>
+  <description>The sidecar of a Redis node: probes, heartbeats, leases, fencing and the leader's commands.</description>
 
   <properties>
     <it.forks>4</it.forks>

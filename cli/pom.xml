@@ -9,7 +9,7 @@
   </parent>
   <artifactId>slotkeeper-cli</artifactId>
   <name>Slotkeeper cli</name>
-  <description>The slotkeeper command.</description>
+  <description>The slotkeeper command-line tool.</description>
 
   <properties>
     <layer.may-use>io.slotkeeper:*</layer.may-use>

@@ -9,7 +9,7 @@
   </parent>
   <artifactId>slotkeeper-coordinator</artifactId>
   <name>Slotkeeper coordinator</name>
-  <description>The brain: consensus, membership, agent sessions, publishing, REST, metrics.</description>
+  <description>The coordinator: consensus, membership, agent sessions, slot map publishing, REST and metrics.</description>
 
   <properties>
     <unit.forks>2</unit.forks>
@@ -73,7 +73,7 @@
       <groupId>org.apache.ratis</groupId>
       <artifactId>ratis-metrics-api</artifactId>
     </dependency>
-    <!-- Served to browsers by the dashboard; no class of it is used. -->
+    <!-- The dashboard serves this dependency's files to browsers. No class of it is used. -->
     <dependency>
       <groupId>org.webjars.npm</groupId>
       <artifactId>preact</artifactId>
@@ -139,6 +139,19 @@
     </dependency>
   </dependencies>
   <build>
+    <resources>
+      <resource>
+        <directory>src/main/resources</directory>
+      </resource>
+      <resource>
+        <!-- The dashboard shows the entries of this page, and must work without internet access. -->
+        <directory>../docs</directory>
+        <includes>
+          <include>troubleshooting.md</include>
+        </includes>
+        <targetPath>io/slotkeeper/coordinator/dashboard</targetPath>
+      </resource>
+    </resources>
     <plugins>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>

@@ -9,7 +9,7 @@
   </parent>
   <artifactId>slotkeeper-dist</artifactId>
   <name>Slotkeeper dist</name>
-  <description>What is installed: an archive to unpack anywhere, and a package for Debian and Ubuntu.</description>
+  <description>The distribution: a relocatable archive, and a package for Debian and Ubuntu.</description>
 
   <properties>
     <layer.may-use>io.slotkeeper:*</layer.may-use>
@@ -24,7 +24,7 @@
       <groupId>info.picocli</groupId>
       <artifactId>picocli</artifactId>
     </dependency>
-    <!-- For the build alone: it is not installed. -->
+    <!-- Used only to build the packages, and not shipped. -->
     <dependency>
       <groupId>org.apache.commons</groupId>
       <artifactId>commons-compress</artifactId>
@@ -44,7 +44,7 @@
 
   <build>
     <plugins>
-      <!-- As a repository, so that the packages can say what each library is. -->
+      <!-- Uses the repository layout, so that the packages can list each library's coordinates. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-dependency-plugin</artifactId>
@@ -69,9 +69,10 @@
                 <ignoredUnusedDeclaredDependency>io.slotkeeper:slotkeeper-k8s</ignoredUnusedDeclaredDependency>
               </ignoredUnusedDeclaredDependencies>
               <ignoredNonTestScopedDependencies combine.children="append">
-                <!-- Comes with the command line, which reads its settings with it; tests read compose.yaml. -->
+                <!-- A transitive dependency of the CLI, which parses its settings with it. Tests use it to read
+                     compose.yaml. -->
                 <ignoredNonTestScopedDependency>org.yaml:snakeyaml</ignoredNonTestScopedDependency>
-                <!-- Comes with the command line; tests take their ports from it. -->
+                <!-- A transitive dependency of the CLI. Tests use it to reserve ports. -->
                 <ignoredNonTestScopedDependency>io.slotkeeper:slotkeeper-local-cluster</ignoredNonTestScopedDependency>
               </ignoredNonTestScopedDependencies>
             </configuration>
@@ -83,7 +84,8 @@
         <artifactId>maven-antrun-plugin</artifactId>
         <executions>
           <execution>
-            <!-- All that lies there is shipped, also what an earlier build has left of a former dependency. -->
+            <!-- Everything in these directories is shipped, including former dependencies that an earlier build has
+                 left there. -->
             <id>no-former-libraries</id>
             <phase>process-classes</phase>
             <goals>
@@ -102,7 +104,7 @@
             </configuration>
           </execution>
           <execution>
-            <!-- target/lib is what the launcher runs in a source tree. -->
+            <!-- In a source tree, the launcher runs from target/lib. -->
             <id>class-path</id>
             <phase>package</phase>
             <goals>
@@ -119,7 +121,8 @@
             </configuration>
           </execution>
           <execution>
-            <!-- After the jar. Where no cluster can be started the build is good all the same: servers only start more slowly. -->
+            <!-- Builds the CDS archives after the jar. The build also succeeds if no cluster can be started;
+                 servers then only start more slowly. -->
             <id>class-archives</id>
             <phase>package</phase>
             <goals>
@@ -143,7 +146,8 @@
               <goal>run</goal>
             </goals>
             <configuration>
-              <!-- They take a while, and whoever only runs the tests of a module needs none: -Dpackages.skip -->
+              <!-- Building the packages takes a while, and a module's tests do not need them. Skip them with
+                   -Dpackages.skip. -->
               <skip>${packages.skip}</skip>
               <target>
                 <java classname="io.slotkeeper.dist.Packages" classpathref="maven.compile.classpath" fork="true"
@@ -200,7 +204,8 @@
   </build>
 
   <profiles>
-    <!-- The launcher builds the operator only for the commands that need it. Packages have it in an archive of its own. -->
+    <!-- The launcher builds the Kubernetes operator only for the commands that need it. The packages ship it as a
+         separate archive. -->
     <profile>
       <id>operator</id>
       <activation>
@@ -230,7 +235,7 @@
                 <configuration>
                   <outputDirectory>${project.build.directory}/kubernetes</outputDirectory>
                   <includeScope>provided</includeScope>
-                  <!-- Of the build alone. -->
+                  <!-- Used only by the build. -->
                   <excludeArtifactIds>commons-compress,commons-codec,commons-io,commons-lang3</excludeArtifactIds>
                   <useRepositoryLayout>true</useRepositoryLayout>
                   <overWriteSnapshots>true</overWriteSnapshots>
@@ -241,7 +246,8 @@
         </plugins>
       </build>
     </profile>
-    <!-- Images without a Docker daemon: ./mvnw -DskipTests -P images package -Dimage.repository=REGISTRY/PATH -->
+    <!-- Builds images without a Docker daemon: ./mvnw -DskipTests -P images package
+         -Dimage.repository=REGISTRY/PATH -->
     <profile>
       <id>images</id>
       <properties>

@@ -9,7 +9,7 @@
   </parent>
   <artifactId>slotkeeper-k8s</artifactId>
   <name>Slotkeeper k8s</name>
-  <description>The Kubernetes operator: RedisCluster, what it becomes, and how it is kept so.</description>
+  <description>The Kubernetes operator: the RedisCluster resource, the objects generated from it, and their reconciliation.</description>
 
   <properties>
     <unit.forks>2</unit.forks>
@@ -17,14 +17,15 @@
     <layer.may-use>io.slotkeeper:slotkeeper-command-line</layer.may-use>
     <layer.shared>io.slotkeeper:slotkeeper-admin-client</layer.shared>
     <layer.transitive>io.slotkeeper:slotkeeper-client</layer.transitive>
-    <!-- For the tests alone: the mock API server is written for Vert.x 4. No Vert.x is in this module's run-time class path. -->
+    <!-- Only for tests: the mock API server needs Vert.x 4. This module's runtime class path has no Vert.x. -->
     <vertx.version>4.5.24</vertx.version>
     <netty.version>4.1.130.Final</netty.version>
   </properties>
 
   <dependencyManagement>
     <dependencies>
-      <!-- Of the CRD generator, in tests: the last release of it; Jackson's BOM names a later one that does not exist. -->
+      <!-- Used by the CRD generator in tests. This is the last release; Jackson's BOM names a later version that
+           does not exist. -->
       <dependency>
         <groupId>com.fasterxml.jackson.module</groupId>
         <artifactId>jackson-module-jsonSchema</artifactId>
@@ -140,7 +141,7 @@
 
   <build>
     <plugins>
-      <!-- The mock API server is used by e2e, too. -->
+      <!-- The e2e module also uses the mock API server. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>
@@ -164,7 +165,8 @@
             <id>no-unused-dependency</id>
             <configuration>
               <ignoredNonTestScopedDependencies combine.children="append">
-                <!-- Comes with the admin client; a test checks that every diagnosis of core is classified. -->
+                <!-- A transitive dependency of the admin client. A test uses it to check that every diagnosis of
+                     core is classified. -->
                 <ignoredNonTestScopedDependency>io.slotkeeper:slotkeeper-core</ignoredNonTestScopedDependency>
               </ignoredNonTestScopedDependencies>
             </configuration>

@@ -10,10 +10,11 @@
   </parent>
   <artifactId>slotkeeper-client</artifactId>
   <name>Slotkeeper client</name>
-  <description>The live slot map for applications: pushed by the coordinators, never polled.</description>
+  <description>The live slot map for applications. The coordinators push each change, so applications do not poll.</description>
 
   <properties>
-    <!-- Core brings no other library along: one jar for the slots of keys, computed as everywhere here. -->
+    <!-- Core has no dependencies of its own. It provides the same key-to-slot calculation that all other modules
+         use. -->
     <layer.shared>io.slotkeeper:slotkeeper-core</layer.shared>
   </properties>
 

@@ -1,5 +1,5 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<!-- Without the parent: whoever imports this gets the versions of Slotkeeper's modules, and of nothing else. -->
+<!-- This POM has no parent, so importing it sets only the versions of Slotkeeper's modules. -->
 <project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
          xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 https://maven.apache.org/xsd/maven-4.0.0.xsd">
   <modelVersion>4.0.0</modelVersion>
@@ -48,7 +48,7 @@
 
   <build>
     <plugins>
-      <!-- There is nothing to format; but `./mvnw spotless:apply` asks every module for it. -->
+      <!-- This module has nothing to format, but `./mvnw spotless:apply` needs the plugin in every module. -->
       <plugin>
         <groupId>com.diffplug.spotless</groupId>
         <artifactId>spotless-maven-plugin</artifactId>

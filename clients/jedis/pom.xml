@@ -10,7 +10,7 @@
   </parent>
   <artifactId>slotkeeper-client-jedis</artifactId>
   <name>Slotkeeper client for Jedis</name>
-  <description>Jedis that follows the pushed slot map.</description>
+  <description>A Jedis adapter that routes commands by the live slot map.</description>
 
   <properties>
     <layer.shared>io.slotkeeper:slotkeeper-client</layer.shared>

@@ -10,7 +10,7 @@
   </parent>
   <artifactId>slotkeeper-client-lettuce</artifactId>
   <name>Slotkeeper client for Lettuce</name>
-  <description>Lettuce that follows the pushed slot map.</description>
+  <description>A Lettuce adapter that routes commands by the live slot map.</description>
 
   <properties>
     <layer.shared>io.slotkeeper:slotkeeper-client</layer.shared>

@@ -10,7 +10,7 @@
   </parent>
   <artifactId>slotkeeper-client-vertx</artifactId>
   <name>Slotkeeper client for the Vert.x Redis client</name>
-  <description>The Vert.x Redis client that follows the pushed slot map.</description>
+  <description>A Vert.x Redis client adapter that routes commands by the live slot map.</description>
 
   <properties>
     <layer.shared>io.slotkeeper:slotkeeper-client</layer.shared>

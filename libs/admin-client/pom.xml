@@ -10,7 +10,7 @@
   </parent>
   <artifactId>slotkeeper-admin-client</artifactId>
   <name>Slotkeeper admin client</name>
-  <description>A blocking client for the REST API and the stream of the coordinators.</description>
+  <description>A blocking client for the coordinators' REST API and slot map stream.</description>
 
   <properties>
     <layer.may-use>io.slotkeeper:slotkeeper-command-line</layer.may-use>

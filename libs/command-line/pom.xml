@@ -10,7 +10,7 @@
   </parent>
   <artifactId>slotkeeper-command-line</artifactId>
   <name>Slotkeeper command-line support</name>
-  <description>What the commands of all modules share: exit codes, terminal output, secrets and signals.</description>
+  <description>Shared code for all commands: exit codes, terminal output, secret files and signals.</description>
 
   <properties>
     <layer.shared>io.slotkeeper:slotkeeper-core</layer.shared>

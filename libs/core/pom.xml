@@ -10,7 +10,7 @@
   </parent>
   <artifactId>slotkeeper-core</artifactId>
   <name>Slotkeeper core</name>
-  <description>Pure decisions: slots, slot map, records, detection, analysis, planners, control loop. JDK only.</description>
+  <description>Decision logic without I/O: slots, slot map, log records, failure detection, analysis, planners and the control loop. JDK only.</description>
 
   <properties>
     <tests.compiler>${tests.optimising-compiler}</tests.compiler>

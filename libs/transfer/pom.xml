@@ -46,7 +46,7 @@
     <dependency>
       <groupId>software.amazon.awssdk</groupId>
       <artifactId>s3</artifactId>
-      <!-- The JDK's HTTP client replaces the two that the SDK brings. -->
+      <!-- The JDK's HTTP client replaces the two HTTP clients that the SDK depends on. -->
       <exclusions>
         <exclusion>
           <groupId>software.amazon.awssdk</groupId>

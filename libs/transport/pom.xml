@@ -10,7 +10,7 @@
   </parent>
   <artifactId>slotkeeper-bus</artifactId>
   <name>Slotkeeper bus</name>
-  <description>Lines between agents and coordinators, Hazelcast membership and the event bus of applications, configured in code.</description>
+  <description>Connections between agents and coordinators, Hazelcast membership and the event bus for applications, configured in code.</description>
 
   <properties>
     <unit.forks>2</unit.forks>

@@ -10,11 +10,12 @@
   </parent>
   <artifactId>slotkeeper-bench</artifactId>
   <name>Slotkeeper bench</name>
-  <description>JMH and whole-system measurements.</description>
+  <description>JMH microbenchmarks and whole-system benchmarks.</description>
 
   <properties>
     <layer.may-use>io.slotkeeper:*</layer.may-use>
-    <!-- Clusters of benchmarks have no precedence: beside the start of another one a primary may be fenced, which counts as an error. -->
+    <!-- Benchmark clusters run without raised CPU priority. While another cluster starts, a primary may be fenced,
+         which counts as an error. -->
     <it.forks>1</it.forks>
   </properties>
 
@@ -83,7 +84,7 @@
       <artifactId>awaitility</artifactId>
       <scope>test</scope>
     </dependency>
-    <!-- Only orders the build: the servers run from dist/target/lib. -->
+    <!-- Only sets the build order: the servers run from dist/target/lib. -->
     <dependency>
       <groupId>io.slotkeeper</groupId>
       <artifactId>slotkeeper-dist</artifactId>
@@ -105,7 +106,7 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-compiler-plugin</artifactId>
         <configuration>
-          <!-- Writes the benchmarks' harness and META-INF/BenchmarkList. -->
+          <!-- Generates the JMH harness and META-INF/BenchmarkList. -->
           <proc combine.self="override"/>
           <annotationProcessorPaths>
             <path>
@@ -116,7 +117,7 @@
           </annotationProcessorPaths>
         </configuration>
       </plugin>
-      <!-- target/lib is the class path of `slotkeeper bench`. The servers that it measures run from dist. -->
+      <!-- target/lib is the class path of `slotkeeper bench`. The measured servers run from dist. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-dependency-plugin</artifactId>
@@ -139,13 +140,14 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>
         <configuration>
-          <!-- Written last and at every build: its time tells the launcher how old target/lib is. -->
+          <!-- Written last in every build, because the launcher uses this file's timestamp as the age of
+               target/lib. -->
           <forceCreation>true</forceCreation>
           <finalName>slotkeeper</finalName>
           <outputDirectory>${project.build.directory}/lib</outputDirectory>
           <archive>
             <manifest>
-              <!-- Names the exact jars, so that left-overs of other versions in target/lib do no harm. -->
+              <!-- Lists the exact jars, so that leftover jars of other versions in target/lib are ignored. -->
               <addClasspath>true</addClasspath>
               <useUniqueVersions>false</useUniqueVersions>
               <mainClass>io.slotkeeper.cli.Main</mainClass>
@@ -158,7 +160,7 @@
         <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
           <systemPropertyVariables>
-            <!-- Servers start as the launcher starts them, from the archives of their classes. -->
+            <!-- Servers start from their CDS archives, as they do with the launcher. -->
             <slotkeeper.bench.class-path>${project.basedir}/../../dist/target/lib/slotkeeper.jar</slotkeeper.bench.class-path>
             <slotkeeper.jvm-options>${project.basedir}/../../dist/src/main/jvm</slotkeeper.jvm-options>
           </systemPropertyVariables>

@@ -10,11 +10,12 @@
   </parent>
   <artifactId>slotkeeper-e2e</artifactId>
   <name>Slotkeeper e2e</name>
-  <description>Tests only: a small Kubernetes whose pods are real processes of the launcher.</description>
+  <description>Tests only: a mock Kubernetes whose pods are real Slotkeeper processes.</description>
 
   <properties>
     <layer.may-use>io.slotkeeper:*</layer.may-use>
-    <!-- As in k8s: what the mock API server is written for. The processes under test have class paths of their own. -->
+    <!-- As in k8s, the versions that the mock API server needs. The processes under test have their own class
+         paths. -->
     <vertx.version>4.5.24</vertx.version>
     <netty.version>4.1.130.Final</netty.version>
   </properties>
@@ -37,7 +38,7 @@
       <artifactId>slotkeeper-testkit</artifactId>
       <scope>test</scope>
     </dependency>
-    <!-- Only orders the build: the servers run from dist/target/lib. -->
+    <!-- Only sets the build order: the servers run from dist/target/lib. -->
     <dependency>
       <groupId>io.slotkeeper</groupId>
       <artifactId>slotkeeper-dist</artifactId>
@@ -56,7 +57,7 @@
       <artifactId>kubernetes-client-api</artifactId>
       <scope>test</scope>
     </dependency>
-    <!-- What the test-jar of k8s needs. -->
+    <!-- Dependencies of the k8s test-jar. -->
     <dependency>
       <groupId>io.fabric8</groupId>
       <artifactId>kubernetes-server-mock</artifactId>

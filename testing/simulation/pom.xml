@@ -47,7 +47,8 @@
       <artifactId>assertj-core</artifactId>
       <scope>test</scope>
     </dependency>
-    <!-- Brings no class, only a place in the build behind agent and coordinator: these tests then use the core that is idle while cli is compiled. -->
+    <!-- Adds no classes, but builds this module after agent and coordinator. These tests then use the CPU core that
+         is idle while cli is compiled. -->
     <dependency>
       <groupId>io.slotkeeper</groupId>
       <artifactId>slotkeeper-bus</artifactId>

@@ -96,7 +96,7 @@
           </systemPropertyVariables>
           <excludes>
             <exclude>**/*$*</exclude>
-            <!-- AllOnSharedClustersIT runs these. -->
+            <!-- AllOnSharedClustersIT runs these tests. -->
             <exclude>**/system/AgentLossIT.java</exclude>
             <exclude>**/system/ApplicationsIT.java</exclude>
             <exclude>**/system/BackupIT.java</exclude>

@@ -10,7 +10,7 @@
   </parent>
   <artifactId>slotkeeper-testkit</artifactId>
   <name>Slotkeeper testkit</name>
-  <description>Real Redis processes, fault injection, histories, load.</description>
+  <description>Test support: real Redis processes, fault injection, write histories and load generators.</description>
 
   <properties>
     <layer.may-use>io.slotkeeper:slotkeeper-local-cluster</layer.may-use>
@@ -26,7 +26,8 @@
       <groupId>redis.clients</groupId>
       <artifactId>jedis</artifactId>
     </dependency>
-    <!-- For Browser; whoever uses that names them too, so that the product does not ship them. -->
+    <!-- Needed by Browser, and optional so that the product does not ship them. A module that uses Browser declares
+         them itself. -->
     <dependency>
       <groupId>org.seleniumhq.selenium</groupId>
       <artifactId>selenium-api</artifactId>
