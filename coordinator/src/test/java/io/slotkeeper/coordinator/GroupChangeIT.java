@@ -28,7 +28,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Coordinators without nodes, in one process: they join a group, move and leave it. */
+/** Runs coordinators without nodes in one process. They join a group, change their address, and leave the group. */
 class GroupChangeIT {
     private static final Duration SOON = Duration.ofMinutes(2);
 
@@ -53,7 +53,7 @@ class GroupChangeIT {
         keepWayBack = true;
         run(start("c1", "c1"));
         assertThat(change("c1", "POST", "", add("c2", "127.0.0.1:1")))
-                .contains("restart without --keep-way-back", "c1");
+                .contains("restart them without --allow-rollback", "c1");
         stop("c1");
         keepWayBack = false;
         run(start("c1", "c1"));
@@ -66,11 +66,11 @@ class GroupChangeIT {
             Coordinator.Start starting = start(id, "c1", "c2", "c3");
             awaitListed("c1", id, false);
             assertThat(change("c1", "POST", "", add(id, "127.0.0.1:1"))).contains(peers.get(id));
-            assertThat(change("c1", "POST", "", add(id, peers.get(id)))).contains(id + " votes now");
+            assertThat(change("c1", "POST", "", add(id, peers.get(id)))).contains(id + " is now a voter");
             run(starting);
         }
 
-        // What it was told when it was alone is no reason to be alone again.
+        // The coordinator must not form a group of one again, although it is restarted with its original peer list.
         stop("c1");
         run(start("c1", "c1"));
         awaitListed("c1", "c3", true);
@@ -79,11 +79,11 @@ class GroupChangeIT {
         peers.put("c2", "127.0.0.1:" + FreePorts.reserve());
         Coordinator.Start moved = start("c2", "c1", "c2", "c3");
         awaitListed("c3", "c2", false);
-        assertThat(change("c1", "POST", "", add("c2", peers.get("c2")))).contains("c2 votes now");
+        assertThat(change("c1", "POST", "", add("c2", peers.get("c2")))).contains("c2 is now a voter");
         run(moved);
 
         for (String gone : List.of("c1", "c3")) {
-            assertThat(change("c2", "DELETE", "/" + gone, "")).contains(gone + " has no vote any more, and ends");
+            assertThat(change("c2", "DELETE", "/" + gone, "")).contains(gone + " was removed from the group and is shutting down");
             Coordinator dismissed = running.get(gone);
             Awaitility.await().atMost(SOON).until(() -> dismissed.removed().succeeded());
             stop(gone);
@@ -91,7 +91,7 @@ class GroupChangeIT {
         assertThat(change("c2", "GET", "", "")).contains("\"leads\":true").doesNotContain("c1", "c3");
         assertThat(start("c3", "c1", "c2", "c3").future())
                 .satisfies(refused -> Awaitility.await().atMost(SOON).until(refused::failed))
-                .satisfies(refused -> assertThat(refused.cause()).hasMessageContaining("was taken out of its group"));
+                .satisfies(refused -> assertThat(refused.cause()).hasMessageContaining("was removed from its group"));
     }
 
     private void reserve(String id) {
@@ -136,7 +136,10 @@ class GroupChangeIT {
         });
     }
 
-    /** Unlike a process, one in this JVM can be back before the others have missed it, which Hazelcast does not always get over. */
+    /**
+     * Stops a coordinator and waits until the others have detected that. Unlike a separate process, a coordinator in
+     * this JVM can restart before they do, and Hazelcast does not always recover from that.
+     */
     private void stop(String id) {
         running.remove(id).stop().toCompletionStage().toCompletableFuture().join();
         Awaitility.await().atMost(SOON).until(() -> Hazelcast.getAllHazelcastInstances().stream()
@@ -155,7 +158,7 @@ class GroupChangeIT {
                         .anyMatch(one -> one.getString("id").equals(id) && one.getBoolean("votes") == votes));
     }
 
-    /** The body of any answer. */
+    /** Sends a request, and returns the response body regardless of the status. */
     private String change(String at, String method, String path, String body) {
         HttpRequest request = HttpRequest.newBuilder(
                         URI.create("http://127.0.0.1:" + http.get(at) + "/v1/coordinators" + path))

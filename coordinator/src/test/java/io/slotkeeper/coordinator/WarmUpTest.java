@@ -20,7 +20,7 @@ class WarmUpTest {
 
     @Test
     void oneThatIsDeferredAsksAgainUntilNoOrderIsUnderWay() {
-        assumeTrue(Runtime.getRuntime().availableProcessors() > 1, "needs two processors");
+        assumeTrue(Runtime.getRuntime().availableProcessors() > 1, "needs two CPUs");
         WarmUp warmUp = WarmUp.start(ROUNDS, true);
         warmUp.beforeServing().await();
         AtomicInteger asked = new AtomicInteger();

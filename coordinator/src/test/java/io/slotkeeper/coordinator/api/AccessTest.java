@@ -31,7 +31,7 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Who may do what with REST and the stream. */
+/** Tests authorization for the REST API and the stream. */
 class AccessTest {
     private static final String ADMIN = "0123456789abcdefADMIN";
     private static final String READER = "0123456789abcdefREAD=";
@@ -82,7 +82,7 @@ class AccessTest {
         }
     }
 
-    /** It holds the hashes of declared passwords. */
+    /** A backup contains the password hashes of managed users. */
     @Test
     void aBackupIsNotForReaders() throws IOException {
         try (RunningApi api = guarded()) {
@@ -153,7 +153,7 @@ class AccessTest {
         refused("line 1 of", "admin " + secret + " more");
         refused("line 1 of", "admin 0123SECRET");
         refused("line 2 of", "admin " + secret, "read " + secret);
-        refused("holds no token", "# only this");
+        refused("contains no token", "# only this");
     }
 
     private void refused(String text, String... lines) throws IOException {
@@ -183,7 +183,7 @@ class AccessTest {
         }
     }
 
-    /** As in the middle of a renewal. */
+    /** This state occurs in the middle of a certificate renewal. */
     @Test
     void aCertificateWithTheKeyOfAnotherIsNotTaken() throws IOException {
         Certificates one = Certificates.in(dir);

@@ -11,12 +11,12 @@ import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The dashboard for people who use a keyboard or a screen reader, or who need contrast. */
+/** Tests the dashboard for users who rely on a keyboard, a screen reader or sufficient contrast. */
 @Tag("full")
 class DashboardAccessibilityTest {
-    private static final String MENU = "summary[aria-label='More for s1']";
+    private static final String MENU = "summary[aria-label='More actions for s1']";
 
-    /** Texts whose contrast with what is behind them is below 4.5 (WCAG 2.2, 1.4.3). */
+    /** A script that returns the texts whose contrast with their background is below 4.5 (WCAG 2.2, 1.4.3). */
     private static final String FAINT = """
             const parts = (colour) => colour.match(/[\\d.]+/g).map(Number);
             const linear = (part) => (part <= 10 ? part / 3294.6 : ((part / 255 + 0.055) / 1.055) ** 2.4);
@@ -40,7 +40,10 @@ class DashboardAccessibilityTest {
             return ids.filter((id, index) => ids.indexOf(id) !== index);
             """;
 
-    /** What has the focus, unless it is in the dialog and can be seen. After the last control comes the browser's own bar. */
+    /**
+     * A script that returns the focused element, unless it is inside the dialog and has a visible outline. After the
+     * last control, the focus moves to the browser's own toolbar.
+     */
     private static final String ASTRAY = """
             const element = document.activeElement;
             const fine = element === document.body
@@ -80,11 +83,11 @@ class DashboardAccessibilityTest {
             browser.type(Browser.ESCAPE);
             soon().until(() -> browser.all("dialog").isEmpty());
             assertThat(browser.run("return document.activeElement.getAttribute('aria-label')"))
-                    .isEqualTo("More for s1");
+                    .isEqualTo("More actions for s1");
         }
     }
 
-    /** By the names that the browser tells a screen reader. What lies behind a dialog has none. */
+    /** Asserts that every control has an accessible name for screen readers. Controls behind a dialog have none. */
     private static void assertNamed(Browser browser, String within) {
         List<String> nameless = browser.visible(within + ":is(button, a, input, select, summary, canvas, svg)").stream()
                 .filter(control -> control.getAccessibleName().isBlank())

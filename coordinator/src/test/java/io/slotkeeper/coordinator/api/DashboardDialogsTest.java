@@ -14,11 +14,13 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** What people type and press by mistake, and what they are told then. Whole clusters hear the right answers, with the command line's tests. */
+/**
+ * Tests the dialogs, including the feedback for invalid input. The CLI's tests cover valid input against real clusters.
+ */
 @Tag("full")
 class DashboardDialogsTest {
-    private static final String CLUSTER = "What can be done to the cluster";
-    private static final String SHOW = "Show what would be done";
+    private static final String CLUSTER = "Cluster actions";
+    private static final String SHOW = "Preview";
 
     private RunningApi api;
     private Browser browser;
@@ -45,7 +47,7 @@ class DashboardDialogsTest {
         return Awaitility.await().atMost(Duration.ofMinutes(1)).ignoreExceptions();
     }
 
-    /** By the name that a screen reader tells. */
+    /** Opens a menu by its accessible name and selects an entry. */
     private void choose(String menu, String choice) {
         browser.one("summary[aria-label='" + menu + "']").click();
         soon().untilAsserted(() -> browser.press(".choices", choice));
@@ -65,7 +67,7 @@ class DashboardDialogsTest {
                 browser.run("return !document.querySelector(\"dialog input[name='" + field + "']\").validity.valid");
     }
 
-    /** An empty field is no 0, which would empty the shard. */
+    /** An empty field must not count as 0, which would empty the shard. */
     @Test
     void aWeightIsANumberAndNothingToDoIsSaid() {
         choose(CLUSTER, "Rebalance");
@@ -74,7 +76,7 @@ class DashboardDialogsTest {
         assertThat(refuses("weight s1")).isTrue();
         put("weight s1", "1");
         browser.press("dialog", SHOW);
-        awaitDialog("Nothing has to move");
+        awaitDialog("No slots need to move");
         assertThat(browser.one("dialog .primary").getText()).isEqualTo(SHOW);
     }
 
@@ -88,7 +90,7 @@ class DashboardDialogsTest {
         browser.press("dialog", SHOW);
         awaitDialog("384");
         browser.press("dialog", "Move slots");
-        awaitDialog("Operation 1 has begun");
+        awaitDialog("Operation 1 has started");
         browser.press("dialog", "Close");
 
         soon().untilAsserted(() -> browser.press(".live", "Pause"));
@@ -97,17 +99,17 @@ class DashboardDialogsTest {
         put("keysPerSecond", "");
         browser.press("dialog", "Throttle");
         assertThat(refuses("keysPerSecond"))
-                .as("empty is not 'without a limit'")
+                .as("an empty field does not mean unlimited")
                 .isTrue();
         put("keysPerSecond", "500");
         browser.press("dialog", "Throttle");
-        awaitDialog("It counts at once.");
+        awaitDialog("The new rate is in effect.");
         browser.press("dialog", "Close");
         soon().untilAsserted(() -> browser.press(".live", "Resume"));
-        soon().until(() -> browser.text().contains("Operation 1 goes on."));
+        soon().until(() -> browser.text().contains("Operation 1 has resumed."));
         browser.press(".live", "Abort");
-        browser.press("dialog", "Abort it");
-        awaitDialog("It ends as soon as");
+        browser.press("dialog", "Abort");
+        awaitDialog("The operation stops as soon as");
         assertThat(api.operations.state().operations().find(1).orElseThrow().state())
                 .isEqualTo(OperationState.ABORTING);
     }
@@ -115,9 +117,9 @@ class DashboardDialogsTest {
     @Test
     void allFailoversArePausedForAsLongAsSomebodySays() {
         choose(CLUSTER, "Pause failovers");
-        awaitDialog("is not replaced by itself");
+        awaitDialog("is not replaced automatically");
         put("minutes", "0");
-        soon().until(() -> !browser.one("dialog").getText().contains("is not replaced by itself"));
+        soon().until(() -> !browser.one("dialog").getText().contains("is not replaced automatically"));
         browser.press("dialog", SHOW);
         assertThat(refuses("minutes")).isTrue();
         put("minutes", "5");
@@ -127,30 +129,30 @@ class DashboardDialogsTest {
         assertThat(api.operations.maintenanceRequests)
                 .containsExactly(new MaintenanceRequest.Pause("", 300_000, "new <b>kernel</b>"));
         browser.type(Browser.ESCAPE);
-        soon().until(() -> browser.one(".state").getText().contains("paused for 5 min more: new <b>kernel</b>"));
+        soon().until(() -> browser.one(".state").getText().contains("paused for another 5 min: new <b>kernel</b>"));
     }
 
     @Test
     void aFaultIsChosenByKeyboardAndSaidBeforeItIsMade() {
-        choose("What can be done to a2", "Rehearse a fault");
-        awaitDialog("a2: its server is killed");
+        choose("Actions for a2", "Run a failure drill");
+        awaitDialog("a2: Kill the server");
         browser.one("dialog select").sendKeys(Browser.DOWN);
-        awaitDialog("a2: its server is stopped for five seconds.");
-        browser.press("dialog", "Make the fault");
-        awaitDialog("The fault is made.");
+        awaitDialog("a2: Freeze the server for 5 seconds");
+        browser.press("dialog", "Inject the fault");
+        awaitDialog("The fault was injected.");
     }
 
-    /** The first knows that the second leaves too, and gives it nothing. */
+    /** The first removal takes the second into account and moves no slots to that shard. */
     @Test
     void shardsLeaveOneAfterTheOther() {
         choose(CLUSTER, "Remove shards");
         browser.press("dialog", SHOW);
-        awaitDialog("Choose the shards that leave.");
+        awaitDialog("Select the shards to remove.");
         browser.one("dialog input[value=s2]").click();
         browser.one("dialog input[value=s3]").click();
         browser.press("dialog", SHOW);
         soon().untilAsserted(() -> browser.press("dialog", "Remove shards"));
-        awaitDialog("Operations 1, 2 have begun, one after the other.");
+        awaitDialog("Operations 1, 2 will run one after the other.");
         assertThat(api.operations.state().operations().all())
                 .extracting(operation -> operation.plan().shard())
                 .containsExactly("s2", "s3");
@@ -158,10 +160,10 @@ class DashboardDialogsTest {
 
     @Test
     void whoRemovesTheLastReplicaIsToldWhatThatMeans() {
-        choose("What can be done to a2", "Remove it");
-        awaitDialog("when its primary is lost, so are its keys");
+        choose("Actions for a2", "Remove");
+        awaitDialog("If its primary is then lost, its keys are lost too");
         soon().untilAsserted(() -> browser.press("dialog", "Remove a2"));
-        awaitDialog("Operation 1 has begun");
+        awaitDialog("Operation 1 has started");
     }
 
     @Test

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The dashboard over a fake coordinator; over a real cluster it is tested with the command line. */
+/** Tests the dashboard against a fake coordinator. The CLI's tests cover it against a real cluster. */
 @Tag("full")
 class DashboardTest {
     private static final int MOST_BYTES = 200 * 1024;
@@ -36,7 +36,7 @@ class DashboardTest {
         assumeTrue(Browser.missing().isEmpty(), () -> Browser.missing().orElseThrow());
     }
 
-    /** A browser needs its time on a busy machine. */
+    /** Returns a generous timeout, because a browser is slow on a busy machine. */
     private static ConditionFactory soon() {
         return Awaitility.await().atMost(Duration.ofMinutes(1));
     }
@@ -64,7 +64,7 @@ class DashboardTest {
                 HttpResponse<String> answer = api.get(file);
                 assertThat(answer.statusCode()).as(file).isEqualTo(200);
                 assertThat(matches("from '\\./([a-z]+\\.js)'", answer.body()))
-                        .as("what %s imports is fetched beside it, not after it", file)
+                        .as("the imports of %s are preloaded in parallel", file)
                         .allSatisfy(imported -> assertThat(files).contains("/dashboard/" + imported));
                 bytes += answer.body().length();
             }
@@ -92,7 +92,7 @@ class DashboardTest {
         }
     }
 
-    /** As a browser does without a referrer. */
+    /** Submits the form as a browser does when it sends no referrer. */
     private static String enter(RunningApi api, String form) {
         HttpResponse<String> page = api.post(
                 "/dashboard/enter", form, "Content-Type", "application/x-www-form-urlencoded", "Origin", "null");
@@ -107,16 +107,16 @@ class DashboardTest {
         try (RunningApi api = new RunningApi(new AccessOptions(Optional.of(tokens), Optional.empty()))) {
             api.operations.form(3);
             try (Browser browser = Browser.open(api.uri("/").toString())) {
-                soon().until(() -> browser.text().contains("asks for a token"));
+                soon().until(() -> browser.text().contains("requires an API token"));
                 browser.one("input[name=token]").sendKeys("0123456789abcdefWRONG");
-                browser.press("form", "Enter");
-                soon().until(() -> browser.text().contains("does not know that token"));
+                browser.press("form", "Log in");
+                soon().until(() -> browser.text().contains("The token is not valid for this coordinator"));
                 browser.one("input[name=token]").sendKeys(READER);
-                browser.press("form", "Enter");
+                browser.press("form", "Log in");
 
                 soon().until(() -> browser.text().contains("Shards (3)"));
                 browser.press(".shard", "Switch over");
-                soon().until(() -> browser.text().contains("This token allows to read only"));
+                soon().until(() -> browser.text().contains("This token has read-only access"));
                 assertThat(browser.all("dialog")).isEmpty();
                 soon().untilAsserted(() -> assertThat(browser.text()).doesNotContain("connecting"));
             }
@@ -132,7 +132,7 @@ class DashboardTest {
             try (Browser browser = Browser.open(api.uri("/").toString())) {
                 soon().until(() -> browser.text().contains(markup));
                 assertThat(browser.all(".history img, .history b b")).isEmpty();
-                assertThat(browser.run("return document.title")).isEqualTo("Slotkeeper");
+                assertThat(browser.run("return document.title")).isEqualTo("01234567 · Slotkeeper");
             }
         }
     }
@@ -144,13 +144,13 @@ class DashboardTest {
                 Browser browser = Browser.open(api.uri("/").toString())) {
             soon().until(() -> browser.text().contains("Shards (3)"));
             browser.one(".band").click();
-            soon().until(() -> browser.one(".found").getText().contains("It holds 3 keys, 300 B"));
+            soon().until(() -> browser.one(".found").getText().contains("The slot holds 3 keys, 300 B"));
             browser.one("input[name=key]").sendKeys("foo\n");
             soon().until(() -> browser.one(".found").getText().startsWith("Key foo is in slot 12182 of s3"));
         }
     }
 
-    /** 3,000 nodes. A frame is late when its work takes longer than a task of a browser may: 50 ms. */
+    /** Uses 3,000 nodes. A frame counts as late when it is a long task for the browser, which means more than 50 ms. */
     @Test
     void ofFiveHundredShardsThoseAreDrawnThatAreSeen() {
         needsABrowser();
@@ -176,7 +176,7 @@ class DashboardTest {
         }
     }
 
-    /** Each open page asks every two seconds. */
+    /** Each open page polls every two seconds. */
     @Test
     void shardsAndNodesAreSentOnlyWhenTheyHaveChanged() {
         try (RunningApi api = RunningApi.formed()) {

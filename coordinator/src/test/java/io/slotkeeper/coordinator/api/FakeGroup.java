@@ -10,9 +10,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/** A group of c1, for which c2 waits. */
+/** A fake coordinator group in which c1 is the only voter and c2 is waiting to join. */
 final class FakeGroup implements GroupOperations {
-    /** Completes when c1 is to be taken out, with the promise of how that ends. */
+    /** Completes when the removal of c1 is requested, with the promise through which the test supplies the result. */
     final CompletableFuture<Promise<GroupChangeResult>> leaving = new CompletableFuture<>();
 
     @Override
@@ -29,10 +29,10 @@ final class FakeGroup implements GroupOperations {
             return result.future();
         }
         if (change.id().equals("c2")) {
-            return Future.succeededFuture(new GroupChangeResult(Optional.empty(), "c2 votes now."));
+            return Future.succeededFuture(new GroupChangeResult(Optional.empty(), "c2 is now a voter."));
         }
         RefusalCode code =
                 change.address().isPresent() ? RefusalCode.COORDINATOR_NOT_READY : RefusalCode.UNKNOWN_COORDINATOR;
-        return Future.succeededFuture(new GroupChangeResult(Optional.of(code), "there is none"));
+        return Future.succeededFuture(new GroupChangeResult(Optional.of(code), "no such coordinator"));
     }
 }

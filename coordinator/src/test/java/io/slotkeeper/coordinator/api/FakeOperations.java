@@ -61,12 +61,14 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
-/** A coordinator without a log: applies real records at once, and publishes what they change. */
+/** A fake coordinator without a log. It applies real records immediately and publishes the resulting changes. */
 public class FakeOperations implements CoordinatorOperations {
     final List<MaintenanceRequest> maintenanceRequests = new CopyOnWriteArrayList<>();
     private final List<ClusterOverview.Pause> pauses = new CopyOnWriteArrayList<>();
     private static final long AT = 1_790_000_000_000L;
-    /** What the operation that is under way waits for; not in the overview, as on a follower. */
+    /**
+     * The wait reason of the running operation. Only the leader knows it, so the overview omits it, as on a follower.
+     */
     static final String LEADERS_WORD = "the agent of a3 is silent";
 
     private final List<Consumer<Operation>> endListeners = new CopyOnWriteArrayList<>();
@@ -79,7 +81,7 @@ public class FakeOperations implements CoordinatorOperations {
         this.publisher = publisher;
     }
 
-    /** Applies a record as the log would: one at a time. */
+    /** Applies a record. Records are applied one at a time, as in the real log. */
     public synchronized ApplyOutcome apply(SlotMapRecord record) {
         ApplyOutcome outcome = record.applyTo(state);
         state = outcome.state();
@@ -87,12 +89,15 @@ public class FakeOperations implements CoordinatorOperations {
         return outcome;
     }
 
-    /** Forms a cluster with one replica in each shard: version 1 plans it, and one more forms each shard. */
+    /**
+     * Forms a cluster with one replica per shard. Map version 1 plans the shards, and each shard adds one version when
+     * it is formed.
+     */
     public void form(int shards) {
         form(shards, 1);
     }
 
-    /** Forms a cluster. */
+    /** Forms a cluster with the given number of replicas per shard. */
     public void form(int shards, int replicas) {
         apply(new ClusterInitialized("0123456789abcdef", new ClusterSettings(shards, replicas), AT));
         List<Shard> planned = new ArrayList<>();
@@ -134,14 +139,14 @@ public class FakeOperations implements CoordinatorOperations {
         return state.map().version();
     }
 
-    /** The node of an agent is at another port from now on. */
+    /** Changes the port of an agent's node. */
     public void move(String agent, int port) {
         Node node = state.nodeOfAgent(agent).orElseThrow();
         apply(new NodeRegistered(
                 new Node(node.id(), node.host(), port, node.busPort(), node.zone(), node.agent()), AT));
     }
 
-    /** Lets every question about the overview, and every promotion, fail from now on. */
+    /** Makes all further overview and promotion requests fail. */
     public void failWith(RuntimeException e) {
         failure = Optional.of(e);
     }
@@ -178,7 +183,7 @@ public class FakeOperations implements CoordinatorOperations {
         endListeners.add(listener);
     }
 
-    /** Begins an operation that finds nothing to move, and returns its id. */
+    /** Starts an operation that has no slots to move, and returns its ID. */
     public long rebalance() {
         long id = state.operations().nextId();
         operate(new OperationRequest.Start(
@@ -193,7 +198,7 @@ public class FakeOperations implements CoordinatorOperations {
         return id;
     }
 
-    /** Ends an operation that has nothing left to move. */
+    /** Completes an operation that has no slots left to move. */
     public void end(long id) {
         Operation operation = state.operations().find(id).orElseThrow();
         Operation ended = apply(changed(operation, OperationState.DONE))
@@ -205,7 +210,7 @@ public class FakeOperations implements CoordinatorOperations {
     }
 
     @Override
-    @SuppressWarnings("unchecked") // each kind has its own results
+    @SuppressWarnings("unchecked") // each request type has its own result type
     public synchronized <A extends Result> Future<A> submit(Request<A> request) {
         if (request instanceof PromotionRequest promotion) {
             return (Future<A>) promote(promotion);
@@ -219,7 +224,7 @@ public class FakeOperations implements CoordinatorOperations {
         return (Future<A>) (request instanceof DrillRequest drill ? drill(drill) : wish((ManagementRequest) request));
     }
 
-    /** Every plan and change is accepted as the log accepts it, and nothing comes of it. */
+    /** Validates and records every plan and change as the log would, but migrates no slots. */
     private Future<OperationResult> operate(OperationRequest request) {
         long id = state.operations().nextId();
         SlotMapRecord record;
@@ -317,7 +322,7 @@ public class FakeOperations implements CoordinatorOperations {
         return node.agent().equals(wanted) || node.id().hex().equals(wanted);
     }
 
-    /** Nothing is done; a node that nobody knows is refused. */
+    /** Accepts a release and refuses the other management requests, without changing any state. */
     private Future<ManagementResult> wish(ManagementRequest request) {
         return Future.succeededFuture(
                 request.wish() == ManagementAction.RELEASE

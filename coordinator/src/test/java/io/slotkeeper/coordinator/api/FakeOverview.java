@@ -19,7 +19,7 @@ import io.slotkeeper.core.slot.SlotSet;
 import java.util.List;
 import java.util.Optional;
 
-/** What a leader could say of a cluster in this state whose nodes are all up. */
+/** Builds the overview that a leader would report for this state if all nodes were up. */
 record FakeOverview(ClusterState state) {
     ClusterOverview with(List<ClusterOverview.Pause> pauses, Optional<LiveProgress> progress) {
         boolean ready = state.map().coversAllSlots();

@@ -78,9 +78,9 @@ class HttpApiTest {
 
         Future<Void> closing = api.http.close();
         await().until(this::refusesConnections);
-        result.complete(new GroupChangeResult(Optional.empty(), "c1 has no vote any more."));
+        result.complete(new GroupChangeResult(Optional.empty(), "c1 was removed from the group."));
 
-        assertThat(removal.get(20, TimeUnit.SECONDS).body()).contains("c1 has no vote any more.");
+        assertThat(removal.get(20, TimeUnit.SECONDS).body()).contains("c1 was removed from the group.");
         RunningApi.await(closing);
     }
 
@@ -143,9 +143,9 @@ class HttpApiTest {
                     {"fault":"CRASH","node":"a1"}                 | 400 | INVALID_REQUEST | 'CRASH'
                     {"fault":"crash"}                             | 400 | INVALID_REQUEST | needs a node
                     {"fault":"switchover"}                        | 400 | INVALID_REQUEST | needs a shard
-                    {"fault":"crash","shard":"s1"}                | 400 | INVALID_REQUEST | shard out
-                    {"fault":"switchover","node":"a1"}            | 400 | INVALID_REQUEST | node out
-                    {"fault":"hand-over","node":"a1"}             | 400 | INVALID_REQUEST | leave the fields
+                    {"fault":"crash","shard":"s1"}                | 400 | INVALID_REQUEST | omit the field shard
+                    {"fault":"switchover","node":"a1"}            | 400 | INVALID_REQUEST | omit the field node
+                    {"fault":"hand-over","node":"a1"}             | 400 | INVALID_REQUEST | omit the fields node and shard
                     {"fault":"hang","node":"a1","forMillis":1}    | 400 | INVALID_REQUEST | 100 to 60000
                     {"fault":"hang","node":"a1","forMillis":1.5}  | 400 | INVALID_REQUEST | whole number
                     {"fault":"crash","node":"a1","dryRun":"yes"}  | 400 | INVALID_REQUEST | neither true
@@ -243,7 +243,7 @@ class HttpApiTest {
                 .containsExactly(FakeOperations.LEADERS_WORD);
     }
 
-    /** The replicas of the fake have never reported. */
+    /** The replicas of the fake coordinator have never sent a heartbeat. */
     @Test
     void nodesThatAreDownDoNotSurviveTheLossOfAZone() {
         JsonNode losses = json(api.get("/v1/placement")).path("losses");

@@ -6,11 +6,11 @@ import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 
-/** Requests that no well-behaved client would send. */
+/** Sends requests that a well-behaved HTTP client would reject. */
 final class RawHttp {
     private RawHttp() {}
 
-    /** Sends a request for a path as it is, and returns the whole answer. */
+    /** Sends a GET request for the path without encoding it, and returns the complete response. */
     static String get(int port, String path) throws IOException {
         try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
             OutputStream out = socket.getOutputStream();

@@ -7,7 +7,9 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 
-/** A WebSocket client on a bare socket with a small receive buffer, which reads only when told to. */
+/**
+ * A WebSocket client on a plain socket with a small receive buffer. It reads only when the test calls a read method.
+ */
 public final class RawStream implements AutoCloseable {
     private static final int RECEIVE_BUFFER = 16 * 1024;
 
@@ -48,7 +50,7 @@ public final class RawStream implements AutoCloseable {
         socket.getOutputStream().flush();
     }
 
-    /** The next text message, put together from its fragments; pings are not answered. */
+    /** Returns the next text message, reassembled from its fragments. Pings are not answered. */
     public String readText() throws IOException {
         StringBuilder text = new StringBuilder();
         while (true) {
@@ -73,7 +75,7 @@ public final class RawStream implements AutoCloseable {
         };
     }
 
-    /** Reads until the server closes; returns the number of bytes. */
+    /** Reads until the server closes the connection, and returns the number of bytes read. */
     public int readToEnd() throws IOException {
         return in.readAllBytes().length;
     }

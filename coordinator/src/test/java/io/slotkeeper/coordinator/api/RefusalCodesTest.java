@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Every reason to refuse a request stands in the documentation. */
+/** Checks that every refusal code and problem code is documented. */
 class RefusalCodesTest {
     private static final Path PAGE = Path.of("..", "docs", "protocol.md");
 

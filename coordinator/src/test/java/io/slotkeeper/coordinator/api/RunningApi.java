@@ -22,13 +22,13 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 
-/** A listening HTTP interface over a fake coordinator, and a client of it. */
+/** A running HTTP API backed by a fake coordinator, with a client for it. */
 public final class RunningApi implements AutoCloseable {
     public final Vertx vertx = Vertx.vertx();
     public final PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
     public final CoordinatorMetrics metrics = new CoordinatorMetrics(registry);
     public final Map<Long, Long> publishMicros = new ConcurrentHashMap<>();
-    /** Whether it leads; true at first. */
+    /** Whether the coordinator is the leader. Initially true. */
     public final AtomicBoolean leads = new AtomicBoolean(true);
 
     public final SlotMapPublisher publisher =
@@ -46,7 +46,7 @@ public final class RunningApi implements AutoCloseable {
         this(AccessOptions.OPEN);
     }
 
-    /** Guarded as these files say. */
+    /** Starts the API with the given tokens and TLS files. */
     public RunningApi(AccessOptions options) {
         access = await(Access.open(vertx, options));
         http = await(HttpApi.start(
@@ -55,7 +55,7 @@ public final class RunningApi implements AutoCloseable {
                 new HttpApiOptions("127.0.0.1", 0, 3)));
     }
 
-    /** A coordinator whose cluster of three shards is formed: version 4. */
+    /** Starts the API for a formed cluster of three shards, at map version 4. */
     public static RunningApi formed() {
         RunningApi api = new RunningApi();
         api.operations.form(3);

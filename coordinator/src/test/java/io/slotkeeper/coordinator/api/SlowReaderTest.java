@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** A client that stops reading, among 60 shards: a snapshot is about 25 kB, a change 0.5 kB. */
+/** Tests a client that stops reading. With 60 shards, a snapshot is about 25 kB and a change about 0.5 kB. */
 class SlowReaderTest {
     private static final int CHANGES = 2000;
     private static final long LIMIT = 64 * 1024;
@@ -39,7 +39,7 @@ class SlowReaderTest {
         long most = 0;
         for (int i = 0; i < CHANGES; i++) {
             long version = api.operations.change();
-            // One at a time, so that no change is left out because the event loop had no turn.
+            // Publishes one change at a time, so that no change is skipped because the event loop has not run yet.
             await().pollDelay(java.time.Duration.ZERO)
                     .pollInterval(java.time.Duration.ofNanos(50_000))
                     .until(() -> api.publishMicros.containsKey(version));

@@ -10,14 +10,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/** A WebSocket client that keeps what it gets. */
+/** A WebSocket client that records the frames that it receives. */
 final class StreamClient {
     private static final ObjectMapper MAPPER = new ObjectMapper();
 
     final List<JsonNode> frames = new CopyOnWriteArrayList<>();
     private WebSocket socket;
 
-    /** Connects; an empty {@code since} asks for a snapshot. */
+    /** Connects to the stream. An empty {@code since} requests a snapshot. */
     static StreamClient connect(WebSocketClient client, int port, Optional<Long> since) {
         StreamClient stream = new StreamClient();
         String uri = "/v1/slots/stream" + since.map(v -> "?since=" + v).orElse("");

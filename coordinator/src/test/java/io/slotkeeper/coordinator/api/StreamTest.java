@@ -112,7 +112,10 @@ class StreamTest {
         }
     }
 
-    /** Slow readers get snapshots, which are not the subject here: changes wait until the sockets have taken most. */
+    /**
+     * Publishes a change once the send buffers are nearly empty. Otherwise slow readers would get snapshots, which this
+     * test does not cover.
+     */
     private void changeWhenTaken() {
         await().pollDelay(Duration.ZERO)
                 .pollInterval(Duration.ofNanos(100_000))
@@ -152,7 +155,7 @@ class StreamTest {
         text.socket().writeTextMessage("hello?");
         await().until(text.socket()::isClosed);
         assertThat(text.socket().closeStatusCode()).isEqualTo((short) 1008);
-        assertThat(text.socket().closeReason()).contains("takes no messages");
+        assertThat(text.socket().closeReason()).contains("accepts no messages");
         StreamClient binary = connect(Optional.empty());
         binary.socket().writeBinaryMessage(Buffer.buffer(new byte[] {1, 2, 3}));
         await().until(binary.socket()::isClosed);
@@ -211,7 +214,7 @@ class StreamTest {
         StreamClient stream = connect(Optional.of(100L));
         await().until(stream.socket()::isClosed);
         assertThat(stream.socket().closeStatusCode()).isEqualTo((short) 1013);
-        assertThat(stream.socket().closeReason()).contains("is at version 4", "ask another");
+        assertThat(stream.socket().closeReason()).contains("is at version 4", "connect to another");
         assertThat(stream.versions()).isEmpty();
     }
 

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Speaks the bridge's protocol on a bare socket: a length of four bytes, then JSON. */
+/** Tests the TCP bridge with a plain socket. Each frame is a four-byte length followed by JSON. */
 class TcpBridgeTest {
     private final RunningApi api = RunningApi.formed();
     private final EventBusApi bus = new EventBusApi(api.vertx, true, api.operations, api.publisher);

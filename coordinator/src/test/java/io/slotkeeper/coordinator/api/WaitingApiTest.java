@@ -18,7 +18,7 @@ import java.net.http.HttpResponse.BodyHandlers;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** What a coordinator answers that waits for the others of its group. */
+/** Tests the responses of a coordinator that is waiting for the other members of its group. */
 class WaitingApiTest {
     private static final int TAKE_OVERS = 200;
 
@@ -47,7 +47,7 @@ class WaitingApiTest {
         }
     }
 
-    /** The system may free the port some time after the server calls itself closed. */
+    /** The operating system may release the port some time after the server reports that it is closed. */
     @Test
     void whatServesTakesThePortOverAtOnce() {
         for (int round = 0; round < TAKE_OVERS; round++) {

@@ -15,7 +15,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Directories as a crash leaves them between two steps of Ratis: a vote that lacks its name, a leader's snapshot half installed. */
+/**
+ * Tests data directories that a crash leaves between two Ratis steps: a vote file that has not been renamed yet, and a
+ * partly installed snapshot from the leader.
+ */
 class CrashStatesIT {
     private LogGroup group;
     private Path files;
@@ -60,7 +63,7 @@ class CrashStatesIT {
     @Test
     void theLogGoesOnBehindASnapshotThatHasOvertakenIt() throws Exception {
         SnapshotFile.write(files.resolve("sm/snapshot.1_100"), state);
-        // The room that an open segment takes in advance.
+        // Appends the space that Ratis preallocates for an open segment.
         Files.write(files.resolve("current/log_inprogress_0"), new byte[4096], StandardOpenOption.APPEND);
 
         LogGroup.commit(start(), 1);

@@ -25,7 +25,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Damages the directory of a coordinator in every way we could think of: it refuses, or it has lost nothing. */
+/**
+ * Corrupts a coordinator's data directory in many ways. The coordinator must either refuse to start or recover without
+ * data loss.
+ */
 class DataDirectoryIT {
     private static final int RECORDS = 50;
 
@@ -53,7 +56,10 @@ class DataDirectoryIT {
         group.close();
     }
 
-    /** As a process leaves it that was killed: nothing closed, a preallocated segment, perhaps no snapshot. */
+    /**
+     * Puts the directory into the state that a killed process leaves: no file closed, a preallocated segment, and
+     * possibly no snapshot.
+     */
     private void kill() throws IOException {
         Path killed = directory.resolve("killed");
         copy(data, killed);
@@ -79,7 +85,7 @@ class DataDirectoryIT {
             overwrite(segment, position, sound[position]);
         }
         assertThat(segment).hasBinaryContent(sound);
-        assertThat(spare).as("room taken in a refused directory").doesNotExist();
+        assertThat(spare).as("disk reserve in a refused directory").doesNotExist();
         assertRecovers();
         assertThat(spare).isNotEmptyFile();
     }
@@ -131,7 +137,7 @@ class DataDirectoryIT {
         assertRecovers();
     }
 
-    /** Nobody is told to move away what a newer release can go on with. */
+    /** The error must not advise removing a directory that a newer release can still use. */
     @Test
     void aRecordOfALaterReleaseIsRefusedWithTheRemedy() throws Exception {
         kill();
@@ -184,7 +190,7 @@ class DataDirectoryIT {
         kill();
         damaged(only("watermark"), bytes -> Arrays.copyOf(bytes, 5), "has 5 bytes");
         damaged(only("watermark"), DataDirectoryIT::flipLast, "checksum");
-        damaged(only("raft-meta"), bytes -> "votedFor=c1\nterm=-1\n".getBytes(StandardCharsets.UTF_8), "says term -1");
+        damaged(only("raft-meta"), bytes -> "votedFor=c1\nterm=-1\n".getBytes(StandardCharsets.UTF_8), "contains term -1");
         damaged(
                 only("raft-meta"),
                 bytes -> "votedFor=c1\nterm=x\n".getBytes(StandardCharsets.UTF_8),
@@ -202,11 +208,11 @@ class DataDirectoryIT {
         Path snapshot = only("snapshot\\.\\d+_\\d+");
         damaged(snapshot, DataDirectoryIT::flipLast, "checksum");
         damaged(snapshot, bytes -> Arrays.copyOf(bytes, bytes.length / 2), "checksum");
-        damaged(snapshot, bytes -> new byte[0], "no snapshot");
+        damaged(snapshot, bytes -> new byte[0], "is not a Slotkeeper snapshot");
         damaged(only("snapshot\\.\\d+_\\d+\\.md5"), DataDirectoryIT::otherDigit, ".md5");
         assertRecovers();
 
-        // The snapshot has its name before its digest is written.
+        // The snapshot file is renamed before its digest is written.
         group.stop("c1");
         Files.write(only("snapshot\\.\\d+_\\d+\\.md5"), new byte[0]);
         assertRecovers();
@@ -266,7 +272,9 @@ class DataDirectoryIT {
         assertThat(again.state().nextSequence()).isEqualTo(1 + RECORDS);
     }
 
-    /** The last entry is the 50th record: what is beyond it are zeros. */
+    /**
+     * Returns the length of the valid part of a segment. The last entry is the 50th record, and only zeros follow it.
+     */
     private static int soundEnd(Path segment) throws IOException {
         return SegmentScan.of(segment, 0).validLength();
     }

@@ -14,7 +14,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
-/** New groups of five whose leaders resign and depose each other, while records are proposed to whoever takes itself for one. */
+/**
+ * Starts new groups of five coordinators whose leaders repeatedly step down and depose each other. Meanwhile, records
+ * are proposed to every coordinator that considers itself the leader.
+ */
 @EnabledIfSystemProperty(
         named = "slotkeeper.storm.rounds",
         matches = "[0-9]+",
@@ -22,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 class ElectionStormIT {
     private static final ConsensusTuning IMPATIENT = ConsensusTuning.DEFAULT.withElectionTimeoutMillis(15);
     private static final Duration LONGEST = Duration.ofMinutes(1);
-    /** All of them fit into the history. */
+    /** The number of records per round. All of them fit into the history. */
     private static final int RECORDS = 150;
 
     @Test

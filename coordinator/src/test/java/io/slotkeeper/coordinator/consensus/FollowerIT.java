@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Raft's rules for a follower, in the cases in which Ratis by itself breaks them. */
+/** Tests Raft's rules for a follower in the cases where unpatched Ratis violates them. */
 class FollowerIT {
     private static final Duration SOON = Duration.ofSeconds(20);
 
@@ -37,7 +37,7 @@ class FollowerIT {
     }
 
     @ParameterizedTest(name = "{0}")
-    @CsvSource({"the same again, 1, 2", "more of the same leader, 1, 4", "those of the next leader, 2, 2"})
+    @CsvSource({"the same entries again, 1, 2", "more entries from the same leader, 1, 4", "entries from the next leader, 2, 2"})
     void whatComesWhileTheDiskIsBusyIsAcknowledgedWhenItIsWritten(String what, long term, int count) {
         follower.stallDisk();
         Future<Long> first = follower.send(follower.entries(1, 2));
@@ -71,7 +71,10 @@ class FollowerIT {
         assertThat(late).succeedsWithin(SOON).isEqualTo(voted ? -1L : 1L);
     }
 
-    /** Ratis takes the second entry of term 1, and appends it when its own call for votes has timed out. */
+    /**
+     * Sends the second entry of term 1 while the server is a candidate. Ratis accepts the entry, and appends it after
+     * its own vote request has timed out.
+     */
     private Future<Long> sendIntoAnElection() {
         await(() -> follower.division.getInfo().isCandidate());
         Future<Long> late = follower.send(follower.entries(1, 2));

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** No room for the log: who cannot write it says so, and the others go on. */
+/** Tests a full disk. The coordinator that cannot write its log reports the failure, and the others continue. */
 @Tag("faults")
 class FullDiskIT {
     private static final Duration TIMEOUT = Duration.ofSeconds(20);
@@ -34,7 +34,10 @@ class FullDiskIT {
     private final Map<String, SmallDisk> disks = new HashMap<>();
     private LogGroup group;
 
-    /** A thread of Ratis ends by an exception when a leader's log has failed, and would fail whichever wait is under way. */
+    /**
+     * A Ratis thread exits with an exception when a leader's log has failed. That exception would fail any running
+     * Awaitility wait.
+     */
     @BeforeAll
     static void letThreadsOfAFailedLogEnd() {
         Awaitility.doNotCatchUncaughtExceptionsByDefault();
@@ -75,7 +78,7 @@ class FullDiskIT {
         long committed = group.running.get(full).state().nextSequence();
         String reason = group.running.get(full).failed().toCompletableFuture().get();
         assertThat(reason)
-                .contains("cannot be written any more", "No space left on device", "Make room")
+                .contains("cannot be written any more", "No space left on device", "Free up space")
                 .contains(directory.resolve(full).toString());
         assertThat(directory.resolve(full).resolve(DiskReserve.FILE)).doesNotExist();
         group.stop(full);
@@ -92,7 +95,10 @@ class FullDiskIT {
         assertThat(directory.resolve(full).resolve(DiskReserve.FILE)).isRegularFile();
     }
 
-    /** The log has room in advance, and so notices nothing. A vote has none, and would cost the file that holds the term. */
+    /**
+     * The log is preallocated and does not notice the full disk. The vote file is not, so writing a vote would destroy
+     * the file that stores the term.
+     */
     @Test
     void aQuietCoordinatorEndsBeforeItHasToVoteAndDoesNotStartWithoutRoom() throws Exception {
         String leader = group.awaitLeader();
@@ -105,7 +111,7 @@ class FullDiskIT {
         assertThat(group.running.get(full).failed())
                 .succeedsWithin(TIMEOUT)
                 .asString()
-                .contains("Make room");
+                .contains("Free up space");
         group.stop(full);
         assertThatThrownBy(() -> group.start(full)).hasMessageContaining("its disk is full");
 
@@ -123,7 +129,7 @@ class FullDiskIT {
         await().atMost(TIMEOUT).until(() -> group.running.get(full).state().nextSequence() == end);
         long term = group.running.get(full).term();
         Path vote = voteFile(full);
-        // As if whoever fills the disk took all that becomes free.
+        // Hard links keep the blocks allocated, as if another process took all space that becomes free.
         Path disk = disks.get(full).path();
         Files.createLink(disk.resolve("room-of-vote"), vote);
         Files.createLink(disk.resolve("room-of-spare"), directory.resolve(full).resolve(DiskReserve.FILE));
@@ -142,7 +148,7 @@ class FullDiskIT {
         await().atMost(TIMEOUT).until(() -> returned.state().nextSequence() == end);
     }
 
-    /** So it is after a disk that was full between two looks. */
+    /** This state results from a disk that was full only between two checks. */
     @Test
     void aCoordinatorThatHasLostItsVoteEndsWhileItKnowsTheTerm() throws Exception {
         String leader = group.awaitLeader();
@@ -155,7 +161,7 @@ class FullDiskIT {
         assertThat(group.running.get(leader).failed())
                 .succeedsWithin(TIMEOUT)
                 .asString()
-                .contains("the term and the vote could not be written");
+                .contains("the Raft term and vote could not be written");
         group.stop(leader);
         assertThat(group.start(leader).term()).isEqualTo(term);
     }

@@ -11,7 +11,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** SIGKILL in the middle of proposals: every acknowledged record is there afterwards. */
+/** Sends SIGKILL during proposals, and checks that every acknowledged record survives. */
 class KilledProcessIT {
     @TempDir
     Path directory;
@@ -25,7 +25,10 @@ class KilledProcessIT {
         }
     }
 
-    /** Runs until {@code count} more records are acknowledged, kills the process, reads what it said until then. */
+    /**
+     * Runs the process until {@code count} more records are acknowledged, and then kills it. Returns the last record
+     * number that it printed.
+     */
     private long run(int port, long before, int count) throws Exception {
         Process process = new ProcessBuilder(JavaCommand.forMainClass(
                         ProposingProcess.class,
@@ -41,7 +44,8 @@ class KilledProcessIT {
             for (long said = recovered; said >= 0; said = nextNumber(lines)) {
                 last = said;
                 if (said == recovered + count) {
-                    // Through the handle: the process itself would close the stream and lose its last lines.
+                    // Kills through the handle, because Process.destroyForcibly() would close the stream and lose the
+                    // last lines.
                     process.toHandle().destroyForcibly();
                 }
             }
@@ -51,7 +55,7 @@ class KilledProcessIT {
         }
     }
 
-    /** The next acknowledged number, or -1 at the end; a line that was cut short does not count. */
+    /** Returns the next acknowledged record number, or -1 at the end of the output. A truncated line is ignored. */
     private static long nextNumber(BufferedReader lines) throws Exception {
         for (String line = lines.readLine(); line != null; line = lines.readLine()) {
             if (line.startsWith("> ")) {

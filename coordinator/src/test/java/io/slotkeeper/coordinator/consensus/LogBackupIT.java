@@ -14,7 +14,10 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A group begins from the backup of a former one, and its members have it as if they had followed from the first record on. */
+/**
+ * Restores a new group from the backup of a former group. Its members get the same state as if they had applied every
+ * record.
+ */
 class LogBackupIT {
     private static final ConsensusTuning TUNING = new ConsensusTuning(10_000, 5_000);
 
@@ -55,7 +58,7 @@ class LogBackupIT {
                 .isInstanceOf(DataDirectoryException.class);
         ConsensusOptions used = new LogGroup(directory, 1, TUNING).options("c1");
         assertThatThrownBy(() -> LogBackup.restore(used, LogBackup.read(Path.of("backup"), backup)))
-                .hasMessageContaining("it holds the log of a coordinator");
+                .hasMessageContaining("it already contains a coordinator's Raft log");
     }
 
     private ClusterState history() throws Exception {

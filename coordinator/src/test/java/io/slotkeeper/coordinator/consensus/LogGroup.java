@@ -18,9 +18,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 
-/** Members of one group in this JVM, on free ports and with directories of their own. */
+/** Runs the members of one Raft group in this JVM, each with a free port and its own directory. */
 final class LogGroup implements AutoCloseable {
-    /** As if all had been there and agreed. */
+    /** An admission that behaves as if all members had already agreed to form the group. */
     static final Admission FORMED = Admission.alone("test");
 
     private final TreeMap<String, String> peers = new TreeMap<>();
@@ -34,7 +34,11 @@ final class LogGroup implements AutoCloseable {
         this(directory, size, tuning, Optional.empty());
     }
 
-    /** @param identity by which all of them know each other */
+    /**
+     * Creates a group without starting its members.
+     *
+     * @param identity the TLS identity that all members share
+     */
     LogGroup(Path directory, int size, ConsensusTuning tuning, Optional<ClusterIdentity> identity) {
         this.identity = identity;
         this.directory = directory;
@@ -56,12 +60,12 @@ final class LogGroup implements AutoCloseable {
         return log;
     }
 
-    /** Starts one with an empty directory that is to stand in for a lost one. */
+    /** Starts a member with an empty directory that replaces a lost member. */
     RatisConsensusLog startReplacement(String id) {
         return startReplacement(id, "test");
     }
 
-    /** The same, in a group of that name. */
+    /** Starts a replacement member in the group with the given name. */
     RatisConsensusLog startReplacement(String id, String name) {
         RecordingListener listener = new RecordingListener();
         Admission replacing = candidate -> candidate.enter(name, Admission.DirectoryState.REPLACING);
@@ -70,7 +74,7 @@ final class LogGroup implements AutoCloseable {
         return log;
     }
 
-    /** Starts one that the group does not know, or not at this address; it keeps its directory, if it has one. */
+    /** Starts a member that is new to the group or has a new address. The member keeps its directory if it has one. */
     RatisConsensusLog startAt(String id, String address) {
         peers.put(id, address);
         RecordingListener listener = new RecordingListener();
@@ -81,7 +85,7 @@ final class LogGroup implements AutoCloseable {
         return log;
     }
 
-    /** One that runs and is none of these. */
+    /** Returns a running member other than the given ones. */
     String followerOf(String... others) {
         return running.keySet().stream()
                 .filter(id -> !List.of(others).contains(id))
@@ -98,7 +102,7 @@ final class LogGroup implements AutoCloseable {
     }
 
     LogGroup startAll() {
-        // At the same time: the first would otherwise wait for the others.
+        // Starts all members concurrently, because the first would otherwise block waiting for the others.
         CompletableFuture.allOf(peers.keySet().stream()
                         .map(id -> CompletableFuture.supplyAsync(() -> {
                             RecordingListener listener = new RecordingListener();

@@ -39,7 +39,10 @@ import org.apache.ratis.thirdparty.io.grpc.netty.NettyChannelBuilder;
 import org.apache.ratis.thirdparty.io.grpc.stub.StreamObserver;
 import org.apache.ratis.util.ProtoUtils;
 
-/** A Ratis server as coordinators set it up. The test speaks for its peers, c1 in term 1 and c2 in term 2, and they answer nothing. */
+/**
+ * A Ratis server that is configured as in a coordinator. The test sends requests on behalf of its peers: c1 in term 1
+ * and c2 in term 2. The peers never reply to the server.
+ */
 final class LoneFollower implements AutoCloseable {
     /** Runs Ratis without the workarounds, to reproduce its defects. */
     private static final boolean UNPATCHED = Boolean.getBoolean("slotkeeper.ratis.unpatched");
@@ -68,7 +71,7 @@ final class LoneFollower implements AutoCloseable {
                 .setServerId(RaftPeerId.valueOf("c3"))
                 .setGroup(RaftGroup.valueOf(group, voters(3)))
                 .setStateMachine(new BaseStateMachine() {
-                    /** The log's own flush waits for this one. */
+                    /** The log's own flush waits for this future. */
                     @Override
                     public CompletableFuture<Void> flush(long index) {
                         return disk;
@@ -107,7 +110,7 @@ final class LoneFollower implements AutoCloseable {
         return division.getRaftLog().getLastEntryTermIndex();
     }
 
-    /** An entry that says who votes, as the first of each term does. */
+    /** Returns a configuration entry, like the first entry of each term. */
     LogEntryProto entry(long term, long index, int voters) {
         return LogEntryProto.newBuilder()
                 .setTerm(term)
@@ -117,7 +120,10 @@ final class LoneFollower implements AutoCloseable {
                 .build();
     }
 
-    /** Of the leader of a term: so many entries from the first on, none of them committed. */
+    /**
+     * Returns an AppendEntries request from the leader of the term, with {@code count} uncommitted entries from index
+     * 0.
+     */
     AppendEntriesRequestProto.Builder entries(long term, int count) {
         return AppendEntriesRequestProto.newBuilder()
                 .setServerRequest(from(term))
@@ -128,7 +134,7 @@ final class LoneFollower implements AutoCloseable {
                         .toList());
     }
 
-    /** In a stream of its own. The answer is the index that it acknowledges; -1 for none. */
+    /** Sends the request in its own stream. The result is the acknowledged index, or -1 if no entry is acknowledged. */
     CompletableFuture<Long> send(AppendEntriesRequestProto.Builder request) {
         return ask(
                 RaftServerProtocolServiceGrpc.newStub(channel)::appendEntries,
@@ -136,7 +142,7 @@ final class LoneFollower implements AutoCloseable {
                 AppendEntriesReplyProto::getMatchIndex);
     }
 
-    /** The first part of a snapshot of the first entry. */
+    /** Sends the first chunk of a snapshot that covers the first entry. */
     CompletableFuture<InstallSnapshotResult> sendSnapshot(long term) {
         InstallSnapshotRequestProto.Builder request = InstallSnapshotRequestProto.newBuilder()
                 .setServerRequest(from(term))

@@ -3,7 +3,10 @@ package io.slotkeeper.coordinator.consensus;
 import java.nio.file.Path;
 import java.util.Map;
 
-/** A group of one in a JVM of its own: {@code PORT DIRECTORY}. Prints the number of every acknowledged record. */
+/**
+ * Runs a single-member group in its own JVM, with the arguments {@code PORT DIRECTORY}. Prints the number of every
+ * acknowledged record.
+ */
 public final class ProposingProcess {
     private ProposingProcess() {}
 

@@ -41,7 +41,7 @@ class RatisConsensusLogIT {
             RatisConsensusLog stopped = group.running.get("c1");
             group.stop("c1");
             assertThat(stopped.failed().toCompletableFuture())
-                    .as("a stop is no failure")
+                    .as("a stop is not a failure")
                     .isNotDone();
             RatisConsensusLog again = group.start("c1");
             group.awaitLeader();
@@ -52,7 +52,7 @@ class RatisConsensusLogIT {
         }
     }
 
-    /** That takes a field of Ratis, which its next release may lack. */
+    /** This relies on an internal Ratis field, which a later Ratis release may remove. */
     @Test
     void aCoordinatorIsWatchedForPausesOnceThereAreOthers() throws Exception {
         try (LogGroup group = new LogGroup(directory, 1, ConsensusTuning.DEFAULT)) {
@@ -129,7 +129,8 @@ class RatisConsensusLogIT {
             List<String> order = List.of("a1", first, heir, group.followerOf(first, heir));
             group.running.values().forEach(log -> log.preferAsLeader(() -> order));
             LogGroup.commit(group.running.get(first), 10);
-            // With the tenth record it hears that the ninth is committed. Nobody votes for one that lacks a record.
+            // With the tenth record, the successor learns that the ninth is committed. A candidate that lacks a record
+            // gets no votes.
             await().atMost(Duration.ofSeconds(20))
                     .until(() -> group.running.get(heir).state().nextSequence() >= FIRST + 9);
             group.stop(first);
@@ -151,7 +152,7 @@ class RatisConsensusLogIT {
             RatisConsensusLog returned = group.start(absent);
             await().atMost(Duration.ofSeconds(20)).until(() -> returned.state().nextSequence() == FIRST + 310);
             assertThat(group.listeners.get(absent).events)
-                    .as("states taken over as a whole")
+                    .as("installed snapshots")
                     .anyMatch(event -> event.startsWith("replaced"));
             LogGroup.commit(group.running.get(leader), 5);
             group.stop(absent);
@@ -194,7 +195,7 @@ class RatisConsensusLogIT {
             await().atMost(Duration.ofSeconds(20))
                     .until(() -> replacement.state().nextSequence() == FIRST + 125);
             group.stop(group.followerOf(leader, lost));
-            // Only with the vote of the new one.
+            // These commits need the replacement's vote.
             LogGroup.commit(leading, 5);
             group.stop(lost);
             assertThat(group.start(lost).isJoining()).isFalse();
@@ -211,7 +212,7 @@ class RatisConsensusLogIT {
             LogGroup.commit(first, 1);
             group.stop(lost);
             LogGroup.delete(group.options(lost).dataDir());
-            // The change is in the leader's log only, which makes it the next leader too.
+            // The change is only in the leader's log, so the same member also wins the next election.
             group.stop(other);
             assertThatThrownBy(() -> first.removeVoter(lost)).isInstanceOf(IllegalStateException.class);
             group.start(other);
@@ -238,7 +239,7 @@ class RatisConsensusLogIT {
         }
     }
 
-    /** As a coordinator does that wants a vote. */
+    /** Retries a change until a leader accepts it, as a joining coordinator does. */
     private static void untilDone(LogGroup group, Consumer<RatisConsensusLog> change) {
         await().atMost(Duration.ofSeconds(30))
                 .ignoreException(IllegalStateException.class)
@@ -263,7 +264,7 @@ class RatisConsensusLogIT {
             assertThat(first.voters()).extracting(Voter::id).containsExactlyInAnyOrder("c1", "c2", "c3");
             first.addVoter(moved.self());
             moved.markJoined();
-            // Nothing is committed without the one that has moved.
+            // Commits now require the member that has moved.
             group.stop("c3");
             LogGroup.commit(first, 5);
             assertThat(first.isFollowerResponding("c2")).isTrue();
@@ -290,9 +291,8 @@ class RatisConsensusLogIT {
                     .toList();
             CompletableFuture<Void> stopping = CompletableFuture.runAsync(() -> followers.forEach(group::stop));
             List<CompletableFuture<?>> proposals = new ArrayList<>();
-            // One after the other: some are in the log at the moment when the majority is gone. Ratis looks at its
-            // leadership
-            // only when it has nothing to do, so they must come to an end.
+            // Proposes records one after another, so that some are in the log when the quorum is lost. The proposals
+            // must stop eventually, because Ratis checks its leadership only when it is idle.
             await().pollInterval(Duration.ofMillis(10))
                     .atMost(Duration.ofSeconds(30))
                     .until(() -> {
@@ -328,7 +328,7 @@ class RatisConsensusLogIT {
                         .filter(id -> !id.equals(leader))
                         .forEach(group::stop);
                 await().atMost(Duration.ofSeconds(30)).until(log::isIsolated);
-                assertThat(log.isLeader()).as("it does not notice by itself").isTrue();
+                assertThat(log.isLeader()).as("Ratis does not detect the lost quorum by itself").isTrue();
 
                 log.stepDown();
                 await().atMost(Duration.ofSeconds(30)).until(() -> !log.isLeader());
@@ -341,7 +341,7 @@ class RatisConsensusLogIT {
         }
     }
 
-    /** Waits for the end of a proposal; empty when it was committed. */
+    /** Waits for a proposal to complete. Returns its failure, or empty if it was committed. */
     private static Optional<Throwable> failure(CompletableFuture<?> proposal) throws Exception {
         try {
             proposal.get(20, TimeUnit.SECONDS);

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/** Remembers what it hears. */
+/** Records the log events that it receives. */
 final class RecordingListener implements ConsensusLog.Listener {
     final List<String> events = new CopyOnWriteArrayList<>();
     volatile long entriesAtLeadership = -1;

@@ -18,7 +18,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/** Every metric explains itself, and stands in the documentation. */
+/** Checks that every metric has a help text and is documented. */
 class ControlMetricsTest {
     private static final Pattern HELP = Pattern.compile("(?m)^# HELP (slotkeeper_\\w+) *(.*)$");
     private static final Path PAGE = Path.of("..", "docs", "monitoring.md");

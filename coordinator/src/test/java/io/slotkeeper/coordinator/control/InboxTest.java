@@ -33,7 +33,7 @@ class InboxTest {
         inbox.close();
         RunningApi.await(vertx.close());
 
-        // The context's executor would refuse it.
+        // The executor of the closed context would reject the task.
         inbox.put(() -> {
             throw new AssertionError("not dropped");
         });

@@ -27,7 +27,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Coordinator c1 leads in term 7, or believes so. */
+/** In these tests, coordinator c1 is the leader in term 7, or considers itself the leader. */
 class LeadershipCheckTest {
     private static final ControlEvent CONFIRMED = new ControlEvent.LeadershipConfirmed(3, 0);
     private static final ControlEvent DOUBTED = new ControlEvent.LeadershipUnconfirmed(3);
@@ -152,7 +152,7 @@ class LeadershipCheckTest {
         vertx.getOrCreateContext().runOnContext(v -> check.confirm(new Effect.ConfirmLeadership(3, 7)));
         try {
             ControlEvent first = told.poll(5, TimeUnit.SECONDS);
-            assertThat(told).as("told once").isEmpty();
+            assertThat(told).as("only one event").isEmpty();
             return first;
         } catch (InterruptedException e) {
             throw new AssertionError(e);

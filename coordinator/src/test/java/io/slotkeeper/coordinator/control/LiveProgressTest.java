@@ -28,7 +28,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Coordinator c1 follows c2, which knows more of the operation that is under way. */
+/** In these tests, coordinator c1 is a follower. The leader c2 has more details about the running operation. */
 class LiveProgressTest {
     private static final LiveProgress KNOWN_TO_LEADER =
             new LiveProgress(1, 700, 70_000, 900, 50, 5000, 4000, "the agent of a3 is silent");
@@ -92,7 +92,7 @@ class LiveProgressTest {
 
         @Override
         public CompletionStage<ApplyOutcome> propose(SlotMapRecord record) {
-            return CompletableFuture.failedFuture(new UnsupportedOperationException("it does not lead"));
+            return CompletableFuture.failedFuture(new UnsupportedOperationException("not the leader"));
         }
 
         @Override

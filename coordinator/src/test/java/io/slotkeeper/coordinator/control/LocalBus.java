@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
 
-/** The bus of a coordinator that meets nobody. */
+/** A cluster bus without any other members. */
 record LocalBus(Vertx vertx, MessageTransport transport) implements ClusterBus {
     @Override
     public Vertx controlVertx() {

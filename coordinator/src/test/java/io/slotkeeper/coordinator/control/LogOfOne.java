@@ -9,7 +9,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/** The log of a coordinator that is alone: nobody to hand over to, to expel or to include. */
+/** The log of a single coordinator. It does not support leadership transfers or membership changes. */
 interface LogOfOne extends ConsensusLog {
     @Override
     default boolean hasCaughtUp() {
@@ -68,7 +68,7 @@ interface LogOfOne extends ConsensusLog {
 
     @Override
     default void markJoined() {
-        throw new UnsupportedOperationException("nothing was lost");
+        throw new UnsupportedOperationException("not joining");
     }
 
     @Override
@@ -78,7 +78,7 @@ interface LogOfOne extends ConsensusLog {
 
     @Override
     default void preferAsLeader(Supplier<List<String>> oldestFirst) {
-        throw new UnsupportedOperationException("nobody else could lead");
+        throw new UnsupportedOperationException("a group of one");
     }
 
     @Override
@@ -88,12 +88,12 @@ interface LogOfOne extends ConsensusLog {
 
     @Override
     default void stepDown() {
-        throw new UnsupportedOperationException("nobody else could lead");
+        throw new UnsupportedOperationException("a group of one");
     }
 
     @Override
     default void reconnect(String id) {
-        throw new UnsupportedOperationException("nobody else was away");
+        throw new UnsupportedOperationException("a group of one");
     }
 
     @Override

@@ -29,7 +29,9 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** A coordinator that starts again takes in its whole log, and leads before it has done so. */
+/**
+ * Tests a restarted coordinator, which replays its whole log and becomes the leader before it has processed the replay.
+ */
 class ReplayTest {
     private final Vertx vertx = Vertx.vertx();
     private final SimpleMeterRegistry registry = new SimpleMeterRegistry();
@@ -63,7 +65,7 @@ class ReplayTest {
         Awaitility.await().until(() -> onBus.contains(after));
         Awaitility.await().until(() -> log.proposals.stream().anyMatch(PublishTimed.class::isInstance));
         assertThat(onBus)
-                .as("where the new leader stands, then what is new")
+                .as("the new leader's snapshot, followed by the new changes")
                 .startsWith(before, before + 1)
                 .doesNotHaveDuplicates();
         assertThat(log.proposals.stream().filter(PublishTimed.class::isInstance).map(r -> ((PublishTimed) r).epoch()))
@@ -85,7 +87,7 @@ class ReplayTest {
         assertThat(ended).containsExactly(2L);
     }
 
-    /** Applies at once, as long as it is told what; takes proposals and does nothing. Leads all the time. */
+    /** A log that is always the leader. It applies the test's records immediately, and only collects proposals. */
     private final class LeadingLog extends FakeOperations implements LogOfOne {
         private final List<SlotMapRecord> proposals = new CopyOnWriteArrayList<>();
         private long index;

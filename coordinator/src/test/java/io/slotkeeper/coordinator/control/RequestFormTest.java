@@ -35,7 +35,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The texts are what coordinators of 0.2.0 write and read; they never change. */
+/** The JSON texts in this test are the wire format of release 0.2.0. Never change them. */
 class RequestFormTest {
     private static final String ID = "00000000000000000000000000000000000000a1";
     private static final Node NODE = new Node(new NodeId(ID), "10.0.0.1", 6379, 16379, "a", "a1");
@@ -122,7 +122,7 @@ class RequestFormTest {
                 .containsAllEntriesOf(json(text).getMap());
     }
 
-    /** They travel in bytes. */
+    /** Operation requests and results use a binary encoding. */
     @Test
     void operationsAreThoseOfTheFirstRelease() {
         OperationRequest start = new OperationRequest.Start(
@@ -175,7 +175,7 @@ class RequestFormTest {
         assertThat(form.readRequest(form.write(request).copy())).isEqualTo(request);
     }
 
-    /** It knows no dry run, and would promote. */
+    /** That release does not support dry runs and would otherwise promote the replica. */
     @Test
     void aLeaderOfTheFirstReleaseRefusesADryRun() {
         PromotionRequest request = new PromotionRequest(ElectionKind.FAILOVER, "s1", Optional.empty(), 2000, true);
@@ -184,7 +184,7 @@ class RequestFormTest {
         assertThat(RequestCodec.PROMOTION.readRequest(written)).isEqualTo(request);
     }
 
-    /** A leader of 0.2 would ignore the flag and declare it. */
+    /** A leader of release 0.2 would ignore the flag and apply the declaration. */
     @Test
     void aCheckDoesNotLookLikeADeclaration() {
         Request<?> check = new MaintenanceRequest.Declare("user:app", Optional.of("+get"), false, false, true);

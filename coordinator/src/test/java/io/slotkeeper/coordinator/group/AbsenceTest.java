@@ -16,10 +16,10 @@ class AbsenceTest {
     @Test
     void whoIsAwayIsNamedAndHowManyAreNeeded() {
         assertThat(absence(3, 1))
-                .contains(new MissingCoordinators(false, "Coordinator c1 is away: start it again. Failovers need 2 of the 3."));
+                .contains(new MissingCoordinators(false, "Coordinator c1 is unreachable: start it again." + " Failovers need a quorum of 2 of the 3 coordinators."));
         assertThat(absence(5, 2)).hasValueSatisfying(two -> {
             assertThat(two.quorumLost()).isFalse();
-            assertThat(two.text()).contains("c1, c2 are away", "3 of the 5");
+            assertThat(two.text()).contains("c1, c2 are unreachable", "3 of the 5");
         });
     }
 
@@ -27,7 +27,7 @@ class AbsenceTest {
     void withoutAMajorityNobodyDecides() {
         assertThat(absence(3, 2)).hasValueSatisfying(two -> {
             assertThat(two.quorumLost()).isTrue();
-            assertThat(two.text()).contains("c1, c2 are away: start them again", "nobody fails over");
+            assertThat(two.text()).contains("c1, c2 are unreachable: start them again", "no shard can fail over");
         });
     }
 

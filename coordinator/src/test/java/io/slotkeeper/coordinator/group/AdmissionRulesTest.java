@@ -12,16 +12,16 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Each row of the table in {@link AdmissionRules}, and what must not match it. */
+/** Tests each row of the table in {@link AdmissionRules}, and cases that must not match a row. */
 class AdmissionRulesTest {
     private static final TreeMap<String, String> PEERS =
             new TreeMap<>(Map.of("c1", "h1:6701", "c2", "h2:6701", "c3", "h3:6701"));
     private static final TreeMap<String, String> NAMES = new TreeMap<>(Map.of("c1", "c1", "c2", "c2@h2_6701"));
 
-    /** {@code -} is a coordinator that does not answer. */
+    /** A {@code -} stands for a coordinator that does not respond. */
     @ParameterizedTest
     @CsvSource({
-        // self, its standing, replace, the other two, then
+        // coordinator, its directory state, --replace, the states of the other two, expected step
         "c1, MEMBER, false, -, -, ADMIT",
         "c1, MEMBER, false, EMPTY, MEMBER, ADMIT",
         "c1, EMPTY, false, -, -, WAIT",
@@ -94,10 +94,10 @@ class AdmissionRulesTest {
                 .contains("must list the same");
     }
 
-    /** Once there is a group, its log says who belongs to it; the leader knows best. */
+    /** Once a group exists, its log defines the members, and the leader's member list is authoritative. */
     @ParameterizedTest
     @CsvSource({
-        // standing, replace, where the group knows it, whether the other one leads, then
+        // directory state, --replace, its address according to the group, whether the peer is the leader, expected step
         "EMPTY, false, -, true, JOIN",
         "EMPTY, false, -, false, JOIN",
         "EMPTY, true, -, true, JOIN",
@@ -125,7 +125,10 @@ class AdmissionRulesTest {
         }
     }
 
-    /** Where c1 knows c3, who answers, and where c2 says that it is. */
+    /**
+     * The columns are the address that c1 has for c3, the coordinators that respond, the address that c2 reports for
+     * itself, and the expected step.
+     */
     @ParameterizedTest
     @CsvSource({
         "h9:6701, c1 c2, h2:6701, WAIT",
@@ -148,7 +151,7 @@ class AdmissionRulesTest {
         CoordinatorInfo other = new CoordinatorInfo("c2", CoordinatorInfo.PROTOCOL + 1, PEERS, NAMES, DirectoryState.MEMBER, "g", "");
         Verdict verdict = AdmissionRules.decide(of("c1", DirectoryState.MEMBER), false, Map.of("c2", other));
         assertThat(verdict.step()).isEqualTo(Step.REFUSE);
-        assertThat(verdict.text()).contains("protocol 2").contains("run coordinators of one release");
+        assertThat(verdict.text()).contains("protocol version 2").contains("run the same release on all coordinators");
     }
 
     @Test
@@ -156,7 +159,7 @@ class AdmissionRulesTest {
         CoordinatorInfo other = new CoordinatorInfo("c2", CoordinatorInfo.PROTOCOL, PEERS, NAMES, DirectoryState.MEMBER, "h", "");
         Verdict verdict = AdmissionRules.decide(of("c1", DirectoryState.MEMBER), false, Map.of("c2", other));
         assertThat(verdict.step()).isEqualTo(Step.REFUSE);
-        assertThat(verdict.text()).contains("of another cluster");
+        assertThat(verdict.text()).contains("from another cluster");
     }
 
     @Test

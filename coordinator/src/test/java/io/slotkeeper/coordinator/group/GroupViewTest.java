@@ -29,13 +29,13 @@ class GroupViewTest {
         vertx.close().await();
     }
 
-    /** Real members split by chance only. */
+    /** Uses stubs, because a split of real Hazelcast members cannot be triggered reliably. */
     @Test
     void aCoordinatorThatMembershipHasLostIsNotAwayWhileItIsHeard() {
         MessageTransport lines = new ConnectionManager(vertx).transport();
         GroupView view = new GroupView(VOTERS);
         view.start(
-                answering(ClusterBus.class, Map.of("vertx", vertx, "lines", lines, "members", List.of())),
+                answering(ClusterBus.class, Map.of("vertx", vertx, "transport", lines, "members", List.of())),
                 answering(ConsensusLog.class, Map.of("self", VOTERS.get(0), "voters", VOTERS)),
                 8080);
         assertThat(view.missingCoordinators()).isPresent();

@@ -32,7 +32,9 @@ class VoteClaimTest {
         vertx.close().await();
     }
 
-    /** A follower lists the lost one no more as soon as the change is in its log, committed or not. */
+    /**
+     * A follower stops listing the lost voter as soon as the change is in its log, even if the change is not committed.
+     */
     @Test
     void theLostOneIsDisplacedUntilALeaderHasConfirmedIt() {
         leaderAnswers("expel", 2);
@@ -52,7 +54,10 @@ class VoteClaimTest {
         assertThat(asked).containsExactly("include");
     }
 
-    /** The change that gives it was interrupted, and goes on under the next leader, which may be this very one. */
+    /**
+     * The change that adds the voter was interrupted. It continues under the next leader, which may be this same
+     * coordinator.
+     */
     @Test
     void nobodyGivesUpItsOwnVote() {
         group.remove("c2");
@@ -69,7 +74,7 @@ class VoteClaimTest {
         CompletableFuture<String> logFailed = new CompletableFuture<>();
         VoterRegistration claim = claim(() -> logFailed.complete("its server has stopped"));
         assertThatThrownBy(() -> claim.register(logFailed))
-                .hasMessage("coordinator c2 got no vote: its server has stopped");
+                .hasMessage("coordinator c2 could not become a voter: its server has stopped");
     }
 
     private void leaderAnswers(String what, int refusals) {

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Held against Jackson's mapper, with which the first release read and wrote. */
+/** Compares {@link JsonText} with Jackson's ObjectMapper, which the first release used for reading and writing. */
 class JsonTextTest {
     private static final ObjectMapper MAPPER = new ObjectMapper();
 

@@ -17,7 +17,10 @@ import io.vertx.core.json.jackson.JacksonCodec;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** The mapper is in no coordinator's archive of classes: whoever needs it first would hold up an event loop while it is loaded. */
+/**
+ * Checks that the coordinator never uses Jackson's ObjectMapper. The mapper is not in the coordinator's CDS archive, so
+ * its first use would block an event loop while its classes load.
+ */
 class WithoutMapperTest {
     private static final ArchRule NO_MAPPER =
             noClasses().should().accessTargetWhere(describe("it loads the mapper", WithoutMapperTest::loadsMapper));
@@ -37,7 +40,7 @@ class WithoutMapperTest {
                 .hasMessageContainingAll("JsonNode.toString", "ObjectMapper.readTree");
     }
 
-    /** Coordinators of the first release send and expect what the other codec makes. */
+    /** Coordinators of the first release send and expect the output of the databind codec. */
     @Test
     void vertxDoesWithoutItAndWritesTheSame() {
         assertThat(Json.CODEC).isExactlyInstanceOf(JacksonCodec.class);

@@ -19,7 +19,7 @@ class LastHourTest {
             hour.add(Metric.KEYS, value, NOW, NOW);
         }
         assertThat(hour.values(Metric.FAILOVERS, NOW)[LAST]).as("the sum").isEqualTo(60);
-        assertThat(hour.values(Metric.LAG_BYTES, NOW)[LAST]).as("the most").isEqualTo(40);
+        assertThat(hour.values(Metric.LAG_BYTES, NOW)[LAST]).as("the maximum").isEqualTo(40);
         assertThat(hour.values(Metric.KEYS, NOW)[LAST]).as("the mean").isEqualTo(20);
         assertThat(hour.values(Metric.KEYS, NOW)[LAST - 1]).as("unknown").isEqualTo(LastHour.UNKNOWN);
     }

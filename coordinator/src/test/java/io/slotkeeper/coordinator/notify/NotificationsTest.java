@@ -125,7 +125,7 @@ class NotificationsTest {
                 "http://ops:s3cret%40+:x@127.0.0.1:" + server.getAddress().getPort() + "/in?to=a@b");
 
         assertThatThrownBy(() -> new Webhook(file).deliver("{}"))
-                .hasMessage("webhook at 127.0.0.1: it answered with status 401");
+                .hasMessage("webhook at 127.0.0.1: the server responded with status 401");
         String login = Base64.getEncoder().encodeToString("ops:s3cret@+:x".getBytes(StandardCharsets.UTF_8));
         assertThat(posted).containsExactly("/in?to=a@b Basic " + login);
     }
@@ -143,18 +143,18 @@ class NotificationsTest {
     @Test
     void aProgramReadsItAndOneThatFailsIsGivenUpInTheEnd() throws Exception {
         Path program = Files.writeString(
-                directory.resolve("tell.sh"), "#!/bin/sh\ncat >> " + directory.resolve("told") + "\nexit 1\n");
+                directory.resolve("notify.sh"), "#!/bin/sh\ncat >> " + directory.resolve("delivered") + "\nexit 1\n");
         assertThat(program.toFile().setExecutable(true)).isTrue();
         start(Optional.empty(), Optional.of(program));
         happens("PRIMARY_CRASHED", System.currentTimeMillis());
         Awaitility.await().until(() -> outcomes("lost") == 1);
-        assertThat(Files.readAllLines(directory.resolve("told"))).hasSize(3).allMatch(line -> line.startsWith("{"));
+        assertThat(Files.readAllLines(directory.resolve("delivered"))).hasSize(3).allMatch(line -> line.startsWith("{"));
     }
 
     @Test
     void aWebhookThatDoesNotAnswerHoldsUpNoProgram() throws Exception {
-        Path told = directory.resolve("told");
-        Path program = Files.writeString(directory.resolve("tell.sh"), "#!/bin/sh\ncat >> " + told + "\n");
+        Path told = directory.resolve("delivered");
+        Path program = Files.writeString(directory.resolve("notify.sh"), "#!/bin/sh\ncat >> " + told + "\n");
         assertThat(program.toFile().setExecutable(true)).isTrue();
         answer = exchange -> {};
         start(Optional.of(url()), Optional.of(program));
@@ -192,7 +192,7 @@ class NotificationsTest {
         Awaitility.await().until(() -> posted.size() == 2);
     }
 
-    /** An alert on the increase of a counter misses the step from nothing to one. */
+    /** An alert on the increase of a counter would miss the first increment if the counter did not exist before. */
     @Test
     void lossesAreCountedFromZero() throws IOException {
         start(Optional.of(url()), Optional.empty());

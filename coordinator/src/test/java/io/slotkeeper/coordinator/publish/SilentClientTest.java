@@ -34,7 +34,7 @@ class SilentClientTest {
                 assertThat(silent.readToEnd()).isPositive();
             }
             assertThat(lively.isClosed()).isFalse();
-            // Vert.x closes a client that nobody refers to.
+            // The client must stay referenced until here, because Vert.x closes an unreferenced client.
             RunningApi.await(client.close());
         } finally {
             RunningApi.await(vertx.close());

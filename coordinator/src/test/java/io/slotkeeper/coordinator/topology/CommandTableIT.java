@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Holds the table against what a server says. */
+/** Compares the command table with the {@code COMMAND GETKEYS} replies of a real server. */
 class CommandTableIT {
     private static final List<String> COMMANDS = List.of(
             "GET a",

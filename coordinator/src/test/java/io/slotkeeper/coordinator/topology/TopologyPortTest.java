@@ -35,7 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Bare sockets, for what well-behaved clients never do; {@code |} stands for a line break. */
+/** Uses plain sockets to test input that well-behaved clients never send. A {@code |} stands for CRLF. */
 class TopologyPortTest {
     private final RunningApi api = RunningApi.formed();
     private final List<Socket> sockets = new ArrayList<>();
@@ -77,7 +77,7 @@ class TopologyPortTest {
         socket.getOutputStream().write(text.replace("|", "\r\n").getBytes(StandardCharsets.ISO_8859_1));
     }
 
-    /** What comes up to the end that is expected. */
+    /** Reads until the input ends with the expected text, and returns all of it. */
     private static String readUntil(Socket socket, String end) throws IOException {
         InputStream in = socket.getInputStream();
         ByteArrayOutputStream read = new ByteArrayOutputStream();
@@ -100,7 +100,7 @@ class TopologyPortTest {
         assertThat(readUntil(socket, "+PONG|$1|b|+PONG|")).isEqualTo("$1|a|+PONG|$1|b|+PONG|");
     }
 
-    /** A cluster client that has no better idea may send any value here. */
+    /** A cluster client that does not know the slot's owner may send a value of any size to this port. */
     @Test
     void keepsNothingOfLongValues() throws IOException {
         startOpen();
@@ -141,12 +141,12 @@ class TopologyPortTest {
             send(socket, "y".repeat(1 << 20));
             socket.getInputStream().transferTo(answers);
         } catch (IOException e) {
-            // It was closed with much of the line unread.
+            // The server closed the connection with most of the line unread.
         }
         assertThat(answers.toString(StandardCharsets.US_ASCII).lines()).hasSizeLessThan(2);
     }
 
-    /** Who asks and asks and never reads must not fill the coordinator's memory. */
+    /** A client that keeps sending requests without reading the replies must not exhaust the coordinator's memory. */
     @Test
     void waitsForThoseWhoDoNotRead() throws IOException {
         startOpen();
@@ -159,13 +159,13 @@ class TopologyPortTest {
                     deaf.getOutputStream().write(questions);
                 }
             } catch (IOException e) {
-                // The end of the test closes its socket.
+                // The socket is closed at the end of the test.
             }
         });
         asker.start();
         AtomicInteger before = new AtomicInteger();
         Awaitility.await().pollInterval(Duration.ofMillis(500)).until(() -> before.getAndSet(sent.get()) == sent.get());
-        assertThat(sent).as("the coordinator has stopped to take questions").hasValueLessThan(5000);
+        assertThat(sent).as("the coordinator has stopped reading requests").hasValueLessThan(5000);
         Socket other = connect();
         send(other, "PING|");
         assertThat(readUntil(other, "|")).isEqualTo("+PONG|");
@@ -199,7 +199,7 @@ class TopologyPortTest {
     @Test
     void wantsOneOfThePasswords() throws IOException {
         Path secrets = Files.createDirectory(dir.resolve("secrets"));
-        // As some editors save it: with a byte-order mark, and blanks at the end.
+        // Some editors save a file with a byte-order mark and trailing whitespace.
         Files.writeString(secrets.resolve("password"), "\uFEFFnew é \r\n");
         Files.writeString(secrets.resolve("also-accepted"), "old");
         Files.writeString(secrets.resolve(".hidden"), "hidden");
@@ -233,7 +233,7 @@ class TopologyPortTest {
         assertThat(start(TopologyOptions.OFF)).isFalse();
     }
 
-    /** Alone in its group. */
+    /** The transport of a coordinator without peers. */
     private static final class NoNeighbours implements MessageTransport {
         @Override
         public Registration subscribe(String address, Consumer<byte[]> listener) {
@@ -242,7 +242,7 @@ class TopologyPortTest {
 
         @Override
         public void subscribeSeries(String address, Supplier<Consumer<byte[]>> listeners) {
-            // Nobody sends one.
+            // No peer sends a series.
         }
 
         @Override
@@ -257,17 +257,17 @@ class TopologyPortTest {
 
         @Override
         public void send(String address, byte[] message) {
-            // Nobody hears it.
+            // No peer receives the message.
         }
 
         @Override
         public Future<byte[]> request(String address, byte[] question, long timeoutMillis) {
-            return Future.failedFuture("nobody answers");
+            return Future.failedFuture("no peers");
         }
 
         @Override
         public void onReachable(String address, Runnable arrived) {
-            // Nobody will come.
+            // No peer ever connects.
         }
     }
 }

@@ -62,7 +62,7 @@ class FollowedSlotsTest {
             assertThat(notices)
                     .singleElement()
                     .asString()
-                    .contains("closed, status 1001, going away", "reconnecting since version 7");
+                    .contains("closed, status 1001, going away", "reconnecting from version 7");
         }
     }
 

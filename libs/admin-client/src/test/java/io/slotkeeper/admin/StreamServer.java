@@ -11,7 +11,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** A stream of frames over a real WebSocket server; the test decides what each connection gets. */
+/** A real WebSocket server for the slot map stream. The test decides which frames each connection receives. */
 final class StreamServer implements AutoCloseable {
     private final Vertx vertx = Vertx.vertx();
     private final List<String> requests = new CopyOnWriteArrayList<>();
@@ -43,16 +43,16 @@ final class StreamServer implements AutoCloseable {
         return server.actualPort();
     }
 
-    /** Path with query and subprotocol of every connection. */
+    /** Returns the path, query and subprotocol of every connection. */
     List<String> requests() {
         return requests;
     }
 
-    /** The next connection. */
+    /** Waits for the next connection and returns it. */
     ServerWebSocket next() throws InterruptedException, TimeoutException {
         ServerWebSocket socket = sockets.poll(10, TimeUnit.SECONDS);
         if (socket == null) {
-            throw new TimeoutException("nobody connected within 10 s");
+            throw new TimeoutException("no client connected within 10 s");
         }
         return socket;
     }

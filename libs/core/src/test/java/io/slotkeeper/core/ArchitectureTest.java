@@ -29,12 +29,13 @@ import java.util.stream.BaseStream;
 import org.junit.jupiter.api.Test;
 
 /**
- * Keeps {@code core} pure: {@code (state, event, now) → effects}, the same in production and in the simulator.
- * A clock, a random number, a thread or I/O anywhere in it fails the build. Each rule is also shown to bite.
+ * Checks that {@code core} stays pure: {@code (state, event, now) → effects}, in production and in the simulator alike.
+ * Any use of a clock, a random number, a thread or I/O fails the build. Each rule is also tested against a class that
+ * violates it.
  *
- * <p>Not visible to this test: {@code synchronized} blocks, and the order of iteration of hash sets and of
- * {@code Set.of}/{@code Map.of}, which differs between runs of the JVM: iterate over sorted or insertion-ordered
- * collections wherever the order reaches a decision.
+ * <p>This test cannot detect {@code synchronized} blocks. It also cannot detect a dependency on the iteration order of
+ * hash sets, {@code Set.of} or {@code Map.of}, which differs between JVM runs. Iterate over sorted or insertion-ordered
+ * collections wherever the order affects a decision.
  */
 class ArchitectureTest {
 
@@ -42,7 +43,7 @@ class ArchitectureTest {
             .withImportOption(new ImportOption.DoNotIncludeTests())
             .importPackages("io.slotkeeper.core");
 
-    /** Types of the allowed packages that stand for time, chance, threads, processes, files or the network. */
+    /** Types in the allowed packages that give access to time, randomness, threads, processes, files or the network. */
     private static final Set<String> FORBIDDEN_TYPES = Set.of(
             "java.lang.ClassLoader",
             "java.lang.InheritableThreadLocal",
@@ -71,7 +72,10 @@ class ArchitectureTest {
             "java.util.Timer",
             "java.util.TimerTask");
 
-    /** Methods that read a clock, a random source or the machine, or that block or fork, whatever class declares them. */
+    /**
+     * Methods of otherwise allowed classes that read a clock, a random source or the environment, or that block or
+     * fork.
+     */
     private static final Set<String> FORBIDDEN_METHODS = Set.of(
             "java.lang.Math.random",
             "java.lang.StrictMath.random",
@@ -101,7 +105,7 @@ class ArchitectureTest {
                     "java.util.regex",
                     "java.util.stream",
                     "java.util.zip")
-            .because("core decides and has no I/O, threads or libraries");
+            .because("core only makes decisions and uses no I/O, threads or libraries");
 
     private static final ArchRule REFLECTION_FOR_CODECS_ONLY = noClasses()
             .that()
@@ -109,12 +113,12 @@ class ArchitectureTest {
             .should()
             .dependOnClassesThat()
             .resideInAPackage("java.lang.reflect")
-            .because("what is called by name escapes the other rules");
+            .because("reflective calls bypass the other rules");
 
     private static final ArchRule NO_HIDDEN_INPUT_TYPES = noClasses()
             .should()
             .dependOnClassesThat(describe(
-                    "read a clock, chance, thread, process or file", c -> FORBIDDEN_TYPES.contains(c.getName())))
+                    "access a clock, random source, thread, process or file", c -> FORBIDDEN_TYPES.contains(c.getName())))
             .because("core takes `now` and every random choice as an argument");
 
     private static final ArchRule NO_HIDDEN_INPUT_CALLS = noClasses()
@@ -123,10 +127,10 @@ class ArchitectureTest {
             .because("core takes `now` and every random choice as an argument");
 
     private static final ArchRule NO_SYNCHRONIZED =
-            noMethods().should().haveModifier(SYNCHRONIZED).because("core runs on one thread at a time, its caller's");
+            noMethods().should().haveModifier(SYNCHRONIZED).because("core runs only on its caller's thread");
 
     private static final ArchRule NO_VOLATILE =
-            noFields().should().haveModifier(VOLATILE).because("core runs on one thread at a time, its caller's");
+            noFields().should().haveModifier(VOLATILE).because("core runs only on its caller's thread");
 
     private static final ArchRule NO_CYCLES = slices().matching("io.slotkeeper.core.(*)..")
             .should()
@@ -175,9 +179,12 @@ class ArchitectureTest {
         assertRefused(NO_VOLATILE, Synchronizes.class);
     }
 
-    /** {@code System} is refused whole but for {@code arraycopy}: its clocks, streams, properties and environment. */
+    /**
+     * Matches accesses to hidden inputs. All of {@code System} except {@code arraycopy} is forbidden, because it
+     * exposes clocks, streams, properties and the environment.
+     */
     private static DescribedPredicate<JavaAccess<?>> hiddenInput() {
-        return describe("reads a clock, chance or the machine", access -> {
+        return describe("reads a clock, a random source or the environment", access -> {
             JavaClass owner = access.getTargetOwner();
             String method = access.getName();
             boolean system = owner.isEquivalentTo(System.class) && !method.equals("arraycopy");
@@ -195,7 +202,7 @@ class ArchitectureTest {
     private static void assertRefused(ArchRule rule, Class<?> offender) {
         JavaClasses imported = new ClassFileImporter().importClasses(offender);
         assertThat(rule.evaluate(imported).hasViolation())
-                .as("%s refused by: %s", offender.getSimpleName(), rule.getDescription())
+                .as("%s violates: %s", offender.getSimpleName(), rule.getDescription())
                 .isTrue();
     }
 

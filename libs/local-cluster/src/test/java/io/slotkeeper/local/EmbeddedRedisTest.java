@@ -10,7 +10,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 @Tag("full")
 class EmbeddedRedisTest {
-    /** Not the one in the cache, which other tests run at this moment. */
+    /** Uses a temporary directory, because other tests may be running the binary in the shared cache. */
     @Test
     void anExtractedBinaryIsUsedAgainAndADamagedOneReplaced(@TempDir Path cache) throws Exception {
         Path file = EmbeddedRedis.extract(cache);

@@ -64,7 +64,10 @@ class FreePortsTest {
         }
     }
 
-    /** A process that is being started holds all sockets of this JVM for a moment, also those that are closed here by then. */
+    /**
+     * A starting child process briefly holds all sockets of this JVM, including those that the JVM has closed in the
+     * meantime.
+     */
     @Test
     void lookingAtAPortDoesNotTakeItWhileProcessesAreStarted() throws Exception {
         int port = FreePorts.reserve();

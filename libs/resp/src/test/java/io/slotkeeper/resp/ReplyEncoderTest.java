@@ -10,7 +10,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** As the specification of the Redis protocol has it. */
+/** Checks the encoding of replies against the RESP specification. */
 class ReplyEncoderTest {
     static Stream<Arguments> replies() {
         Reply word = Reply.text("é\n");

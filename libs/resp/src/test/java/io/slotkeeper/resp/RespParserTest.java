@@ -31,7 +31,7 @@ class RespParserTest {
         assertThatIllegalArgumentException().isThrownBy(() -> tokens("+".repeat(70_000), 1000));
     }
 
-    /** A bar stands for CRLF. */
+    /** Returns the tokens of a stream in which {@code |} stands for CRLF. */
     private static String tokens(String stream, int chunkSize) {
         byte[] all = RespWriter.bytes(stream.replace("|", "\r\n"));
         RespParser parser = new RespParser();

@@ -32,7 +32,7 @@ class RespReaderTest {
     @Test
     void refusesWhatIsNoAnswer() {
         assertThatThrownBy(reading("\r\n")::read).hasMessageContaining("empty line");
-        assertThatThrownBy(reading("$many\r\n")::read).hasMessageContaining("no length");
+        assertThatThrownBy(reading("$many\r\n")::read).hasMessageContaining("invalid length");
         assertThatThrownBy(reading("$5\r\nabc")::read).isInstanceOf(EOFException.class);
     }
 }

@@ -12,9 +12,10 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * A member in a JVM of its own: {@code ROLE NAME PORT SEEDS}. Agents publish reports and answer commands; coordinators
- * listen for reports and command the agents {@code a1} and {@code a2}. It prints one line for each first: {@code UP},
- * {@code JOINED name}, {@code LEFT name}, {@code HEARD agent}, {@code ANSWERED agent}.
+ * Runs a cluster member in its own JVM, with the arguments {@code ROLE NAME PORT SEEDS}. Agents send heartbeats and
+ * reply to commands. Coordinators receive heartbeats and send commands to the agents {@code a1} and {@code a2}. The
+ * process prints a line for each of these events: {@code UP}, {@code JOINED name}, {@code LEFT name}, and the first
+ * {@code RECEIVED agent} and {@code ANSWERED agent}.
  */
 public final class BusProcess {
     private static final long PERIOD_MILLIS = 20;
@@ -48,7 +49,7 @@ public final class BusProcess {
     }
 
     private static void coordinate(Vertx vertx, MessageTransport lines) {
-        lines.subscribe(AddressNames.REPORTS, message -> sayOnce("HEARD " + new String(message, StandardCharsets.UTF_8)));
+        lines.subscribe(AddressNames.REPORTS, message -> sayOnce("RECEIVED " + new String(message, StandardCharsets.UTF_8)));
         for (String agent : List.of("a1", "a2")) {
             vertx.setPeriodic(PERIOD_MILLIS, id -> lines.request(AddressNames.agent(agent, "i"), new byte[] {1}, 500)
                     .onSuccess(reply -> sayOnce("ANSWERED " + agent)));

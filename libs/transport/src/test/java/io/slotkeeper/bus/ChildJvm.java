@@ -13,7 +13,10 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import org.awaitility.Awaitility;
 
-/** A child JVM that runs {@link BusProcess}; remembers when each line was first printed. Close kills it. */
+/**
+ * A child JVM that runs {@link BusProcess}. Records when each line was first printed. Closing this object kills the
+ * JVM.
+ */
 final class ChildJvm implements AutoCloseable {
     private final Process process;
     private final Map<String, Long> firstSeenNanos = new ConcurrentHashMap<>();
@@ -46,7 +49,7 @@ final class ChildJvm implements AutoCloseable {
         }
     }
 
-    /** Waits for a line and tells when it was first seen, in {@link System#nanoTime} units. */
+    /** Waits for a line, and returns the {@link System#nanoTime} at which it was first seen. */
     long await(String line) {
         await(line, 120);
         return firstSeenNanos.get(line);
@@ -72,9 +75,10 @@ final class ChildJvm implements AutoCloseable {
         Signals.send(name, process.pid());
     }
 
-    /** SIGKILL; returns when the process is gone. */
+    /** Sends SIGKILL and waits until the process has exited. */
     void kill() {
-        // Process.destroyForcibly() would close the output under its reader, whose exception fails any wait of a test.
+        // Process.destroyForcibly() would close the output while it is being read, and the reader's exception would
+        // fail any Awaitility wait.
         process.toHandle().destroyForcibly();
         Awaitility.await().until(() -> !process.isAlive());
     }

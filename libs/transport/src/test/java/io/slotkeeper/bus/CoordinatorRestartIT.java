@@ -9,9 +9,9 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Members in real JVMs; the only coordinator comes late, is killed and comes back. */
+/** Runs members in separate JVMs. The only coordinator starts late, is killed, and restarts. */
 class CoordinatorRestartIT {
-    /** Goal on an idle machine: 1 s. */
+    /** The time limit of the tests. The target on an idle machine is 1 s. */
     private static final long BOUND_MILLIS = 5_000;
 
     private String seeds;
@@ -33,8 +33,8 @@ class CoordinatorRestartIT {
             a2.await("JOINED c1");
             long killed = System.nanoTime();
             first.kill();
-            report("death noticed by a1", killed, a1.await("LEFT c1"));
-            report("death noticed by a2", killed, a2.await("LEFT c1"));
+            report("crash detected by a1", killed, a1.await("LEFT c1"));
+            report("crash detected by a2", killed, a2.await("LEFT c1"));
             for (int round = 0; round < 3; round++) {
                 try (ChildJvm again = coordinator()) {
                     long up = again.await("UP");
@@ -69,13 +69,13 @@ class CoordinatorRestartIT {
             a2.await("JOINED a1");
             long killed = System.nanoTime();
             a1.kill();
-            assertThat(report("death of an agent noticed", killed, coordinator.await("LEFT a1")))
+            assertThat(report("agent crash detected", killed, coordinator.await("LEFT a1")))
                     .isLessThan(BOUND_MILLIS);
             a2.await("LEFT a1");
         }
     }
 
-    /** The first one holds the member list. One of the others notices its death late. */
+    /** The first coordinator is the Hazelcast master. One of the other coordinators detects its crash late. */
     @Test
     void coordinatorsThatAreLeftStayTogether() throws Exception {
         seeds = "127.0.0.1:" + ports[0] + ",127.0.0.1:" + ports[1] + ",127.0.0.1:" + ports[2];
@@ -88,7 +88,7 @@ class CoordinatorRestartIT {
                     third.await("JOINED c2");
                     third.signal("STOP");
                     first.kill();
-                    // How late it notices; the other one takes a tenth of a second.
+                    // Delays the third coordinator's detection. The second coordinator needs about 100 ms.
                     Thread.sleep(500);
                     third.signal("CONT");
                     second.await("LEFT c1");
@@ -118,14 +118,14 @@ class CoordinatorRestartIT {
     }
 
     private static void awaitTraffic(ChildJvm coordinator) {
-        for (String line : List.of("HEARD a1", "HEARD a2", "ANSWERED a1", "ANSWERED a2")) {
+        for (String line : List.of("RECEIVED a1", "RECEIVED a2", "ANSWERED a1", "ANSWERED a2")) {
             coordinator.await(line);
         }
     }
 
     private static long reportTraffic(ChildJvm coordinator, long up) {
         long last = 0;
-        for (String line : List.of("HEARD a1", "HEARD a2", "ANSWERED a1", "ANSWERED a2")) {
+        for (String line : List.of("RECEIVED a1", "RECEIVED a2", "ANSWERED a1", "ANSWERED a2")) {
             last = Math.max(last, report(line, up, coordinator.await(line)));
         }
         return last;
@@ -137,7 +137,10 @@ class CoordinatorRestartIT {
         return millis;
     }
 
-    /** None that an agent, which looks for a coordinator again and again, may get for its own end of a connection. */
+    /**
+     * Returns a port outside the ephemeral range. An agent that keeps reconnecting could otherwise get it as its local
+     * port.
+     */
     private static String freePort() {
         return Integer.toString(FreePorts.reserve());
     }

@@ -35,7 +35,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class HazelcastBusIT {
-    /** Not of the packages that may come in from the network. */
+    /** A class outside the packages that may be deserialized from the network. */
     record Foreign(String text) implements Serializable {}
 
     @Test
@@ -67,7 +67,7 @@ class HazelcastBusIT {
         }
     }
 
-    /** Fails when another version of Hazelcast names the work differently, or has none. */
+    /** Fails if another Hazelcast version renames or removes the periodic tasks. */
     @Test
     void aMemberAtRestDoesNothingThatNobodyNeeds() throws Exception {
         int port = FreePorts.reserve();
@@ -75,7 +75,7 @@ class HazelcastBusIT {
                 Hazelcast.newHazelcastInstance(HazelcastConfiguration.of(options("c1", Role.COORDINATOR, port, port)));
         try {
             ScheduledThreadPoolExecutor scheduler = HazelcastInternals.scheduler(member);
-            // On its only thread: a task that runs is not in the queue.
+            // Runs on the scheduler's only thread, because a running task is not in the queue.
             List<RunnableScheduledFuture<?>> tasks =
                     scheduler.submit(() -> regular(scheduler)).get();
             HazelcastInternals.cancelIdleTasks(member);
@@ -85,7 +85,7 @@ class HazelcastBusIT {
             ScheduledThreadPoolExecutor metrics =
                     HazelcastInternals.metricsScheduler(member).orElseThrow();
             Awaitility.await().untilAsserted(() -> {
-                // Its second thread may have been at a task the first time.
+                // The scheduler's second thread may have been running a task during the first call.
                 HazelcastInternals.cancelIdleTasks(member);
                 assertThat(regular(metrics)).isEmpty();
             });
@@ -94,7 +94,7 @@ class HazelcastBusIT {
         }
     }
 
-    /** A member that has just started has others, too, each for once. */
+    /** Returns the periodic tasks. A member that has just started also has one-time tasks. */
     private static List<RunnableScheduledFuture<?>> regular(ScheduledThreadPoolExecutor scheduler) {
         return scheduler.getQueue().stream()
                 .<RunnableScheduledFuture<?>>map(task -> (RunnableScheduledFuture<?>) task)
@@ -118,7 +118,7 @@ class HazelcastBusIT {
         await(Future.all(starting.stream().map(bus -> bus.result().close()).toList()));
     }
 
-    /** As when two clusters are becoming one just then. */
+    /** This happens while two clusters are merging. */
     @Test
     void aCoordinatorWaitsForAClusterThatTakesNobodyIn() throws Exception {
         int port = FreePorts.reserve();
@@ -140,7 +140,10 @@ class HazelcastBusIT {
         }
     }
 
-    /** As one that was added later and then cut off: the oldest member does not look for it, and the one that it asks is not the oldest. */
+    /**
+     * This happens to a coordinator that was added later and then partitioned. The oldest member does not look for it,
+     * and its seed is not the oldest member.
+     */
     @Test
     void aCoordinatorThatIsApartJoinsThoseThatItHasALineTo() throws Exception {
         int oldest = FreePorts.reserve();
@@ -156,7 +159,7 @@ class HazelcastBusIT {
         }
     }
 
-    /** A coordinator that starts has its port for seconds before it answers there. */
+    /** A starting coordinator binds its port several seconds before it responds on it. */
     @Test
     void anAgentWaitsIdlyForACoordinatorThatDoesNotAnswerYet() throws Exception {
         int port = FreePorts.reserve();
@@ -192,7 +195,7 @@ class HazelcastBusIT {
                 .containsExactlyInAnyOrder(names));
     }
 
-    /** As in Kubernetes: seeds are names, and a name is of another address than one's own. */
+    /** As in Kubernetes, the seeds are host names that resolve to an address other than the member's own. */
     @Test
     void seedsMayBeNamesOfOtherHosts() throws Exception {
         int port = FreePorts.reserve();

@@ -32,7 +32,7 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Agents and coordinators of this release and of earlier ones, over real connections. */
+/** Tests heartbeats between agents and coordinators of the current and earlier releases, over real connections. */
 class HeartbeatsTest {
     private static final AgentIdentity AGENT = new AgentIdentity("a1", "i1", "", "127.0.0.1", 7000, 17_000);
     private static final AgentLeaseStatus NOTE = new AgentLeaseStatus("a1", "i1", 1000, "", KillReason.NONE, 7, 0, Optional.empty());

@@ -11,7 +11,7 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
 class RepublishingClusterManagerTest {
-    /** Vert.x holds the manager's monitor while it leaves, and waits for the end of a merge. */
+    /** Vert.x holds the manager's monitor while it leaves the cluster, and waits for a running merge to complete. */
     @Test
     void aMergeEndsWhileTheMemberLeaves() {
         Vertx vertx = Vertx.vertx();

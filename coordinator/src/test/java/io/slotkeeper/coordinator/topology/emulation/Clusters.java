@@ -9,7 +9,10 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Pictures for tests. Unless said otherwise: shard s1 with nodes 1, 2 and 3, and s2 with 4 and 5; node 3 is down. */
+/**
+ * Builds topology views for tests. By default, shard s1 has nodes 1, 2 and 3, shard s2 has nodes 4 and 5, and node 3 is
+ * down.
+ */
 final class Clusters {
     static final Address HERE = new Address("10.0.1.1", 26379);
 

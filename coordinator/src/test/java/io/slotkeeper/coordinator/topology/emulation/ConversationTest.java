@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Answers stand here as the Redis protocol has them, version 2, with {@code |} for each line break. */
+/** Expected replies are written in RESP2, with {@code |} for each CRLF. */
 class ConversationTest {
     private static final CommandTable COMMANDS = CommandTable.parse("""
             # a few
@@ -138,7 +138,10 @@ class ConversationTest {
         assertThat(ask("CLUSTER REPLICAS " + ID1)).startsWith("*2|").contains("10.0.0.2:6379");
     }
 
-    /** Clients take whoever they asked for a node, and send commands there: it must be one that lives. */
+    /**
+     * Clients treat the {@code myself} entry as the node that they contacted and send commands to it, so that node must
+     * be up.
+     */
     @Test
     void speaksForAPrimaryThatLives() {
         picture = Clusters.of(List.of(Clusters.s1(), Clusters.s2()), 1);

@@ -45,7 +45,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Each row: what is seen, and exactly the codes that hold. Near misses stand beside the row that they miss. */
+/**
+ * Tests {@link ShardAnalyzer}. Each row has an observed shard and the exact codes that apply to it. A near miss is
+ * listed next to the row that it resembles.
+ */
 class AnalysisCodeTest {
     private static final ReportedNodeState EMPTY = with(view(1), "another", 0, 0);
 
@@ -53,26 +56,26 @@ class AnalysisCodeTest {
         ObservedNode unlinked2 = observed(2, ProcessState.UP, following(2, 1, false, true));
         ObservedNode unlinked3 = observed(3, ProcessState.UP, following(3, 1, false, true));
         return Stream.of(
-                row("all is well", shard(up(1), up(2), up(3))),
+                row("healthy", shard(up(1), up(2), up(3))),
                 row("forming", shard(ShardState.FORMING, gone(1), gone(2), gone(3))),
                 row(
-                        "all gone",
+                        "all nodes down",
                         shard(gone(1), gone(2)),
                         SHARD_LOST,
                         PRIMARY_CRASHED,
                         REPLICA_DOWN,
                         SHARD_WITHOUT_REPLICA),
-                row("one still up", shard(gone(1), gone(2), up(3)), PRIMARY_CRASHED, REPLICA_DOWN),
-                row("primary gone", shard(gone(1), up(2), up(3)), PRIMARY_CRASHED),
-                row("another node where the primary was", shard(supplanted(1), up(2), up(3)), PRIMARY_CRASHED),
-                row("the primary's agent guards another node elsewhere", shard(abandoned(1), up(2), up(3))),
-                row("primary gone, no replicas", shard(gone(1)), SHARD_LOST, PRIMARY_CRASHED),
+                row("one replica still up", shard(gone(1), gone(2), up(3)), PRIMARY_CRASHED, REPLICA_DOWN),
+                row("primary down", shard(gone(1), up(2), up(3)), PRIMARY_CRASHED),
+                row("another node at the primary's address", shard(supplanted(1), up(2), up(3)), PRIMARY_CRASHED),
+                row("the primary's agent now manages a node at another address", shard(abandoned(1), up(2), up(3))),
+                row("primary down, no replicas", shard(gone(1)), SHARD_LOST, PRIMARY_CRASHED),
                 row("primary hangs", shard(observed(1, ProcessState.HUNG, view(1)), up(2)), PRIMARY_HUNG),
                 row("primary is busy", shard(observed(1, ProcessState.BUSY, view(1)), up(2)), PRIMARY_BUSY),
-                row("primary is silent", shard(observed(1, ProcessState.SILENT, view(1)), up(2)), PRIMARY_BUSY),
-                row("primary loads", shard(observed(1, ProcessState.LOADING, view(1)), up(2)), PRIMARY_LOADING),
+                row("primary does not respond", shard(observed(1, ProcessState.SILENT, view(1)), up(2)), PRIMARY_BUSY),
+                row("primary is loading", shard(observed(1, ProcessState.LOADING, view(1)), up(2)), PRIMARY_LOADING),
                 row(
-                        "primary loads what no replica has",
+                        "primary is loading data that no replica has",
                         shard(
                                 observed(1, ProcessState.LOADING, view(1)),
                                 observed(2, ProcessState.UP, following(2, 1, false, false)))),
@@ -81,7 +84,7 @@ class AnalysisCodeTest {
                         shard(hindered(up(1), WriteObstacle.LOG_FAILS), up(2)),
                         PRIMARY_REFUSES_WRITES),
                 row(
-                        "the disk of a primary that is gone was full",
+                        "primary down, and its disk was full",
                         shard(hindered(gone(1), WriteObstacle.LOG_FAILS), up(2)),
                         PRIMARY_CRASHED),
                 row(
@@ -103,59 +106,59 @@ class AnalysisCodeTest {
                                 observed(2, ProcessState.UP, following(2, 1, true, false))),
                         PRIMARY_RESTARTED_EMPTY),
                 row(
-                        "emptied by right, and a replica that comes back with old data",
+                        "primary legitimately empty, and a replica returns with old data",
                         shard(
                                 observed(1, ProcessState.UP, EMPTY),
                                 observed(2, ProcessState.UP, following(2, 1, true, false)))),
                 row(
-                        "restarted from an old dump",
+                        "restarted from an old RDB",
                         shard(observed(1, ProcessState.UP, resumed(view(1), "history", 500)), up(2)),
                         PRIMARY_RESTARTED_EMPTY),
                 row(
-                        "restarted from a dump that lacks nothing",
+                        "restarted from a complete RDB",
                         shard(observed(1, ProcessState.UP, resumed(view(1), "history", 5_000_000)), up(2))),
                 row("primary unreachable", shard(silent(1, false), unlinked2, unlinked3), PRIMARY_UNREACHABLE),
-                row("all replicas looked in vain", shard(silent(1, false), seeing(2, false)), PRIMARY_UNREACHABLE),
+                row("no replica reaches the primary", shard(silent(1, false), seeing(2, false)), PRIMARY_UNREACHABLE),
                 row(
-                        "one replica reaches it",
+                        "one replica reaches the primary",
                         shard(silent(1, false), seeing(2, true), seeing(3, false)),
                         PRIMARY_PARTITIONED),
                 row(
-                        "reached by one, guarded by nobody",
+                        "one replica reaches the primary, which has no lease enforcement",
                         shard(unguarded(silent(1, false)), seeing(2, true), seeing(3, false)),
                         AGENT_LOST),
-                row("a replica was not asked", shard(silent(1, false), seeing(2, false), up(3)), AGENT_LOST),
-                row("reached by all", shard(silent(1, true), seeing(2, true)), AGENT_LOST),
+                row("one replica has not probed the primary", shard(silent(1, false), seeing(2, false), up(3)), AGENT_LOST),
+                row("all probes reach the primary", shard(silent(1, true), seeing(2, true)), AGENT_LOST),
                 row(
-                        "no replica's agent is heard",
+                        "no replica's agent sends heartbeats",
                         shard(silent(1, false), silent(2, null)),
                         PRIMARY_UNREACHABLE,
                         SHARD_WITHOUT_REPLICA),
-                row("answers the leader", shard(silent(1, true), unlinked2, unlinked3), AGENT_LOST),
+                row("primary answers the leader's probe", shard(silent(1, true), unlinked2, unlinked3), AGENT_LOST),
                 row("not probed yet", shard(silent(1, null), unlinked2), AGENT_LOST),
-                row("a replica is linked", shard(silent(1, false), unlinked2, up(3)), AGENT_LOST),
+                row("a replica's replication link is up", shard(silent(1, false), unlinked2, up(3)), AGENT_LOST),
                 row("a replica's agent is lost", shard(up(1), silent(2, false), up(3)), AGENT_LOST),
                 row(
-                        "follows another",
+                        "replica replicates from another node",
                         shard(up(1), observed(2, ProcessState.UP, following(2, 9, true, true)), up(3)),
                         WRONG_PRIMARY),
                 row("link down only", shard(up(1), unlinked2, up(3))),
                 row(
-                        "claims the shard's slots",
+                        "replica claims the shard's slots",
                         shard(up(1), observed(2, ProcessState.UP, Samples.primaryView(2)), up(3)),
                         SPLIT_CLAIM,
                         WRONG_PRIMARY),
                 row(
-                        "claims them during an election",
+                        "replica claims the slots during an election",
                         shard(ShardState.FAILING_OVER, up(1), observed(2, ProcessState.UP, Samples.primaryView(2)), up(3)),
                         WRONG_PRIMARY),
-                row("wrong password of the primary", shard(refusing(1), up(2)), NODE_UNUSABLE),
-                row("replica gone", shard(up(1), gone(2), up(3)), REPLICA_DOWN),
-                row("another node where a replica was", shard(up(1), supplanted(2), up(3)), REPLICA_DOWN),
+                row("wrong password for the primary", shard(refusing(1), up(2)), NODE_UNUSABLE),
+                row("replica down", shard(up(1), gone(2), up(3)), REPLICA_DOWN),
+                row("another node at a replica's address", shard(up(1), supplanted(2), up(3)), REPLICA_DOWN),
                 row("replica hangs", shard(up(1), observed(2, ProcessState.SILENT, view(2)), up(3)), REPLICA_DOWN),
-                row("replica loads", shard(up(1), observed(2, ProcessState.LOADING, view(2)), up(3))),
+                row("replica is loading", shard(up(1), observed(2, ProcessState.LOADING, view(2)), up(3))),
                 row("no replica up", shard(up(1), gone(2), gone(3)), REPLICA_DOWN, SHARD_WITHOUT_REPLICA),
-                row("no replica wanted", shard(up(1))));
+                row("no replica configured", shard(up(1))));
     }
 
     @ParameterizedTest(name = "{0}")
@@ -171,8 +174,8 @@ class AnalysisCodeTest {
     void whatPeopleCanDoStandsThereAsACommand() {
         assertThat(text(shard(up(1), gone(2), up(3)), REPLICA_DOWN)).contains("`slotkeeper remove-replica a2`");
         assertThat(text(shard(up(1), supplanted(2), up(3)), REPLICA_DOWN))
-                .contains("`slotkeeper add-replica s1 --nodes a2` makes that one a replica")
-                .contains("`slotkeeper remove-replica a2` takes the lost one out");
+                .contains("Add the new node as a replica with `slotkeeper add-replica s1 --nodes a2`")
+                .contains("Remove the lost replica with `slotkeeper remove-replica a2`");
         assertThat(text(shard(up(1), silent(2, false), up(3)), AGENT_LOST)).contains("`slotkeeper forget a2`");
         assertThat(text(shard(silent(1, true), seeing(2, true)), AGENT_LOST)).doesNotContain("forget");
         assertThat(text(shard(gone(1), gone(2)), SHARD_LOST)).contains("`slotkeeper reassign s1`");

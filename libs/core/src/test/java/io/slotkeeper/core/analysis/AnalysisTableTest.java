@@ -12,7 +12,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/** The tables in the class comments are what the code runs. */
+/** Checks that the tables in the class comments match the code. */
 class AnalysisTableTest {
     private static final Path SOURCES = Path.of("src/main/java/io/slotkeeper/core");
 

@@ -23,7 +23,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** A primary that has restarted with 50 keys, beside a replica with as many that lost its link when the former process ended. */
+/**
+ * Compares a primary that has restarted with 50 keys to a replica that also has 50 keys. The replica lost its link when
+ * the previous primary process exited.
+ */
 class CoverageTest {
     private static final long MANY_BYTES = 50_000_000;
     private static final String OLD = "aaaaaaaaaaaa:500:1";
@@ -32,23 +35,23 @@ class CoverageTest {
 
     static Stream<Arguments> rows() {
         return Stream.of(
-                row("linked again", primary("history", 900), replica(REPLICA), ALL),
+                row("the replica has reconnected", primary("history", 900), replica(REPLICA), ALL),
                 row("a replica without data", primary("other", 0), replica(with(REPLICA, "history", 0, 0)), ALL),
-                row("no data", observed(1, ProcessState.UP, with(view(1), "other", 0, 0)), replica(REPLICA), LESS),
-                row("the dump of a clean stop", dump(1001), replica(REPLICA), ALL),
-                row("an old dump", dump(500), replica(REPLICA), LESS),
+                row("a primary without data", observed(1, ProcessState.UP, with(view(1), "other", 0, 0)), replica(REPLICA), LESS),
+                row("the RDB of a clean shutdown", dump(1001), replica(REPLICA), ALL),
+                row("an old RDB", dump(500), replica(REPLICA), LESS),
                 row(
-                        "dumps of one history, the replica's is later",
+                        "RDBs of the same history, the replica's is newer",
                         told(dump(500), OLD, 4),
                         told(alsoFromDump(900), OLD, 4),
                         LESS),
                 row(
-                        "dumps of one history, the replica's is older",
+                        "RDBs of the same history, the replica's is older",
                         told(dump(900), OLD, 4),
                         told(alsoFromDump(500), OLD, 4),
                         ALL),
                 row(
-                        "dumps of one history, the replica's is later, and many writes",
+                        "RDBs of the same history, the replica's is newer, and many writes",
                         told(
                                 observed(
                                         1,
@@ -59,23 +62,23 @@ class CoverageTest {
                         told(alsoFromDump(900), OLD, 4),
                         DIVERGED),
                 row(
-                        "a dump of before its promotion, which only the replica's offset shows",
+                        "an RDB from before the promotion, detectable only by the replica's offset",
                         told(observed(1, ProcessState.UP, with(resumed(view(1), "before", 500), "new", 50, 499)), OLD, 4),
                         told(replica(REPLICA), OLD, 5),
                         LESS),
                 row(
-                        "an old file of a server that takes no notes",
+                        "an old file of a server that writes no history markers",
                         told(primary("other", 0), "", 4),
                         told(replica(with(REPLICA, "history", 5000, 0)), "", 5),
                         LESS),
-                row("the whole file", told(primary("other", 0), NEW, 4), told(replica(REPLICA), NEW, 5), ALL),
+                row("a complete file", told(primary("other", 0), NEW, 4), told(replica(REPLICA), NEW, 5), ALL),
                 row(
-                        "a file that may lack what came after its last note",
+                        "a file that may lack the writes after its last history marker",
                         untouched(told(fenced(0), NEW, 4)),
                         beyondNote(told(replica(REPLICA), NEW, 5)),
                         LESS),
                 row(
-                        "such a file with more keys: the replica has lagged, or has got deletions",
+                        "such a file with more keys: the replica lagged or received deletions",
                         untouched(told(fenced(0), NEW, 4)),
                         beyondNote(told(replica(with(REPLICA, "history", 49, 1000)), NEW, 5)),
                         UNKNOWN),
@@ -90,7 +93,7 @@ class CoverageTest {
                         beyondNote(told(replica(REPLICA), NEW, 5)),
                         UNKNOWN),
                 row(
-                        "a file with a later note than a replica that lagged",
+                        "a file with a newer history marker than a lagging replica",
                         untouched(told(fenced(0), NEW, 4)),
                         beyondNote(told(replica(REPLICA), OLD, 5)),
                         ALL),
@@ -111,7 +114,7 @@ class CoverageTest {
                         told(replica(REPLICA), NEW, 5),
                         DIVERGED),
                 row(
-                        "an old file, and maybe many writes while nobody counted",
+                        "an old file, and possibly many writes that were not counted",
                         told(primary("other", 900), OLD, 600),
                         told(replica(REPLICA), NEW, 605),
                         DIVERGED),
@@ -121,17 +124,17 @@ class CoverageTest {
                         told(replica(REPLICA), NEW, 5),
                         DIVERGED),
                 row(
-                        "a replica whose agent has yet to say that the link broke",
+                        "a replica whose agent has not reported the broken link yet",
                         told(primary("other", 0), OLD, 4),
                         told(replica(following(2, 1, true, true)), OLD, -1),
                         AWAITED),
                 row(
-                        "a replica whose data was told before the link broke",
+                        "a replica whose data report predates the broken link",
                         told(primary("other", 0), OLD, 4),
                         told(replica(REPLICA), OLD, -1),
                         AWAITED),
                 row(
-                        "Redis 6.2, and the former primary, which runs on",
+                        "Redis 6.2, and the former primary, which is still running",
                         told(primary("other", 0), null, 4),
                         told(replica(following(2, 1, false, false)), null, 600),
                         UNKNOWN),
@@ -152,12 +155,12 @@ class CoverageTest {
                         told(replica(following(2, 1, false, false)), null, -1),
                         ALL),
                 row(
-                        "an elected primary after a flush, and the one before it with an old file",
+                        "an elected primary after a flush, and the former primary with an old file",
                         told(elected(1), NEW, 4),
                         told(replica(REPLICA), OLD, 5),
                         ALL),
                 row(
-                        "an elected primary that nobody writes to, and the one before it with an old file",
+                        "an elected primary without writes, and the former primary with an old file",
                         told(elected(0), NEW, 4),
                         told(replica(REPLICA), OLD, 5),
                         ALL),
@@ -166,7 +169,7 @@ class CoverageTest {
                         told(elected(1), "bbbbbbbbbbbb:1:2", 4),
                         told(replica(REPLICA), OLD, 5),
                         LESS),
-                row("an elected primary, and data of a moment ago", awaited(elected(1)), replica(REPLICA), AWAITED),
+                row("an elected primary whose data report is pending", awaited(elected(1)), replica(REPLICA), AWAITED),
                 row("an elected primary with as many keys", awaited(elected(50)), replica(REPLICA), ALL),
                 row(
                         "an elected primary of Redis 6.2 with far fewer keys",
@@ -220,7 +223,11 @@ class CoverageTest {
         return replica(with(resumed(following(2, 1, false, false), "history", offset), "its own", 50, offset - 1));
     }
 
-    /** @param seconds how long the process of a primary runs, or the link of a replica is down */
+    /**
+     * Adds a data report to the node.
+     *
+     * @param seconds the uptime of a primary, or the time for which a replica's link has been down
+     */
     private static ObservedNode told(ObservedNode node, String lineage, long seconds) {
         ReportedNodeState view = node.reportedState().orElseThrow();
         DataReport report = new DataReport(

@@ -13,16 +13,19 @@ import io.slotkeeper.core.protocol.ProcessState;
 import org.junit.jupiter.api.Test;
 
 class StatusFindingsTest {
-    /** Whoever took the shard for whole and stopped its primary lost all that was written since the dumps. */
+    /**
+     * An operator who considered such a shard healthy and stopped its primary would lose all writes since the last
+     * RDBs.
+     */
     @Test
     void aReplicaThatWaitsForItsFirstCopyDoesNotCount() {
         var shard = shard(up(1), observed(2, ProcessState.UP, following(2, 1, false, false)));
 
         assertThat(ShardAnalyzer.forStatus(shard)).singleElement().satisfies(finding -> {
             assertThat(finding.code()).isEqualTo(SHARD_WITHOUT_REPLICA);
-            assertThat(finding.text()).contains("has been in sync since it started");
+            assertThat(finding.text()).contains("No replica of the shard has finished its initial sync");
         });
-        assertThat(ShardAnalyzer.analyze(shard)).as("for the history").isEmpty();
+        assertThat(ShardAnalyzer.analyze(shard)).as("findings for the history").isEmpty();
     }
 
     @Test

@@ -18,7 +18,7 @@ import io.slotkeeper.core.slot.SlotSet;
 import java.util.List;
 import java.util.Optional;
 
-/** Sights and views of shard s1: primary 1, replicas 2 and 3. */
+/** Builds observed nodes and reported states for shard s1, which has primary 1 and replicas 2 and 3. */
 public final class Views {
     private Views() {}
 
@@ -30,12 +30,12 @@ public final class Views {
         return observed(number, ProcessState.GONE, view(number));
     }
 
-    /** Its agent says that another node answers at its address. */
+    /** Returns a node whose agent reports that another node answers at its address. */
     public static ObservedNode supplanted(int number) {
         return observed(number, ProcessState.UP, view(9));
     }
 
-    /** Its agent guards another node now, at another address. */
+    /** Returns a node whose agent now manages another node at another address. */
     public static ObservedNode abandoned(int number) {
         AgentReport report = Samples.report(9, "i1", 1, ProcessState.UP, view(9));
         return new ObservedNode(
@@ -48,7 +48,7 @@ public final class Views {
                 Samples.node(number), Optional.of(report), true, false, Optional.empty(), Optional.empty());
     }
 
-    /** It answers, but its agent has the wrong password, so it says nothing of itself. */
+    /** Returns a node that responds but has no reported state, because its agent has the wrong password. */
     public static ObservedNode refusing(int number) {
         AgentReport r = up(number).report().orElseThrow();
         AgentReport refused = new AgentReport(
@@ -75,7 +75,7 @@ public final class Views {
                 Optional.empty());
     }
 
-    /** The same, but its agent had no lease yet when it was last heard. */
+    /** Returns a copy whose agent had no lease yet at the time of its last heartbeat. */
     public static ObservedNode unguarded(ObservedNode s) {
         AgentReport r = s.report().orElseThrow();
         return new ObservedNode(
@@ -87,19 +87,19 @@ public final class Views {
                 s.seesPrimary());
     }
 
-    /** A replica that is up, and whose agent reached the primary, or did not. Its own link is up. */
+    /** Returns a running replica whose link is up, with the result of its agent's probe of the primary. */
     public static ObservedNode seeing(int number, boolean reached) {
         ObservedNode s = up(number);
         return new ObservedNode(s.node(), s.report(), true, false, Optional.empty(), Optional.of(reached));
     }
 
-    /** The same, but its agent may not kill its process. */
+    /** Returns a copy whose agent is not allowed to kill the process. */
     public static ObservedNode unkillable(ObservedNode s) {
         AgentReport weak = s.report().orElseThrow().with(GuardStatus.NONE);
         return new ObservedNode(s.node(), Optional.of(weak), true, false, Optional.empty(), Optional.empty());
     }
 
-    /** The same, and its agent has told of its data. */
+    /** Returns a copy with the given data report. */
     public static ObservedNode withData(ObservedNode s, DataReport data) {
         return new ObservedNode(
                 s.node(),
@@ -117,7 +117,7 @@ public final class Views {
                 s.agentMoved());
     }
 
-    /** The same, and its agent is about to tell of its data. */
+    /** Returns a copy whose data report is still pending. */
     public static ObservedNode awaited(ObservedNode s) {
         return new ObservedNode(
                 s.node(),
@@ -135,7 +135,7 @@ public final class Views {
                 s.agentMoved());
     }
 
-    /** A replica that has received nothing for so long. */
+    /** Returns a copy of a replica that has received nothing from its primary for the given time. */
     public static ObservedNode cutOff(ObservedNode s, long millis) {
         return new ObservedNode(
                 s.node(),
@@ -157,7 +157,7 @@ public final class Views {
         return number == 1 ? Samples.primaryView(1) : Samples.replicaView(number, 1);
     }
 
-    /** Its agent tells why clients get nothing done there. */
+    /** Returns a copy whose agent reports why the node rejects writes. */
     public static ObservedNode hindered(ObservedNode s, WriteObstacle obstacle) {
         NodeCondition condition =
                 NodeCondition.of(s.node().agent(), "i1", Optional.of(obstacle), Optional.empty(), Optional.empty());
@@ -177,7 +177,7 @@ public final class Views {
                 s.agentMoved());
     }
 
-    /** A view with another history, number of keys and offset. */
+    /** Returns a copy with another replication ID, key count and offset. */
     public static ReportedNodeState with(ReportedNodeState v, String history, long keys, long offset) {
         return new ReportedNodeState(
                 v.id(),
@@ -204,23 +204,26 @@ public final class Views {
                 v.resumePoint());
     }
 
-    /** A primary that has just started from a dump of a history, which ended at this offset, and has written nothing since. */
+    /**
+     * Returns the state of a primary that has just started from an RDB and has written nothing since. The RDB ends at
+     * the given offset of the given history.
+     */
     public static ReportedNodeState resumed(ReportedNodeState v, String history, long offset) {
         return holding(with(v, "new", v.keys(), offset - 1), v.config(), new ResumePoint(history, offset), true, false);
     }
 
-    /** A primary that was elected since it started, and holds back copies still. */
+    /** Returns the state of a primary that was elected after its start and still blocks full syncs. */
     public static ReportedNodeState elected(ReportedNodeState v) {
         NodeConfig config = new NodeConfig(true, false, false, 15_000, true, SyncGuard.ELECTED.delaySeconds(), 0, 10);
         return holding(v, config, ResumePoint.UNKNOWN, true, false);
     }
 
-    /** A primary that has started from a file which names no history, and was fenced at once. */
+    /** Returns the state of a primary that started from a file without a replication ID and was fenced immediately. */
     public static ReportedNodeState fenced(ReportedNodeState v) {
         return holding(v, v.config(), ResumePoint.UNKNOWN, true, true);
     }
 
-    /** The same before its fence, while it refuses writes by itself. */
+    /** Returns the state of such a primary before it is fenced, while the server itself still rejects writes. */
     public static ReportedNodeState starting(ReportedNodeState v) {
         return holding(v, v.config(), ResumePoint.UNKNOWN, false, false);
     }
@@ -251,7 +254,7 @@ public final class Views {
                 resumed);
     }
 
-    /** A replica's view that follows another node, with its link and sync as given. */
+    /** Returns the state of a replica of the given primary, with the given link and sync status. */
     public static ReportedNodeState following(int number, int primary, boolean linkUp, boolean synced) {
         ReportedNodeState v = Samples.replicaView(number, primary);
         return new ReportedNodeState(

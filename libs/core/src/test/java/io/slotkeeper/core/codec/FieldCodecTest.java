@@ -31,7 +31,7 @@ class FieldCodecTest {
             Optional.of("here"),
             Optional.of(new Address("later.example", 1)));
 
-    /** One component of each kind. */
+    /** A record with one component of each supported type. */
     record Everything(
             int number,
             long large,
@@ -46,7 +46,7 @@ class FieldCodecTest {
             Optional<String> maybe,
             @AddedField Optional<Address> added) {}
 
-    /** The same as an earlier release knew it. */
+    /** {@link Later} as an earlier release declared it. */
     record Earlier(Address address) {}
 
     record Later(Address address, @AddedField Optional<Address> added) {}

@@ -29,9 +29,9 @@ class SavedTextTest {
     void otherEncodingsAreNamedAndTheContentIsNot() {
         assertThatThrownBy(() -> SavedText.decode("pässword".getBytes(StandardCharsets.ISO_8859_1)))
                 .isInstanceOf(MalformedEncodingException.class)
-                .hasMessage("it is no text in UTF-8; save it as text in UTF-8");
+                .hasMessage("it is not valid UTF-8 text; save it as UTF-8 text");
         assertThatThrownBy(() -> SavedText.decode("password".getBytes(StandardCharsets.UTF_16LE)))
-                .hasMessageContaining("zero bytes")
+                .hasMessageContaining("NUL bytes")
                 .hasMessageNotContaining("password");
     }
 }

@@ -18,7 +18,10 @@ import io.slotkeeper.core.protocol.ProcessState;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** A node that reports as a primary claims all slots of s1, with its own number as the config epoch. */
+/**
+ * In these tests, a node that reports itself as a primary claims all slots of s1 and uses its own number as the config
+ * epoch.
+ */
 class ClaimTableTest {
     private final LoopContext context = new LoopContext(ControlOptions.of(new ClusterSettings(2, 1)));
     private final ClaimTable table = context.claims();

@@ -32,7 +32,7 @@ class PatienceTest {
         ClusterState longer = withLease(usual, 4000);
         assertThat(times(shards.get(0), longer)).containsOnly(4L);
         assertThat(times(shards.get(1), longer)).containsOnly(1L);
-        assertThat(patience.factor("a stranger", longer)).isOne();
+        assertThat(patience.factor("unknown-agent", longer)).isOne();
 
         assertThat(times(shards.get(0), withLease(longer, 0))).containsOnly(1L);
     }

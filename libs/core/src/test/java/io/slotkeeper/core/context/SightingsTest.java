@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Who answers at the address of primary 1, to the leader and to the agent of its replica 2. */
+/** Tests the results of probes of primary 1, which are sent by the leader and by the agent of replica 2. */
 class SightingsTest {
     private static final NodeId PRIMARY = Samples.id(1);
     private static final NodeId REPLICA = Samples.id(2);
@@ -34,7 +34,7 @@ class SightingsTest {
         sightings.onPeerProbe(REPLICA, PRIMARY, found, Optional.of(linked()), at(0));
         assertThat(isReachable(at(0))).contains(there);
         assertThat(sightings.isReachableFrom(REPLICA, PRIMARY, at(0))).contains(there);
-        assertThat(isReachable(at(3000))).as("old news").isEmpty();
+        assertThat(isReachable(at(3000))).as("expired result").isEmpty();
         assertThat(sightings.isReachableFrom(REPLICA, PRIMARY, at(3000))).isEmpty();
     }
 
@@ -53,7 +53,10 @@ class SightingsTest {
         assertThat(sightings.isReachableFrom(REPLICA, Samples.id(3), at(0))).contains(true);
     }
 
-    /** It wants a password that nobody knows: then the cluster's own connections tell. */
+    /**
+     * The process at the address requires an unknown password, so the cluster's own connections decide whether it is
+     * the node.
+     */
     @Test
     void whoHasNoConnectionToItsReplicasForLongIsNotTheNode() {
         for (int millis = 0; millis <= 6000; millis += 500) {

@@ -15,7 +15,7 @@ import io.slotkeeper.core.protocol.ProcessState;
 import io.slotkeeper.core.protocol.ResumePoint;
 import org.junit.jupiter.api.Test;
 
-/** What people and probes are told of the whole. */
+/** Tests the cluster status that operators and health probes receive. */
 class OverviewTest {
     private static final Moment NOW = new Moment(1_000_000_000, Samples.AT);
 
@@ -31,7 +31,7 @@ class OverviewTest {
 
         report(withoutMajority(Samples.primaryView(1)), 1);
         assertThat(loop.overview(NOW).ready()).isFalse();
-        assertThat(loop.overview(NOW).text()).contains("refuses its clients until it sees most of the others.");
+        assertThat(loop.overview(NOW).text()).contains("rejects clients (cluster_state:fail) until it can reach a majority of the primaries.");
         assertThat(loop.overview(NOW).shards())
                 .extracting(status -> status.refusal().isEmpty())
                 .containsExactly(false, true);

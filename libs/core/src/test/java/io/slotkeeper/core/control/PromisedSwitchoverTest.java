@@ -27,7 +27,10 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** A switchover soon after another one: the candidate's agent may still be bound by what it promised to the primary before. */
+/**
+ * Tests a switchover shortly after another one. The candidate's agent may still be bound by a peer lease that it
+ * granted to the previous primary.
+ */
 class PromisedSwitchoverTest {
     private final ControlLoop loop = new ControlLoop(ControlOptions.of(new ClusterSettings(2, 1)));
     private final List<AgentCommand> commands = new ArrayList<>();
@@ -93,7 +96,7 @@ class PromisedSwitchoverTest {
         return Samples.report(number, "i", sequence, ProcessState.UP, view);
     }
 
-    /** Does at once what a shell would do. */
+    /** Runs one step and executes its effects immediately, as the coordinator would. */
     private void step(ControlEvent event) {
         Moment now = new Moment(nowMillis * 1_000_000, Samples.AT + nowMillis);
         for (Effect effect : loop.step(event, now)) {
@@ -114,7 +117,10 @@ class PromisedSwitchoverTest {
         step(new ControlEvent.RecordApplied(record, outcome));
     }
 
-    /** Agents obey, but a promise lasts. */
+    /**
+     * Simulates the agents. They execute every command, except that the candidate refuses promotions while its peer
+     * lease is active.
+     */
     private void carryOut(Effect.Send send) {
         AgentCommand command = send.command().command();
         boolean promotes = command instanceof AgentCommand.Promote;
@@ -125,6 +131,6 @@ class PromisedSwitchoverTest {
         }
         AgentReport report = promotes ? report(2, Samples.replicaView(2, 1)) : report(1, Samples.primaryView(1));
         step(new ControlEvent.ReplyReceived(
-                new CommandReply(send.command().id(), result, "promised", 1000, 100, report)));
+                new CommandReply(send.command().id(), result, "peer lease active", 1000, 100, report)));
     }
 }

@@ -18,7 +18,7 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** A follower keeps its way to the agents open, and does nothing else. */
+/** Checks that a follower keeps its command path to the agents warm and takes no other action. */
 class StandbyTest {
     private static final long TERM = 7;
 
@@ -52,7 +52,7 @@ class StandbyTest {
         assertThat(effects.stream().map(Effect.Send::agent)).contains("a1", "a2", "a3", "a4", "a5", "a6");
     }
 
-    /** What this coordinator says of the cluster is to be right too. */
+    /** The cluster status that a follower reports must be correct too. */
     @Test
     void looksForPrimariesWhoseAgentsAreSilent() {
         LeaderNoOp present = new LeaderNoOp(TERM);

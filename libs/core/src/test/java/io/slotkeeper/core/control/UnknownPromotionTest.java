@@ -17,7 +17,10 @@ import io.slotkeeper.core.record.PrimaryElected;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Somebody ran CLUSTER FAILOVER by hand, or an election was given up although its promotion had happened. */
+/**
+ * Tests a promotion that is not in the log. Either the operator ran CLUSTER FAILOVER manually, or an election was
+ * aborted after its promotion had happened.
+ */
 class UnknownPromotionTest {
 
     @Test
@@ -28,12 +31,12 @@ class UnknownPromotionTest {
         loop.step(report(3, 1, Samples.replicaView(3, 2)), at(2));
 
         assertThat(elections(loop.step(report(2, 1, Samples.primaryView(2)), at(3))))
-                .as("what a node said before may be older than its election")
+                .as("a node's first report may predate its election")
                 .isEmpty();
         assertThat(elections(loop.step(report(1, 2, Samples.replicaView(1, 2)), at(101))))
                 .isEmpty();
         assertThat(elections(loop.step(report(2, 2, Samples.primaryView(2)), at(103))))
-                .as("it says nothing new, so the next tick looks at it")
+                .as("an unchanged report is evaluated at the next tick")
                 .isEmpty();
         PrimaryElected elected =
                 elections(loop.step(new ControlEvent.Tick(0), at(104))).get(0);

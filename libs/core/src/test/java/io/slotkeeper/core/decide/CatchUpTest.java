@@ -59,7 +59,10 @@ class CatchUpTest {
                 .isEqualTo(51);
     }
 
-    /** One comes every millisecond, with the link up; they are numbered from 1. */
+    /**
+     * Returns the number of replies until the catch-up completes. One reply arrives every millisecond with the link up,
+     * and replies are numbered from 1.
+     */
     private static int answersUntilOver(CatchUp catchUp, long firstNanos, IntToLongFunction offset) {
         return IntStream.range(1, 10_000)
                 .filter(answer ->

@@ -47,7 +47,7 @@ class FailoverPlannerTest {
         assertThat(promote.fenceFirst()).isFalse();
     }
 
-    /** It may be full because it has got the last writes. */
+    /** The replica may be out of memory because it received the latest writes. */
     @Test
     void aReplicaThatRefusesWritesGivesWayOnlyWhereNothingIsLostByThat() {
         ObservedNode full = Views.hindered(at(2, 990), WriteObstacle.MEMORY_FULL);
@@ -61,7 +61,10 @@ class FailoverPlannerTest {
                 .endsWith(full);
     }
 
-    /** As with {@code repl-diskless-load flushdb}, when the primary's host is lost during a full copy. Its disk may hold everything. */
+    /**
+     * This happens with {@code repl-diskless-load flushdb} when the primary's host is lost during a full sync. The
+     * primary's disk may still hold all data.
+     */
     @Test
     void aLeaderThatNeverHeardThePrimaryPromotesNoEmptiedReplica() {
         ObservedNode unheard =
@@ -101,7 +104,7 @@ class FailoverPlannerTest {
         assertThat(skip(crashed, guards(OptionalLong.of(999), Set.of()))).isEqualTo(SkipReason.MIN_INTERVAL);
         assertThat(decide(crashed, guards(OptionalLong.of(1000), Set.of()))).isInstanceOf(Decision.Promote.class);
         assertThat(decide(crashed, leader(1, 9999, false, 9999)))
-                .as("a refused connection is no matter of silence")
+                .as("the guards for silence do not apply to a refused connection")
                 .isInstanceOf(Decision.Promote.class);
     }
 
@@ -159,7 +162,7 @@ class FailoverPlannerTest {
         assertThat(exclusion(observed(2, ProcessState.UP, following(2, 1, true, false))))
                 .isEqualTo(Exclusion.NOT_SYNCED);
         assertThat(exclusion(observed(2, ProcessState.UP, with(view(2), "another", 0, 1))))
-                .as("emptied for a copy that did not come")
+                .as("flushed for a full sync that did not complete")
                 .isEqualTo(Exclusion.NOT_SYNCED);
         assertThat(exclusion(at(2, 899))).isEqualTo(Exclusion.LAGGING);
         ShardView view = shard(gone(1), up(3));

@@ -16,11 +16,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Replica 2 has started from its disk, and the primary's first minute is over. */
+/** In these tests, replica 2 has started from its own disk, and the primary's first minute has passed. */
 class LatecomersTest {
     private final ObservedNode candidate = observed(2, ProcessState.UP, following(2, 1, false, false));
 
-    /** A server that reads a big key, or waits for its disk, does not even say that it loads. */
+    /** A server that reads a big key or waits for its disk does not even reply with LOADING. */
     @ParameterizedTest
     @EnumSource(names = {"UNKNOWN", "LOADING", "SILENT", "BUSY", "HUNG"})
     void oneThatMayBeLoadingIsWaitedFor(ProcessState state) {

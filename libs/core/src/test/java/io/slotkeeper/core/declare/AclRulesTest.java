@@ -43,7 +43,7 @@ class AclRulesTest {
         assertThat(canonical(one)).isNotEqualTo(canonical(other));
     }
 
-    /** The second line is what Redis 7.0 prints for the first. */
+    /** The second rule set is what Redis 7.0 prints for the first. */
     @Test
     void redis70RewritesCommandRules() {
         assertThat(canonical("on +@all -@dangerous +keys"))

@@ -37,8 +37,8 @@ class AgreementTest {
                 .containsEntry("setting:notify-keyspace-events", "");
         assertThat(agreement.text())
                 .isEqualTo(
-                        " All nodes have this alike, and it is declared for later ones too: setting notify-keyspace-events, ACL user 'app'."
-                                + " Not alike on all nodes, and left as it is: setting timeout, ACL user 'old'.");
+                        " Identical on all nodes, and from now on managed for all current and future nodes:" + " setting notify-keyspace-events, ACL user 'app'."
+                                + " Left unmanaged (different between nodes, or not manageable):" + " setting timeout, ACL user 'old'.");
     }
 
     @Test

@@ -14,7 +14,10 @@ class MemoryRulesTest {
         assertThat(MemoryRules.bytes(value)).hasValue(bytes);
     }
 
-    /** Columns: the change; the node's use, limit and policy, with ? for unknown; part of the refusal, if any. */
+    /**
+     * The columns are the setting and its new value; the node's used memory, limit and policy ({@code ?} if unknown);
+     * and part of the expected refusal, if any.
+     */
     @ParameterizedTest
     @CsvSource({
         "maxmemory, 4000, 50mb, 0, allkeys-lru, without a unit means bytes",

@@ -33,10 +33,10 @@ class UserRulesTest {
 
     @ParameterizedTest
     @CsvSource({
-        "on ~* +@all >clear, in clear",
-        "on ~* +@all #12, no SHA-256",
+        "on ~* +@all >clear, cleartext password",
+        "on ~* +@all #12, must be a SHA-256 hash",
         "on ~*, without commands",
-        "on (>clear +get), in clear",
+        "on (>clear +get), cleartext password",
         "on +get !12, does not have",
     })
     void whatCannotBeMeantIsRefused(String rules, String complaint) {

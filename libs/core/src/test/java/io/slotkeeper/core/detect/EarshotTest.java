@@ -25,7 +25,7 @@ class EarshotTest {
         assertThat(heirs(2, Map.of("c2", 6, "c3", 4))).containsExactly("c2");
     }
 
-    /** As when the agents are dead: the leadership would go round and round. */
+    /** This happens when the agents are down. Otherwise the leadership would rotate endlessly. */
     @Test
     void nobodyLeadsWhoHearsNoMajorityEither() {
         assertThat(heirs(100, Map.of("c2", 3, "c3", 0))).isEmpty();

@@ -71,7 +71,10 @@ class FailureDetectorTest {
         assertThat(hear("i2", 3, 1181)).isEqualTo(Verdict.ACCEPTED);
     }
 
-    /** The new one has had no lease, and who had one is gone: nobody fences the node. */
+    /**
+     * The new agent process has never held a lease, and the process that held one has exited. No agent would fence the
+     * node.
+     */
     @Test
     void theNodeCountsAsUnguardedWhileAnotherProcessSpeaksInTheAgentsName() {
         hear("i1", 1, 0);

@@ -54,7 +54,10 @@ class ReportRhythmTest {
         assertThat(millis(LeaseTiming.defaults(), 6000)).isEqualTo(100);
     }
 
-    /** The leader's order to report may meet a beat, again and again: it comes more often while it takes that for news. */
+    /**
+     * The leader's Report command may repeatedly coincide with a heartbeat's probe. If that counted as a change, the
+     * command would be sent even more often.
+     */
     @Test
     void aQuestionThatHasJustGoneOutIsNoChange() {
         report(1, ProcessState.UP);
@@ -72,7 +75,7 @@ class ReportRhythmTest {
         assertThat(millis(LeaseTiming.defaults(), 40_100)).isEqualTo(100);
     }
 
-    /** Nobody has to hurry for a node that is down, but its return must be told soon. */
+    /** A node that is down needs no urgent action, but its recovery must be reported quickly. */
     @Test
     void aNodeThatIsNotUpIsNeverAtRest() {
         report(1, ProcessState.GONE);
@@ -81,7 +84,7 @@ class ReportRhythmTest {
         assertThat(millis(LeaseTiming.defaults(), 6900)).isEqualTo(100);
     }
 
-    /** Three reports come before the agent asks for endorsements, whatever the lease is. */
+    /** For any lease length, the agent sends three heartbeats before it requests peer leases. */
     @Test
     void theLeaseSetsTheBounds() {
         report(1, ProcessState.UP);

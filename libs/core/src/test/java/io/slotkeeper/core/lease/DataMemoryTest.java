@@ -23,13 +23,13 @@ import org.junit.jupiter.params.provider.CsvSource;
 class DataMemoryTest {
     private static final String HISTORY = "aaaaaaaaaaaa";
 
-    /** The process before was at offset 900 of its history. */
+    /** The previous process had reached offset 900 of its history. */
     @ParameterizedTest(name = "{0}")
     @CsvSource({
-        "a dump of a clean stop,        aaaaaaaaaaaa, 901, false",
-        "a dump of some time before,    aaaaaaaaaaaa, 500, true",
-        "a dump of before a promotion,  bbbbbbbbbbbb, 901, true",
-        "a file that names no history,  '',           -1,  false",
+        "the RDB of a clean shutdown,    aaaaaaaaaaaa, 901, false",
+        "an older RDB,                   aaaaaaaaaaaa, 500, true",
+        "an RDB from before a promotion, bbbbbbbbbbbb, 901, true",
+        "a file with no replication ID,  '',           -1,  false",
     })
     void knowsAProcessThatBeganWithLess(String what, String dump, long firstMissing, boolean older) {
         DataTracker memory = new DataTracker();
@@ -39,9 +39,9 @@ class DataMemoryTest {
         assertThat(memory.mayHaveLostData("run-3")).isFalse();
     }
 
-    /** Redis 6.2 has no functions, and names no history in the dump of a primary. */
+    /** Redis 6.2 has no functions, and it stores no replication ID in the RDB of a primary. */
     @ParameterizedTest(name = "{0}")
-    @CsvSource({"a file that names no history, '', -1, true", "a dump of a clean stop, aaaaaaaaaaaa, 901, false"})
+    @CsvSource({"a file with no replication ID, '', -1, true", "the RDB of a clean shutdown, aaaaaaaaaaaa, 901, false"})
     void withoutALineageOnlyTheDumpCanVouchForARestart(String what, String dump, long firstMissing, boolean older) {
         DataTracker memory = new DataTracker();
         memory.onProbe(view("run-1", HISTORY, ResumePoint.UNKNOWN));
@@ -60,7 +60,7 @@ class DataMemoryTest {
         assertThat(memory.nextHistory(HISTORY, 5).text()).isEqualTo(HISTORY + ":5:0");
         memory.onCommand(new AgentCommand.AllowSync(), 4);
         assertThat(memory.nextHistory(HISTORY, 5).text())
-                .as("an order between two elections has the number of the next")
+                .as("a command between two elections carries the epoch of the next election")
                 .isEqualTo(HISTORY + ":5:3");
     }
 
@@ -74,7 +74,7 @@ class DataMemoryTest {
         assertThat(memory.nextHistory(HISTORY, 5).text()).isEqualTo(HISTORY + ":5:1");
     }
 
-    /** Both nodes may die in the next moment, and then only the data tells whose counts. */
+    /** Both nodes may crash at any moment. After that, only the data shows which node's data is authoritative. */
     @Test
     void aPrimaryThatGoesOnAfterAnotherElectionNotesThatSoon() {
         DataTracker memory = new DataTracker();
@@ -95,11 +95,11 @@ class DataMemoryTest {
 
     @ParameterizedTest(name = "{0}")
     @CsvSource({
-        "written to,           PRIMARY, 950, 500,  true",
-        "just asked,           PRIMARY, 950, 400,  false",
-        "at rest,              PRIMARY, 900, 900,  false",
-        "at rest for a second, PRIMARY, 900, 1000, true",
-        "a replica notes none, REPLICA, 950, 900,  false",
+        "after a write,        PRIMARY, 950, 500,  true",
+        "read recently,        PRIMARY, 950, 400,  false",
+        "idle,                 PRIMARY, 900, 900,  false",
+        "idle for a second,    PRIMARY, 900, 1000, true",
+        "on a replica,         REPLICA, 950, 900,  false",
     })
     void writesAreNotedWithinHalfASecond(String what, NodeRole role, long offset, long millis, boolean due) {
         DataTracker memory = new DataTracker();
@@ -112,7 +112,10 @@ class DataMemoryTest {
         assertThat(memory.isDue(later, millis * 1_000_000)).isEqualTo(due);
     }
 
-    /** It draws another history when its replica connects, and is asked about its data only afterwards. */
+    /**
+     * The primary generates a new replication ID when its replica connects, and the agent reads its data only
+     * afterwards.
+     */
     @Test
     void aRestartedPrimarySaysSoWhateverItsHistory() {
         DataTracker memory = new DataTracker();
@@ -126,16 +129,16 @@ class DataMemoryTest {
 
         memory.onProbe(Views.with(Views.view(1), "second", 50, 0));
         memory.onProbe(Views.fenced(Views.with(Views.view(1), "second", 50, 0)));
-        assertThat(memory.restart()).as("once it has served").isEmpty();
+        assertThat(memory.restart()).as("after the primary has served clients").isEmpty();
     }
 
     @ParameterizedTest(name = "{0}")
     @CsvSource({
-        "the file has its note and nothing came since,  900,  0,  0, false",
-        "a write came after the note,                   900, 40, 40, true",
-        "the file has an earlier note,                  500,  0,  0, true",
-        "the file has a later note,                    2000, 40, 40, false",
-        "the link was up again since it was asked,     2000,  0, 40, true",
+        "the file has the marker and no write followed, 900,  0,  0, false",
+        "a write followed the marker,                   900, 40, 40, true",
+        "the file has an older marker,                   500,  0,  0, true",
+        "the file has a newer marker,                   2000, 40, 40, false",
+        "the link was up again after the last read,    2000,  0, 40, true",
     })
     void aReplicaKnowsWhetherAFileMayLackItsWrites(String what, long fileAt, long asked, long now, boolean more) {
         ReplicationHistory noted = ReplicationHistory.NONE.advancedTo(HISTORY, 900, 1);

@@ -8,7 +8,10 @@ import io.slotkeeper.core.protocol.LeaseGrant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** How a node is fenced, by its keeper or by order, and killed when it does not confirm that. */
+/**
+ * Tests how a node is fenced, by its lease keeper or by a command, and how it is killed when it does not confirm the
+ * fence.
+ */
 class FencingTest extends KeptNode {
     @Test
     void pauseThatRunsOutEndsInAFenceThatOnlyALeaderLifts() {
@@ -35,7 +38,9 @@ class FencingTest extends KeptNode {
         assertThat(keeper.mayUnfence(3, 110_000_000L)).isTrue();
     }
 
-    /** Writes may stand before the fence, and the leader relies on the end of the lease if it hears nothing more. */
+    /**
+     * Writes may be queued ahead of the fence. If the leader receives no reply, it relies on the expiry of the lease.
+     */
     @Test
     void primaryThatHangsBeforeTheLeadersFenceIsKilledWhenItsLeaseIsOver() {
         primary("x", 0);
@@ -78,7 +83,7 @@ class FencingTest extends KeptNode {
         step(new LeaseEvent.WritesPaused(300_000_000, keeper.pauseGraceNanos()), 50);
     }
 
-    /** Its slots may be another's by now, or its shard, and the server has forgotten that writes wait. */
+    /** The restarted server has lost its write pause, and another node may own its slots or lead its shard by now. */
     @Test
     void processThatRestartsWhileItsWritesWaitIsFenced() {
         primary("x", 0);
@@ -149,7 +154,7 @@ class FencingTest extends KeptNode {
         assertThat(tick(1300)).noneMatch(LeaseEffect.Kill.class::isInstance);
     }
 
-    /** It reads no order while it has no processor, and accepts no write either. */
+    /** A process without CPU time cannot read the fence command, but it cannot accept writes either. */
     @Test
     void processThatWaitsForAProcessorIsNotKilled() {
         primary("x", 0);
@@ -163,7 +168,7 @@ class FencingTest extends KeptNode {
         assertThat(tick(20_150)).contains(new LeaseEffect.Kill("x", KillReason.LEASE_OVER));
     }
 
-    /** The answer may be there, and nobody has read it. */
+    /** The node's reply may have arrived without being read yet. */
     @Test
     void timeInWhichTheKeeperWasNotRunDoesNotCountAgainstTheNode() {
         primary("x", 0);
@@ -218,11 +223,11 @@ class FencingTest extends KeptNode {
         assertThat(grant(1, "x", 90, 110)).isEmpty();
         assertThat(tick(5000)).isEmpty();
         assertThat(step(new LeaseEvent.UnfenceCommanded(), 5001))
-                .as("the order comes too late: there is no lease any more")
+                .as("the command arrives after the lease has expired")
                 .contains(new LeaseEffect.Fence());
     }
 
-    /** The agent has just started too, and knows of no lease. */
+    /** The agent has just started too and holds no lease. */
     @Test
     void processAfterOneThatWasFencedByOrderNeedsALease() {
         primary("x", 0);

@@ -10,8 +10,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A node whose agent keeps its lease. Times are milliseconds of the agent's clock: a lease of 1000, asked for again from 600 on, fenced
- * within 250.
+ * Base class for tests of {@link LeaseKeeper}. Times are milliseconds on the agent's clock. The lease lasts 1000 ms,
+ * peer leases are requested after 600 ms, and a fence must complete within 250 ms.
  */
 abstract class KeptNode {
     static final LeaseTiming TIMING = LeaseTiming.defaults();
@@ -19,7 +19,7 @@ abstract class KeptNode {
     static final LeasePeer R3 = new LeasePeer(Samples.id(3), "10.0.0.3", 4711);
 
     final LeaseKeeper keeper = new LeaseKeeper(TIMING);
-    /** For how long the node's process has waited for a processor since its start. */
+    /** The total time for which the node's process has waited for a CPU since its start. */
     long waitedMillis = 5000;
 
     List<LeaseEffect> primary(String run, long millis) {
@@ -45,7 +45,7 @@ abstract class KeptNode {
                 .orElseThrow();
     }
 
-    /** The keeper is run in its rhythm. */
+    /** Ticks the keeper at its normal interval, and asserts that it does not kill the node. */
     void run(long fromMillis, long toMillis) {
         for (long now = fromMillis; now < toMillis; now += 50) {
             assertThat(tick(now)).noneMatch(LeaseEffect.Kill.class::isInstance);
@@ -56,7 +56,7 @@ abstract class KeptNode {
         return step(new LeaseEvent.Tick(), millis);
     }
 
-    /** Looks at the process as soon as the keeper wants to know. */
+    /** Runs one step, and immediately answers any request of the keeper to measure the CPU wait. */
     List<LeaseEffect> step(LeaseEvent event, long millis) {
         List<LeaseEffect> effects = new ArrayList<>(keeper.step(event, millis * 1_000_000));
         List.copyOf(effects).stream()

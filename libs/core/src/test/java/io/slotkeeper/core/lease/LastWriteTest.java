@@ -17,13 +17,13 @@ class LastWriteTest {
     @ParameterizedTest(name = "{0}")
     @CsvSource({
         "nothing since,                       0,            true",
-        "signs of life,                       0 14 28 42,   true",
-        "one of them seen with the note,      14 28,        true",
-        "an answer that was overtaken,        0 14 0 28,    true",
+        "replication pings,                   0 14 28 42,   true",
+        "a ping seen with the marker,         14 28,        true",
+        "a reply that was out of order,       0 14 0 28,    true",
         "the shortest write,                  0 17,         false",
-        "a write as long as two signs,        0 28,         false",
-        "a write and then signs of life,      0 31 45,      false",
-        "first seen when anything may be in,  42,           false",
+        "a write as long as two pings,        0 28,         false",
+        "a write followed by pings,           0 31 45,      false",
+        "first seen too late to be sure,      42,           false",
     })
     void tellsSignsOfLifeFromWrites(String what, String bytesBehindTheNote, boolean isNote) {
         for (String bytes : bytesBehindTheNote.split(" ", -1)) {

@@ -10,7 +10,10 @@ import io.slotkeeper.core.protocol.ProcessState;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Times are milliseconds of the leader's clock. A lease is over for certain 1275.3 ms after its heartbeat was heard. */
+/**
+ * Times are milliseconds on the leader's clock. A lease has certainly expired 1275.3 ms after the leader received its
+ * heartbeat.
+ */
 class LeaseGrantsTest {
     private static final long OVER_MILLIS = 1276;
 
@@ -65,7 +68,7 @@ class LeaseGrantsTest {
         assertThat(grants.mayBegin(at(1))).isTrue();
         long round = grants.begin(++number, List.of(), at(1));
         assertThat(grants.mayBegin(at(2001))).isFalse();
-        assertThat(grants.mayBegin(at(2002))).as("it was lost").isTrue();
+        assertThat(grants.mayBegin(at(2002))).as("the round was lost").isTrue();
         grants.onConfirmed(round);
         assertThat(grants.mayBegin(at(2))).isTrue();
     }
@@ -86,10 +89,10 @@ class LeaseGrantsTest {
         assertThat(grants.isExpired("a1", at(9000 + OVER_MILLIS - 1))).isFalse();
         assertThat(grants.remainingMillis("a1", at(9000 + OVER_MILLIS - 1))).isEqualTo(1);
         assertThat(grants.isExpired("a1", at(9000 + OVER_MILLIS))).isTrue();
-        assertThat(grants.isExpired("a2", at(9000))).as("it never got one").isTrue();
+        assertThat(grants.isExpired("a2", at(9000))).as("an agent that never had a lease").isTrue();
     }
 
-    /** That of four seconds is over after 4 s and 1 s to fence, and what the clocks may differ by. */
+    /** A lease of 4 s has expired after 4 s, plus 1 s for the fence, plus the allowed clock drift. */
     @Test
     void everyLeaseIsWaitedForAsLongAsItLasts() {
         grants.onGranted(session(1, 9000), USUAL.atLeast(4000));

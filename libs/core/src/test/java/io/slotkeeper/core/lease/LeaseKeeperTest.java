@@ -10,7 +10,7 @@ import io.slotkeeper.core.protocol.LeaseTiming;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** How long a node has the right to serve. */
+/** Tests how long a node is allowed to accept writes. */
 class LeaseKeeperTest extends KeptNode {
     @Test
     void leaseCountsFromTheHeartbeatNotFromItsAcknowledgement() {
@@ -143,7 +143,7 @@ class LeaseKeeperTest extends KeptNode {
 
         assertThat(primary("y", 200)).contains(new LeaseEffect.Fence());
         assertThat(grant(1, "x", 190, 210))
-                .as("the lease is of the process before")
+                .as("the lease belongs to the previous process")
                 .noneMatch(LeaseEffect.Unfence.class::isInstance);
         assertThat(grant(1, "y", 210, 220)).contains(new LeaseEffect.Unfence());
     }
@@ -173,7 +173,7 @@ class LeaseKeeperTest extends KeptNode {
 
         assertThat(step(promotion(1100, 3000), 1100)).containsExactly(new LeaseEffect.Unfence());
         primary("x", 1105);
-        assertThat(tick(2100)).as("when that lease is over").contains(new LeaseEffect.Fence());
+        assertThat(tick(2100)).as("when the promotion's lease expires").contains(new LeaseEffect.Fence());
     }
 
     @Test
@@ -192,7 +192,7 @@ class LeaseKeeperTest extends KeptNode {
         step(new LeaseEvent.NodeProbed(Samples.id(1), "x", false, true, false), 1050);
     }
 
-    /** The leader had an answer to the newest one, and counts from there. */
+    /** The leader received a reply to the latest Promote command and counts the lease from that command. */
     @Test
     void aPromotionThatComesOnceMoreProlongsNothing() {
         step(new LeaseEvent.NodeProbed(Samples.id(1), "x", false, false, false), 0);
@@ -203,7 +203,7 @@ class LeaseKeeperTest extends KeptNode {
         assertThat(tick(1100)).contains(new LeaseEffect.Fence());
 
         step(promotion(1200, 2100), 1200);
-        assertThat(keeper.mayServe(2_100_000_000L)).as("ordered again").isTrue();
+        assertThat(keeper.mayServe(2_100_000_000L)).as("after a newer Promote command").isTrue();
     }
 
     private static LeaseEvent promotion(long readMillis, long notAfterMillis) {
@@ -240,7 +240,7 @@ class LeaseKeeperTest extends KeptNode {
         assertThat(ask(tick(1600)).peers()).containsExactly(R2, R3);
     }
 
-    /** The third process has all that the second had, which a container that is restarted again and again will. */
+    /** The third process has all data of the second, as happens when a container restarts repeatedly. */
     @Test
     void anotherRestartDoesNotMakeOldDataCount() {
         primary("x", 0);

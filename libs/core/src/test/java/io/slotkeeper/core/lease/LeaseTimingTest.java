@@ -31,7 +31,10 @@ class LeaseTimingTest {
         assertThat(LeaseTiming.ofLease(1000)).isEqualTo(LeaseTiming.defaults());
     }
 
-    /** The step of the argument that needs the drift: the fastest clock elsewhere outlasts the slowest holder's lease. */
+    /**
+     * Checks the part of the safety argument that depends on clock drift: a wait on the fastest clock outlasts a lease
+     * on the slowest clock.
+     */
     @Test
     void waitOutlastsTheLeaseForAnyTwoClocks() {
         Property.check(1000, input -> {

@@ -6,7 +6,7 @@ import io.slotkeeper.core.fixture.Samples;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What a keeper does when somebody else lifts the fence of its node. */
+/** Tests how the lease keeper reacts when the fence of its node is lifted externally. */
 class LiftedFenceTest extends KeptNode {
     private static final LeaseEffect REFENCE = new LeaseEffect.Refence();
 
@@ -53,7 +53,7 @@ class LiftedFenceTest extends KeptNode {
         assertThat(tick(1200)).contains(new LeaseEffect.Fence());
     }
 
-    /** So that its keys can be deleted by hand. */
+    /** This allows the operator to delete the node's keys manually. */
     @Test
     void theFenceOfANodeWithoutSlotsMayBeLifted() {
         orderFence();

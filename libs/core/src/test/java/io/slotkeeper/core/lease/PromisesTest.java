@@ -15,7 +15,10 @@ import io.slotkeeper.core.slot.SlotSet;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** Times are milliseconds of the agent's clock; it started at 0. A promise lasts 1275.3 ms: lease, fence-within, drift. */
+/**
+ * Times are milliseconds on the agent's clock, which started at 0. A peer lease binds the agent for 1275.3 ms: the
+ * lease, plus fence-within, plus the clock drift.
+ */
 class PromisesTest {
     private static final LeaseTiming TIMING = LeaseTiming.defaults();
 

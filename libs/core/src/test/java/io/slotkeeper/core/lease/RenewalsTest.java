@@ -8,7 +8,7 @@ import io.slotkeeper.core.fixture.Samples;
 import io.slotkeeper.core.protocol.ProcessState;
 import org.junit.jupiter.api.Test;
 
-/** Times are milliseconds of the leader's clock; the lease of the settings is 1000. */
+/** Times are milliseconds on the leader's clock. The configured lease is 1000 ms. */
 class RenewalsTest {
     private long now = 10_000;
     private long sequence;
@@ -31,7 +31,7 @@ class RenewalsTest {
         renew("i1", 501);
         assertThat(renewals.desiredMillis()).isEqualTo(2000);
         renew("i1", 900);
-        assertThat(renewals.desiredMillis()).as("in time for two seconds").isEqualTo(2000);
+        assertThat(renewals.desiredMillis()).as("on time for a lease of two seconds").isEqualTo(2000);
         for (int i = 0; i < 10; i++) {
             renew("i1", 5000);
         }
@@ -60,7 +60,7 @@ class RenewalsTest {
         assertThat(renewals.desiredMillis()).isEqualTo(1000);
     }
 
-    /** The heartbeats were there, and nobody to read them. */
+    /** The heartbeats arrived in time, but the leader was stalled and did not read them. */
     @Test
     void aLeaderThatWasNotRunIsLate() {
         renew("i1", 100);
@@ -89,7 +89,7 @@ class RenewalsTest {
         }
     }
 
-    /** A heartbeat is heard and acknowledged at once. */
+    /** Simulates a heartbeat that the leader receives and acknowledges immediately. */
     private void renew(String instance, long afterMillis) {
         now += afterMillis;
         renewals.onRenewal(

@@ -20,7 +20,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** Agents tell their outside addresses again and again; only what is new goes into the log. */
+/** Agents report their external addresses repeatedly. Only changes are written to the log. */
 class OutsideReportsTest {
     private static final Moment NOW = new Moment(1_000_000_000, Samples.AT);
     private static final Optional<Address> OUTSIDE = Optional.of(new Address("redis.example", 31_000));
@@ -59,13 +59,13 @@ class OutsideReportsTest {
         lead();
         assertThat(proposedAfter("a1", OUTSIDE)).containsExactly(new ExternalAddressChanged("a1", OUTSIDE, Samples.AT));
         assertThat(proposedAfter("a1", OUTSIDE))
-                .as("while the first one is under way")
+                .as("while the first proposal is pending")
                 .isEmpty();
         ExternalAddressChanged record = new ExternalAddressChanged("a1", OUTSIDE, Samples.AT);
         loop.step(new ControlEvent.RecordApplied(record, record.applyTo(loop.state())), NOW);
-        assertThat(proposedAfter("a1", OUTSIDE)).as("once it is known").isEmpty();
+        assertThat(proposedAfter("a1", OUTSIDE)).as("after the address is committed").isEmpty();
         assertThat(proposedAfter("a1", Optional.empty()))
-                .as("when there is none any more")
+                .as("when the address is removed")
                 .hasSize(1);
     }
 

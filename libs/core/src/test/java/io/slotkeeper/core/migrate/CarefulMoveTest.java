@@ -22,7 +22,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Slots stay where they are while their keys would be worse off with the target: ten of s1 are to move to s2. */
+/**
+ * Checks that slots do not move while their keys would be less safe on the target. Each test migrates ten slots from s1
+ * to s2.
+ */
 class CarefulMoveTest {
     private final FakePort port = new FakePort(Samples.after(
             Samples.formed(),
@@ -46,27 +49,30 @@ class CarefulMoveTest {
         return port.state.operations().find(1).orElseThrow();
     }
 
-    /** Its replica was copying its data when it died, and was promoted without the keys; the source had deleted them. */
+    /**
+     * Without this wait, the target could crash during its replica's full sync. The replica would be promoted without
+     * the keys, which the source has already deleted.
+     */
     @Test
     void slotsWaitForAReplicaOfTheirTarget() {
         port.replicaInTime = false;
         go(400);
         assertThat(operation().journal().progress().slotsDone()).isZero();
         assertThat(port.hasWindow(SlotBatch.State.COPYING)).isTrue();
-        assertThat(port.trace).as("nobody's writes have waited").noneMatch(line -> line.contains("FINISH"));
-        // The control loop attends to an answer at once; here that is a step of its own.
+        assertThat(port.trace).as("writes were never paused").noneMatch(line -> line.contains("FINISH"));
+        // The control loop reconciles immediately after a reply. In this test, that takes a separate step.
         for (int i = 0; i < 10 && migrator.waitReason().isEmpty(); i++) {
             go(1);
         }
-        assertThat(migrator.isInCutover("s1")).as("nobody's writes wait").isFalse();
-        assertThat(migrator.waitReason().orElse("")).contains("no replica of shard s2 keeps up");
+        assertThat(migrator.isInCutover("s1")).as("writes are not paused").isFalse();
+        assertThat(migrator.waitReason().orElse("")).contains("no replica of shard s2 is keeping up");
 
         port.replicaInTime = true;
         go(400);
         assertThat(operation().state()).isEqualTo(OperationState.DONE);
     }
 
-    /** Another node may hold more than it has read from its disk. */
+    /** Another node of the shard may have more data than the primary has loaded from its disk. */
     @ParameterizedTest
     @ValueSource(strings = {"s1", "s2"})
     void slotsWaitWhileItIsOpenWhoseDataCounts(String shard) {
@@ -92,14 +98,14 @@ class CarefulMoveTest {
         assertThat((port.nanos - begun) / 1_000_000_000).isBetween(10L, 30L);
 
         assertThat(operation().journal().progress().slotsDone())
-                .as("slots that have moved with the first window")
+                .as("slots migrated in the first batch")
                 .isLessThan(10);
         begun = port.nanos;
         while (operation().state() != OperationState.DONE && port.nanos - begun < 60_000_000_000L) {
             go(1);
         }
         assertThat((port.nanos - begun) / 1_000_000_000)
-                .as("seconds for the windows that follow")
+                .as("seconds for the remaining batches")
                 .isLessThan(10);
     }
 
@@ -109,7 +115,7 @@ class CarefulMoveTest {
         go(300);
         assertThat(operation().state()).isEqualTo(OperationState.PAUSED);
         assertThat(operation().status().code()).isEqualTo("TARGET_OUT_OF_MEMORY");
-        assertThat(operation().status().text()).contains("shard s2 has room for 50", "maxmemory");
+        assertThat(operation().status().text()).contains("shard s2 has only 50 bytes free", "maxmemory");
         assertThat(port.trace).noneMatch(line -> line.contains("CopySlots"));
         assertThat(operation().journal().batches()).isEmpty();
 

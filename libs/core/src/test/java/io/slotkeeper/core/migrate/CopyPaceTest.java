@@ -26,7 +26,7 @@ class CopyPaceTest {
 
     @ParameterizedTest
     @CsvSource(textBlock = """
-            # one host, processors, on their way, bytes of a key, next part
+            # one host, CPUs, keys in flight, bytes per key, next chunk
             false, 2,  0,     100, 32
             false, 2, 32,     100, 32
             false, 2, 33,     100,  0

@@ -36,56 +36,56 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
- * A log, and the nodes of a cluster. Orders and proposals wait until the test carries them out, in any order, loses them, or drops what
- * waits as a new leader does.
+ * A fake Raft log and fake cluster nodes. Commands and proposals stay pending until the test executes them in any
+ * order, loses them, or drops them all as a leader change does.
  */
 final class FakePort extends FakeSlotNodes implements MigrationPort {
     long nanos;
-    /** Of those that are down: nobody knows whether they run. */
+    /** The nodes in {@code down} that are unreachable and might still be running. */
     final Set<NodeId> silent = new HashSet<>();
 
-    /** Whether primaries have a replica that keeps up with them. */
+    /** Whether each primary has a replica that keeps up with it. */
     boolean replicaInTime = true;
-    /** Whether the servers may delete keys of others' slots when they take over. */
+    /** Whether a server may delete the keys of slots that it does not own when it is promoted. */
     boolean trimming;
-    /** Shards whose primary has just started. */
+    /** The shards whose primary has just started, so that its data is unverified. */
     final Set<String> unproven = new HashSet<>();
 
-    /** How often each node has started again. */
+    /** The number of restarts of each node. */
     final Map<NodeId, Integer> restarts = new HashMap<>();
 
-    /** What every agent tells. */
+    /** The data report that every agent sends. */
     Optional<DataReport> data = Optional.empty();
-    /** Nodes that run a long script, with the slots that they said they owned before. */
+    /** The nodes that are running a long script, with the slots that they last reported as their own. */
     final Map<NodeId, SlotSet> busy = new HashMap<>();
-    /** Of the records that all coordinators read. */
+    /** The feature level of the records that all coordinators can read. */
     int level = FeatureLevel.LATEST;
 
     final List<String> warnings = new ArrayList<>();
 
-    /** Asked for; tests let time pass by themselves. */
+    /** The number of requested wake-ups. Tests advance the time themselves. */
     int wakeUps;
 
     final Set<String> changing = new HashSet<>();
     final List<Pending> pending = new ArrayList<>();
 
     final List<String> trace = new ArrayList<>();
-    /** Proposals of which nobody knows whether they got through: they did, before the next one. */
+    /** Proposals whose outcome the migrator does not know. They are committed before the next proposal. */
     private final Deque<SlotMapRecord> late = new ArrayDeque<>();
 
     private final Set<String> subjects = new HashSet<>();
 
     /**
-     * Something that has not happened yet.
+     * A command or proposal that has not been executed yet.
      *
-     * @param happen lets it happen, and returns what tells the migrator
-     * @param lose tells the migrator that nobody knows
+     * @param happen executes the action, and returns the callback that notifies the migrator
+     * @param lose notifies the migrator that the outcome is unknown
      */
     record Pending(String what, Step happen, Runnable lose) {}
 
-    /** Lets something happen. */
+    /** Executes a pending action. */
     interface Step {
-        /** Returns what tells the migrator. */
+        /** Executes the action, and returns the callback that notifies the migrator. */
         Runnable take();
     }
 
@@ -279,7 +279,7 @@ final class FakePort extends FakeSlotNodes implements MigrationPort {
         wakeUps++;
     }
 
-    /** Carries out, or loses, one thing that waits. */
+    /** Executes or loses one pending action. */
     void step(Random random, double losing) {
         if (!underway.isEmpty() && random.nextInt(4) == 0) {
             endOne();
@@ -292,7 +292,7 @@ final class FakePort extends FakeSlotNodes implements MigrationPort {
         trace.add(next.what());
         if (random.nextDouble() < losing) {
             if (random.nextBoolean()) {
-                // Only the answer is lost.
+                // Only the reply is lost.
                 next.happen().take();
             }
             next.lose().run();
@@ -301,9 +301,9 @@ final class FakePort extends FakeSlotNodes implements MigrationPort {
         }
     }
 
-    /** What waits belongs to a leader that is no more: some of it happens, nobody hears of it. */
+    /** Simulates a leader change. Some pending actions are still executed, but their results are never delivered. */
     void loseLeader(Random random) {
-        // The next leader begins when it knows which of the last leader's records got through.
+        // The next leader starts only after it knows which records of the previous leader were committed.
         while (!late.isEmpty()) {
             enter(late.remove());
         }

@@ -29,33 +29,33 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 
-/** Nodes that hold marks and keys of slots as Redis does, and carry out orders. */
+/** Fake nodes that keep slot states and keys as Redis does, and that execute agent commands. */
 class FakeSlotNodes {
     static final long KEYS_PER_SLOT = 3;
 
     ClusterState state;
     Optional<String> refusal = Optional.empty();
     SlotSet bigSlots = SlotSet.empty();
-    /** Nodes that do not answer. */
+    /** The nodes that do not respond. */
     final Set<NodeId> down = new HashSet<>();
-    /** Whether the nodes can move slots by themselves. */
+    /** Whether the servers support atomic slot migration. */
     boolean atomic;
-    /** Whether the target takes them then, and the source only says so. */
+    /** Whether the target drives an atomic migration. The source then only replies that the target must be asked. */
     boolean byTarget;
-    /** What they are moving so at this moment. It ends when it likes, whoever asks or does not. */
+    /** The atomic migrations in progress. Each can complete at any time, whether or not it is polled. */
     final Map<SlotSet, SlotCommand.MigrateSlots> underway = new LinkedHashMap<>();
-    /** What every node can take in. */
+    /** The free memory of every node, in bytes. */
     Optional<Long> memoryLeft = Optional.empty();
 
-    /** Somebody has begun to move the slots by hand. */
+    /** Whether the operator has started to migrate the slots manually. */
     boolean begunByHand;
-    /** Where the history of every target is when it has all keys. */
+    /** The replication position of every target when it has received all keys. */
     static final ReplicationPosition COPIED = new ReplicationPosition(7, 4711);
 
-    /** What every node says of its history. */
+    /** The history fork that every node reports. */
     Optional<HistoryFork> fork = Optional.empty();
 
-    /** What nodes report about themselves, where it is anything special. */
+    /** The traits that nodes report. Nodes without special traits have no entry. */
     final Map<NodeId, MigrationTraits> traits = new HashMap<>();
 
     final Map<NodeId, FakeSlots> nodes = new HashMap<>();
@@ -159,7 +159,7 @@ class FakeSlotNodes {
                 underway.remove(settle.slots());
             }
             if (id.equals(settle.target()) && !nodes.get(id).ownsAll(settle.slots(), id)) {
-                // It takes no slots by itself while one is marked.
+                // A server starts no atomic import while one of its slots is in the IMPORTING state.
                 nodes.get(id).importing.put(settle.slots().first(), settle.source());
             }
             long taken = nodes.get(id).ownsAll(settle.slots(), settle.target()) ? 1 : 0;
@@ -168,7 +168,7 @@ class FakeSlotNodes {
         return moveKeys(id, (SlotCommand.MoveKeys) command);
     }
 
-    /** Of a pause only that counts which keeps writes from slots that the log has given away. */
+    /** Models a write pause only for slots that the log has already assigned to another shard. */
     private void pauseHandedOver(NodeId id) {
         FakeSlots node = nodes.get(id);
         state.operations()
@@ -201,7 +201,7 @@ class FakeSlotNodes {
                 true, "", new MoveStats(KEYS_PER_SLOT * command.slots().size(), 0, taken ? 0 : 1, 0).toMap());
     }
 
-    /** One move comes to its end, and all nodes hear of it; the slot map does not. */
+    /** Completes one atomic migration. All nodes learn the new owner, but the slot map does not change. */
     void endOne() {
         SlotCommand.MigrateSlots done =
                 underway.remove(underway.keySet().iterator().next());
@@ -214,7 +214,7 @@ class FakeSlotNodes {
         });
     }
 
-    /** A primary dies; what it was moving ends with it. */
+    /** Crashes a primary, which also cancels its atomic migrations. */
     void die(NodeId id) {
         down.add(id);
         underway.values()
@@ -223,7 +223,10 @@ class FakeSlotNodes {
                                 .anyMatch(slot -> id.equals(nodes.get(id).owners.get(slot))));
     }
 
-    /** Somebody moves a slot with its keys, and all nodes hear of it; the slot map does not. */
+    /**
+     * Simulates a manual migration of a slot with its keys. All nodes learn the new owner, but the slot map does not
+     * change.
+     */
     void moveByHand(int slot, NodeId from, NodeId to) {
         nodes.get(to).copies.remove(slot);
         nodes.get(to).keys.put(slot, nodes.get(from).keys.remove(slot));
@@ -252,7 +255,7 @@ class FakeSlotNodes {
         long moved = 0;
         for (int slot : command.slots().stream().toArray()) {
             assertThat(command.step() != CopyStep.BEGIN || !to.copies.containsKey(slot))
-                    .as("a copy begins with nothing")
+                    .as("the target has no keys when a copy begins")
                     .isTrue();
             moved += from.keys.getOrDefault(slot, 0L);
             to.copies.put(slot, from.keys.getOrDefault(slot, 0L));
@@ -266,7 +269,10 @@ class FakeSlotNodes {
         return new Result(true, "", figures);
     }
 
-    /** What a node holds of the slots is what it serves now; all others hear of it, and what they hold are copies. */
+    /**
+     * Makes the node serve the keys that it holds for the slots. All other nodes learn the new owner, and their keys
+     * become unserved copies.
+     */
     void takeOver(NodeId owner, SlotSet slots) {
         slots.stream()
                 .forEach(slot -> nodes.forEach((id, node) -> {
@@ -285,7 +291,7 @@ class FakeSlotNodes {
                 }));
     }
 
-    /** As Redis does it. */
+    /** Simulates {@code CLUSTER SETSLOT}. */
     Optional<String> setSlot(NodeId id, int slot, SlotStateChange mark) {
         FakeSlots self = nodes.get(id);
         boolean keys = self.keys.getOrDefault(slot, 0L) > 0;
@@ -353,9 +359,10 @@ class FakeSlotNodes {
         return new Result(true, "", new MoveStats(moved, moved * 100, 0, 500).toMap());
     }
 
-    /** Another primary for a shard: with the marks of the promotion, and the keys of the old one. */
+    /** Promotes a replica. It gets the slot states of the Promote command and the keys of the former primary. */
     void failOver(String shard, Node heir, NodeId former) {
-        // The heir is promoted when it has heard who owns what was handed over, and that is told by then.
+        // The replica is promoted only after it has learned who owns the slots that were cut over. The new owner has
+        // been announced by then.
         state.operations()
                 .batches()
                 .filter(w -> w.state() == SlotBatch.State.SWITCHED
@@ -389,7 +396,7 @@ class FakeSlotNodes {
         }
     }
 
-    /** A client writes to whoever serves the slot; false while that one has writes wait. */
+    /** Simulates a client write to the node that serves the slot. Returns false while that node has paused writes. */
     boolean write(int slot) {
         return state.map().shards().stream()
                 .map(shard -> shard.primary().id())

@@ -9,18 +9,18 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** What one node believes and holds. */
+/** The slot owners, slot states and keys of one fake node. */
 final class FakeSlots {
     long configEpoch;
     final SlotOwners owners = new SlotOwners();
     final Map<Integer, NodeId> importing = new TreeMap<>();
     final Map<Integer, NodeId> migrating = new TreeMap<>();
     final Map<Integer, Long> keys = new TreeMap<>();
-    /** Keys that nobody is served: of slots that the node does not own. */
+    /** Keys of slots that the node does not own and therefore does not serve. */
     final Map<Integer, Long> copies = new TreeMap<>();
-    /** How often each slot has been written to, as far as its keys here know. */
+    /** The number of writes to each slot that this node's keys reflect. */
     final Map<Integer, Long> writes = new TreeMap<>();
-    /** Slots whose copy is complete; the node's writes wait. */
+    /** The slots whose copy phase is complete. The node has paused writes for them. */
     SlotSet finished = SlotSet.empty();
 
     boolean ownsAll(SlotSet slots, NodeId owner) {
@@ -52,7 +52,7 @@ final class FakeSlots {
         return new Result(true, "", new MoveStats(0, 0, 0, 0).toMap());
     }
 
-    /** One slot for each order, by an agent that remembers nothing: it has restarted since the last one. */
+    /** Restores one slot per command. Models an agent without state, which has restarted since the previous command. */
     Result restore(FakeSlots owner, SlotCommand.RestoreKeys command) {
         boolean deleted = command.copyEnd().equals(Optional.of(FakeSlotNodes.COPIED))
                 && command.slots().stream().anyMatch(owner.keys::containsKey);

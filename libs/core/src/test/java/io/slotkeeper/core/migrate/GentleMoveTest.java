@@ -15,7 +15,7 @@ import java.util.Random;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** What a move does one after the other, for the sake of the nodes' clients. */
+/** Tests the migration steps that run sequentially to limit the impact on clients. */
 class GentleMoveTest extends MovedSlots {
     private static final String CLEANUP = "a1 PurgeSlots";
 
@@ -37,7 +37,10 @@ class GentleMoveTest extends MovedSlots {
         assertThat(most.max()).hasValue(2);
     }
 
-    /** With one slot in each, and all of them open at once. */
+    /**
+     * Runs a migration with one slot per batch and all batches open at once. Returns the highest number of batches that
+     * were in the IMPORTING state together.
+     */
     private int mostWindowsMarked(long seed) {
         migrator = new Migrator(port, new MigrationOptions(1, 10, 4, 16, 20, false));
         Random random = new Random(seed);
@@ -87,7 +90,10 @@ class GentleMoveTest extends MovedSlots {
         port.apply(new NodeRegistered(moved, AT));
     }
 
-    /** No time passes, and everything happens but that the source deletes its copies. */
+    /**
+     * Executes all pending actions except the source's cleanup, without advancing the time. Returns the number of
+     * migrated slots.
+     */
     private int slotsMovedWithoutCleanup() {
         for (int i = 0; i < 500; i++) {
             migrator.reconcile();

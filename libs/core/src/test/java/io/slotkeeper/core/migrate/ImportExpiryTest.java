@@ -10,7 +10,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class ImportExpiryTest {
-    /** A letter for each second: f while the node is fenced, x when its imports end. Valkey calls itself 7.2.4. */
+    /**
+     * Each character is one second: {@code f} means that the node is fenced, and {@code x} that its imports are
+     * cancelled. Valkey reports its Redis version as 7.2.4.
+     */
     @ParameterizedTest
     @CsvSource({
         "7.2.4,  PRIMARY, .fffffff, ...x..x.",

@@ -19,13 +19,16 @@ import java.util.Random;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-/** No key is lost and no slot stays open when a move is aborted, loses a shard, or meets one by hand. */
+/**
+ * Checks that no key is lost and no slot stays open when a migration is aborted, loses a shard, or overlaps with a
+ * manual migration.
+ */
 class InterruptedMoveTest extends MovedSlots {
     @Test
     void anAbortEndsWithNothingOpen() {
         checkProperty(200, input -> {
             long seed = input.draw("seed", longs());
-            boolean begunByHand = input.draw("begunByHand", booleans());
+            boolean begunByHand = input.draw("startedManually", booleans());
             boolean atomic = input.draw("atomic", booleans());
             port.atomic = atomic;
             port.begunByHand = begunByHand;
@@ -48,7 +51,7 @@ class InterruptedMoveTest extends MovedSlots {
         });
     }
 
-    /** Its own keys, or such that somebody has moved by hand: they cannot be told from copies. */
+    /** The target's own keys, and keys that were moved there manually, cannot be distinguished from copied keys. */
     @Test
     void anAbortEndsAlthoughTheTargetHadKeysBefore() {
         checkProperty(100, input -> {
@@ -72,7 +75,7 @@ class InterruptedMoveTest extends MovedSlots {
     void aShardThatIsLostKeepsNothingOpen() {
         checkProperty(200, input -> {
             long seed = input.draw("seed", longs());
-            boolean begunByHand = input.draw("begunByHand", booleans());
+            boolean begunByHand = input.draw("startedManually", booleans());
             boolean source = input.draw("source", booleans());
             port.begunByHand = begunByHand;
             Random random = new Random(seed);
@@ -113,14 +116,17 @@ class InterruptedMoveTest extends MovedSlots {
         });
     }
 
-    /** Writes do not wait for the moment in which it changes its owner. */
+    /** Returns whether the source still serves the slot and has not paused writes for its cutover. */
     private boolean isWithSource(int slot) {
         return port.state.map().shard("s1").orElseThrow().slots().contains(slot)
                 && id(1).equals(port.node(1).owners.get(slot))
                 && !port.node(1).finished.contains(slot);
     }
 
-    /** As the leader does it when nodes have agreed for some seconds: never while a window has a slot that differs. */
+    /**
+     * Updates the slot map from the nodes, as the leader does after they have agreed for a few seconds. Does nothing
+     * while a changed slot belongs to a batch.
+     */
     private void followNodes() {
         List<Shard> shards = port.state.map().shards().stream()
                 .map(shard -> shard.withSlots(port.ownedSlots(shard.primary())))
@@ -138,7 +144,7 @@ class InterruptedMoveTest extends MovedSlots {
                 ManagementMode.IN_CHARGE,
                 shards,
                 new TreeMap<>(),
-                new ManagementModeChanged.Reason("FOREIGN_CHANGE", "Somebody moved a slot."),
+                new ManagementModeChanged.Reason("FOREIGN_CHANGE", "A slot was moved manually."),
                 AT));
     }
 }

@@ -24,9 +24,9 @@ import java.util.Map;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-/** No key is lost when primaries, leaders and orders fail while slots are on their way. */
+/** Checks that no key is lost when primaries, leaders or commands fail during a slot migration. */
 class MigratorFaultsTest extends MovedSlots {
-    /** As a node does that forgets the source. */
+    /** A node drops its IMPORTING states when it forgets the source. */
     @Test
     void aTargetThatHasDroppedItsMarksGetsThemAgain() {
         port.begunByHand = true;
@@ -42,7 +42,7 @@ class MigratorFaultsTest extends MovedSlots {
         checkMoved();
     }
 
-    /** The target may own the slots already, so the source's replica must not claim them. */
+    /** The target may already own the slots, so the source's replica must not claim them. */
     @Test
     void noPrimaryIsReplacedBeforeTheNodesHaveSaidWhoOwnsTheSlots() {
         port.atomic = true;
@@ -73,7 +73,7 @@ class MigratorFaultsTest extends MovedSlots {
         assertThat(election.applyTo(port.state).rejection()).isEmpty();
     }
 
-    /** They may go on moving the slots, and the replicas would not hear of it. */
+    /** The primaries may continue the migration without their replicas learning of it. */
     @Test
     void whenBothPrimariesAreCutOffNobodyGuessesWhoOwnsTheSlots() {
         port.atomic = true;
@@ -95,7 +95,7 @@ class MigratorFaultsTest extends MovedSlots {
         migrator.reconcile();
         migrator.reconcile();
         assertThat(port.wakeUps)
-                .as("each wake-up that asks for another one would double them")
+                .as("wake-ups would multiply if each requested another")
                 .isLessThanOrEqualTo(wakeUps + 1);
 
         port.apply(new OperationChanged(
@@ -107,7 +107,7 @@ class MigratorFaultsTest extends MovedSlots {
         assertThat(port.hasWindow(SlotBatch.State.ATOMIC)).isFalse();
     }
 
-    /** While nobody knows who owns the slots, the source's shard gets no new primary. */
+    /** The source's shard cannot fail over while the owner of the slots is unknown. */
     @Test
     void slotsThatALostTargetHadTakenAreDecided() {
         port.atomic = true;
@@ -126,7 +126,7 @@ class MigratorFaultsTest extends MovedSlots {
         assertThat(port.state.operations().shardsInAtomicMigration()).isEmpty();
     }
 
-    /** An election that was given up in between has let writes go on, which are in no copy. */
+    /** An election that was aborted in the meantime has resumed writes, and the copy does not contain those writes. */
     @Test
     void slotsAreNotGivenAwayAfterAnElection() {
         Random random = new Random(2);
@@ -155,11 +155,11 @@ class MigratorFaultsTest extends MovedSlots {
         port.pending.clear();
         finish.happen().take().run();
         migrator.reconcile();
-        assertThat(ordered("WindowHandedOver")).isEmpty();
-        assertThat(ordered("WindowCopying")).isNotEmpty();
+        assertThat(ordered("BatchHandedOver")).isEmpty();
+        assertThat(ordered("BatchCopyStarted")).isNotEmpty();
     }
 
-    /** Its writes to all other slots would wait for as long as the target is down. */
+    /** Otherwise the source's writes to all other slots would stay paused for as long as the target is down. */
     @Test
     void aSourceGivesSlotsAwayWithoutTheTarget() {
         Random random = new Random(7);
@@ -173,7 +173,7 @@ class MigratorFaultsTest extends MovedSlots {
                 .orElseThrow()
                 .move()
                 .slots();
-        port.pending.removeIf(p -> p.what().contains("SwitchSlots"));
+        port.pending.removeIf(p -> p.what().contains("CutOverSlots"));
         port.down.add(id(4));
         for (int i = 0; i < 200; i++) {
             migrator.reconcile();
@@ -190,18 +190,21 @@ class MigratorFaultsTest extends MovedSlots {
         checkMoved();
     }
 
-    /** It has restarted together with its agent, which knows of no copy and cannot switch the slots. */
+    /**
+     * The source has restarted together with its agent. The agent has no record of the copy and cannot cut the slots
+     * over.
+     */
     @Test
     void aSourceThatHasForgottenItsPauseWaitsAnewBeforeTheTargetServes() {
         Random random = new Random(7);
-        while (ordered("SwitchSlots").isEmpty()) {
+        while (ordered("CutOverSlots").isEmpty()) {
             migrator.reconcile();
             port.step(random, 0);
             migrator.reconcile();
         }
         int slot = port.node(1).finished.first();
         port.node(1).finished = SlotSet.empty();
-        FakePort.Pending change = ordered("SwitchSlots").get(0);
+        FakePort.Pending change = ordered("CutOverSlots").get(0);
         port.pending.remove(change);
         change.lose().run();
 
@@ -219,7 +222,7 @@ class MigratorFaultsTest extends MovedSlots {
     void lostOrdersAndAnswersDelayOnly() {
         checkProperty(100, input -> {
             long seed = input.draw("seed", longs());
-            boolean begunByHand = input.draw("begunByHand", booleans());
+            boolean begunByHand = input.draw("startedManually", booleans());
             boolean atomic = input.draw("atomic", booleans());
             boolean byTarget = input.draw("byTarget", booleans());
             port.atomic = atomic;
@@ -234,7 +237,7 @@ class MigratorFaultsTest extends MovedSlots {
     void anotherLeaderGoesOnAtAnyStep() {
         checkProperty(100, input -> {
             long seed = input.draw("seed", longs());
-            boolean begunByHand = input.draw("begunByHand", booleans());
+            boolean begunByHand = input.draw("startedManually", booleans());
             boolean atomic = input.draw("atomic", booleans());
             boolean byTarget = input.draw("byTarget", booleans());
             port.atomic = atomic;
@@ -258,7 +261,7 @@ class MigratorFaultsTest extends MovedSlots {
     void failoversOfBothShardsAreSurvived() {
         checkProperty(100, input -> {
             long seed = input.draw("seed", longs());
-            boolean begunByHand = input.draw("begunByHand", booleans());
+            boolean begunByHand = input.draw("startedManually", booleans());
             boolean atomic = input.draw("atomic", booleans());
             boolean byTarget = input.draw("byTarget", booleans());
             port.atomic = atomic;
@@ -279,7 +282,7 @@ class MigratorFaultsTest extends MovedSlots {
         });
     }
 
-    /** Neither a lost answer nor another leader lets the source accept what the target will not know. */
+    /** Neither a lost reply nor a leader change may let the source accept a write that the target will not receive. */
     @Test
     void noWriteIsLostByACopy() {
         checkProperty(100, input -> {
@@ -305,7 +308,7 @@ class MigratorFaultsTest extends MovedSlots {
         });
     }
 
-    /** The election, a few steps of everything else, the promotion. */
+    /** Commits an election, runs a few migration steps, and then promotes the replica. */
     private void failOver(String shardId, Random random) {
         Shard before = port.state.map().shard(shardId).orElseThrow();
         var heir = before.replicas().get(0);
@@ -327,7 +330,7 @@ class MigratorFaultsTest extends MovedSlots {
                     before.epoch(),
                     "Because."));
         }
-        // What was ordered to the dead primary is lost.
+        // The commands that were sent to the crashed primary are lost.
         List<FakePort.Pending> lost = port.pending.stream()
                 .filter(p -> p.what().startsWith(before.primary().agent() + " "))
                 .toList();

@@ -27,7 +27,7 @@ import java.util.Optional;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-/** Slots move as they should: in windows, with pauses, limits and big keys. */
+/** Tests slot migration in batches, including pauses, throttling and big keys. */
 class MigratorTest extends MovedSlots {
     @Test
     void movesAllSlotsInWindows() {
@@ -46,7 +46,7 @@ class MigratorTest extends MovedSlots {
         assertThat(port.trace).noneMatch(line -> line.contains("CopySlots"));
     }
 
-    /** As Redis 8.4 does it. */
+    /** Redis 8.4 works this way. */
     @Test
     void serversThatTakeSlotsByThemselves() {
         port.atomic = true;
@@ -58,7 +58,10 @@ class MigratorTest extends MovedSlots {
         assertThat(port.trace).noneMatch(line -> line.contains("CopySlots"));
     }
 
-    /** What such a server refuses is copied, and it is not asked again at once. */
+    /**
+     * Slots that the server refuses to migrate atomically are copied instead. The atomic migration is not retried
+     * immediately.
+     */
     @Test
     void aServerThatRefusesIsLeftAloneForAWhile() {
         port.atomic = true;
@@ -77,11 +80,14 @@ class MigratorTest extends MovedSlots {
 
     private int entrusted() {
         return (int) port.trace.stream()
-                .filter(line -> line.startsWith("WindowEntrusted"))
+                .filter(line -> line.startsWith("AtomicMigrationStarted"))
                 .count();
     }
 
-    /** Found by {@code anotherLeaderGoesOnAtAnyStep}: a deletion that came late took the keys of the second copy. */
+    /**
+     * Regression test, found by {@code aNewLeaderResumesAtAnyStep}: a delayed purge deleted the keys of the second
+     * copy.
+     */
     @Test
     void aCopyThatBeginsAgainWaitsForWhatWasOrderedBefore() {
         Random random = new Random(2);
@@ -106,7 +112,7 @@ class MigratorTest extends MovedSlots {
         assertThat(ordered(copy)).hasSize(1);
     }
 
-    /** Else writes would wait for the same copy again and again, and nobody would know why. */
+    /** Otherwise writes would be paused for the same copy repeatedly, and the operator would not see why. */
     @Test
     void aProblemDuringAPauseIsToldAndNotMetAgain() {
         Random random = new Random(3);
@@ -167,9 +173,9 @@ class MigratorTest extends MovedSlots {
         }
         assertThat(operation().state()).isEqualTo(OperationState.PAUSED);
         assertThat(operation().status().code()).isEqualTo("TARGET_OUT_OF_MEMORY");
-        assertThat(operation().status().text()).contains("10.0.0.4:6379 is full (on the way from ", "maxmemory");
+        assertThat(operation().status().text()).contains("10.0.0.4:6379 is full (while migrating from ", "maxmemory");
         assertThat(operation().journal().batches())
-                .as("copies that would grow old")
+                .as("batches whose copied keys would become stale")
                 .isEmpty();
         checkClosed();
 
@@ -199,7 +205,10 @@ class MigratorTest extends MovedSlots {
         checkClosed();
     }
 
-    /** An agent that has just started refuses for a while; only one that needs all of its time has too much to look at. */
+    /**
+     * An agent that has just started refuses scans for a while. Only a scan that uses up its whole timeout indicates
+     * that the batch is too large.
+     */
     @Test
     void aLookThatFailsAtOnceMakesNoWindowSmaller() {
         Random random = new Random(11);
@@ -226,12 +235,12 @@ class MigratorTest extends MovedSlots {
         run(6, 0);
         checkMoved();
         List<String> opened = port.trace.stream()
-                .filter(line -> line.startsWith("WindowsOpened") && !line.contains("rejected"))
+                .filter(line -> line.startsWith("BatchesOpened") && !line.contains("rejected"))
                 .distinct()
                 .toList();
         assertThat(opened.get(opened.size() - 1)).contains("slots=6,");
         assertThat(opened.get(opened.size() - 2)).contains("slots=1,");
-        assertThat(port.warnings).hasSize(2).allMatch(text -> text.startsWith("BIG_KEY Slot "));
+        assertThat(port.warnings).hasSize(2).allMatch(text -> text.startsWith("BIG_KEY Migrating slot "));
     }
 
     @Test
@@ -270,7 +279,7 @@ class MigratorTest extends MovedSlots {
             port.step(random, 0);
         }
         assertThat(port.state.operations().find(2).orElseThrow().state())
-                .as("the ten slots that came while it waited leave as well: %s", tail())
+                .as("the ten slots that arrived while the removal was queued are migrated too: %s", tail())
                 .isEqualTo(OperationState.DONE);
         assertThat(port.state.map().shards()).extracting(Shard::id).containsExactly("s1");
         assertThat(port.state.map().shard("s1").orElseThrow().slots()).isEqualTo(SlotSet.all());
@@ -295,7 +304,7 @@ class MigratorTest extends MovedSlots {
         }
         Operation second = port.state.operations().find(2).orElseThrow();
         assertThat(second.state()).isEqualTo(OperationState.ABORTED);
-        assertThat(second.status().text()).contains("shard s2 stays", "1 slot has");
+        assertThat(second.status().text()).contains("shard s2 was not removed", "1 slot with big keys");
         assertThat(port.state.map().shard("s2").orElseThrow().slots()).isEqualTo(port.bigSlots);
     }
 }

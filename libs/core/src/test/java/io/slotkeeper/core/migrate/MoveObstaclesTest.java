@@ -24,7 +24,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Known causes stop a move before it does harm, and a dry run names them. */
+/** Checks that known obstacles pause a migration before it causes harm, and that a dry run reports them. */
 class MoveObstaclesTest extends MovedSlots {
     private static final int SOURCE = 1;
     private static final int TARGET = 4;
@@ -111,7 +111,7 @@ class MoveObstaclesTest extends MovedSlots {
         port.traits.put(Samples.id(node), new MigrationTraits(Set.of(names), false, false, Set.of()));
     }
 
-    /** As a follower receives it from the leader. */
+    /** Returns the obstacles of a dry run, encoded and decoded as a follower receives them from the leader. */
     private List<MoveObstacle> dryRun(boolean mayBeAtomic) {
         OperationPlan plan = operation().plan();
         List<OperationResult> results = new ArrayList<>();

@@ -27,7 +27,10 @@ import java.util.Random;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** One operation moves ten slots from s1 (primary 1) to s2 (primary 4), in windows of four; and what must hold whatever happens. */
+/**
+ * Base class for migration tests, with the invariants that must always hold. One operation migrates ten slots from s1
+ * (primary 1) to s2 (primary 4) in batches of four.
+ */
 abstract class MovedSlots {
     static final String SLOTS = "0-9";
     static final MigrationOptions OPTIONS = new MigrationOptions(4, 2, 4, 16, 20, true);
@@ -66,18 +69,18 @@ abstract class MovedSlots {
         return port.state.operations().find(1).orElseThrow();
     }
 
-    /** What must hold after every step. */
+    /** Checks the invariants that must hold after every step. */
     void checkAlways() {
         assertThat(port.keysEverywhere(SlotSet.parse(SLOTS)))
-                .as(() -> "no key is lost or doubled: " + tail())
+                .as(() -> "no key is lost or duplicated: " + tail())
                 .isEqualTo(10 * FakePort.KEYS_PER_SLOT);
         SlotSet mine = OpenSlots.underMigration(port.state);
         for (var node : port.ids()) {
             port.node(node).importing.keySet().forEach(slot -> assertThat(mine.contains(slot))
-                    .as("open slot %d of %s belongs to a window", slot, node)
+                    .as("open slot %d of %s belongs to a batch", slot, node)
                     .isTrue());
             port.node(node).migrating.keySet().forEach(slot -> assertThat(mine.contains(slot))
-                    .as("open slot %d of %s belongs to a window", slot, node)
+                    .as("open slot %d of %s belongs to a batch", slot, node)
                     .isTrue());
         }
         for (int slot : SlotSet.parse(SLOTS).stream().toArray()) {
@@ -85,7 +88,10 @@ abstract class MovedSlots {
         }
     }
 
-    /** Whoever asks the owner of the map for a key finds it there, or is sent to where it is. */
+    /**
+     * Checks that a client that contacts the slot's owner in the map either finds the keys there or is redirected to
+     * them.
+     */
     void checkFound(int slot) {
         Shard owner = port.state.map().ownerOf(slot).orElseThrow();
         if (owner.state() != ShardState.ACTIVE) {
@@ -98,7 +104,7 @@ abstract class MovedSlots {
         if (askedOf != null
                 && port.state.map().shards().stream()
                         .noneMatch(s -> s.primary().id().equals(askedOf))) {
-            // Sent to a node that is dead: the client gets no answer, and no wrong one.
+            // The redirect points to a crashed node, so the client gets no reply rather than a wrong one.
             return;
         }
         long there = askedOf != null
@@ -149,12 +155,12 @@ abstract class MovedSlots {
         return port.pending.stream().filter(p -> p.what().contains(what)).toList();
     }
 
-    /** All its nodes are gone, and another shard gets its slots. */
+    /** Crashes all nodes of a shard and reassigns its slots to another shard. */
     void lose(String id, String heir) {
         Shard lost = port.state.map().shard(id).orElseThrow();
         lost.nodes().forEach(node -> port.die(node.id()));
         while (lost.state() != ShardState.LOST) {
-            // Refused when a window was handed over just before.
+            // The record is rejected if a batch was handed over just before.
             port.apply(new ShardReassigned(id, lost.epoch(), new TreeMap<>(Map.of(heir, lost.slots())), AT));
             lost = port.state.map().shard(id).orElseThrow();
         }

@@ -19,7 +19,10 @@ import java.util.Random;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** A new leader switches windows once more, and every switch ends the pauses of both its nodes. Slots go from s1 to s2, and others back. */
+/**
+ * A new leader repeats the cutover of batches, and every cutover ends the write pauses of both its nodes. In this test,
+ * some slots migrate from s1 to s2 while others migrate from s2 to s1.
+ */
 class RepeatedSwitchTest extends MovedSlots {
     @Test
     void noSwitchIsRepeatedAtANodeWhoseWritesWaitForAnother() {
@@ -46,7 +49,7 @@ class RepeatedSwitchTest extends MovedSlots {
                 migrator.reconcile();
                 switched()
                         .filter(move -> !isClaimed(move)
-                                && !ordered("SwitchSlots[slots=" + move.slots() + ",")
+                                && !ordered("CutOverSlots[slots=" + move.slots() + ",")
                                         .isEmpty())
                         .forEach(repeated -> assertThat(
                                         switched().filter(this::isClaimed).map(SlotMove::from))

@@ -6,7 +6,10 @@ import io.slotkeeper.core.slot.SlotSet;
 import java.util.HashMap;
 import java.util.Map;
 
-/** Whom a fake node takes for the owner of each slot. Kept by owner: the migrator asks for a node's slots at every step. */
+/**
+ * A fake node's view of the owner of each slot. Indexed by owner, because the migrator requests a node's slots at every
+ * step.
+ */
 final class SlotOwners {
     private final Map<NodeId, SlotSet> byOwner = new HashMap<>();
 

@@ -34,7 +34,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The target gets what it loses after a handover, and not what its clients delete: ten slots of s1 move to s2. */
+/**
+ * Checks that keys which the target loses after a cutover are restored, and that keys which clients delete are not.
+ * Each test migrates ten slots from s1 to s2.
+ */
 class SwitchedWindowTest {
     private static final MigrationOptions OPTIONS = new MigrationOptions(4, 2, 4, 16, 20, false);
 
@@ -60,7 +63,7 @@ class SwitchedWindowTest {
         return port.state.operations().find(1).orElseThrow();
     }
 
-    /** The source deletes its copies only when the new primary has them all again. */
+    /** The source deletes its leftover keys only after the new primary has all keys again. */
     @Test
     void aNewPrimaryOfTheTargetGetsWhatItLacks() {
         SlotSet given = goUntilSwitched();
@@ -77,11 +80,14 @@ class SwitchedWindowTest {
         assertThat(port.keysEverywhere(SlotSet.parse("0-9"))).isEqualTo(10 * FakePort.KEYS_PER_SLOT);
         assertThat(given.stream().mapToObj(port.node(heir.id()).keys::get)).containsOnly(FakePort.KEYS_PER_SLOT);
         assertThat(port.trace)
-                .as("what clients have deleted since the copy ended can be told from what was lost")
+                .as("the copy's end position distinguishes deleted keys from lost keys")
                 .anyMatch(line -> line.contains("RestoreKeys") && line.contains(FakePort.COPIED.toString()));
     }
 
-    /** It has come back empty and finds nothing to delete; its replica has all the copies, and is about to take over. */
+    /**
+     * The source has restarted empty and finds nothing to delete. Its replica still has all leftover keys and is about
+     * to be promoted.
+     */
     @Test
     void whatASourceSaysThatHasRestartedClosesNoWindow() {
         goUntilTaken();
@@ -93,14 +99,14 @@ class SwitchedWindowTest {
         port.unproven.add("s1");
         port.trace.clear();
         go(600);
-        assertThat(port.trace).noneMatch(line -> line.contains("WindowsClosed"));
+        assertThat(port.trace).noneMatch(line -> line.contains("BatchesClosed"));
 
         port.unproven.clear();
         go(600);
         assertThat(operation().state()).isEqualTo(OperationState.DONE);
     }
 
-    /** No election says so, and the keys of its other slots are there. */
+    /** No election reveals the loss, and the target still has the keys of its other slots. */
     @ParameterizedTest(name = "by another leader: {0}")
     @ValueSource(booleans = {false, true})
     void aTargetThatGaveASlotUpGetsItsKeysBack(boolean replaced) {
@@ -118,7 +124,7 @@ class SwitchedWindowTest {
         assertWhole(given);
     }
 
-    /** It would switch the slots once more, and find the history whole. */
+    /** Otherwise the new leader would repeat the cutover and find the replication history intact. */
     @Test
     void aNewLeaderSeesThatASlotWasGivenUp() {
         SlotSet given = goUntilTaken();
@@ -129,7 +135,7 @@ class SwitchedWindowTest {
         assertWhole(given);
     }
 
-    /** It would be sent what its clients have deleted. */
+    /** Otherwise the target would get back the keys that its clients have deleted. */
     @Test
     void aTargetThatIsTooBusyToTellOfItsSlotsHasNotLostThem() {
         SlotSet given = goUntilTaken();
@@ -145,7 +151,10 @@ class SwitchedWindowTest {
         assertThat(port.trace).noneMatch(line -> line.contains("RestoreKeys"));
     }
 
-    /** As after a takeover by hand in the moment of the switch. Valkey deletes its keys when it hears that slots which it claims are another's. */
+    /**
+     * This happens after a manual takeover during the cutover. Valkey deletes its keys when it learns that another node
+     * owns slots that it claims.
+     */
     @Test
     void aSourceThatHasWonSlotsBackGivesThemUpBeforeTheTargetClaimsThem() {
         SlotSet given = goUntilTaken();
@@ -157,13 +166,13 @@ class SwitchedWindowTest {
         go(600);
 
         assertThat(port.trace)
-                .filteredOn(line -> line.contains("SwitchSlots[slots=" + given + ","))
+                .filteredOn(line -> line.contains("CutOverSlots[slots=" + given + ","))
                 .first(STRING)
-                .contains("alone=true");
+                .contains("sourceOnly=true");
         assertWhole(given);
     }
 
-    @ParameterizedTest(name = "the nodes had switched: {0}")
+    @ParameterizedTest(name = "the nodes had cut over: {0}")
     @ValueSource(booleans = {false, true})
     void aNewLeaderLeavesDeletedWhatClientsHaveDeleted(boolean taken) {
         SlotSet given = taken ? goUntilTaken() : goUntilSwitched();
@@ -178,16 +187,16 @@ class SwitchedWindowTest {
         assertThat(node.keys).doesNotContainKey(given.first());
     }
 
-    /** That switch ends the pauses of both nodes. */
+    /** That cutover ends the write pauses of both nodes. */
     @Test
     void noSwitchoverBeginsWhileATargetThatIsBackIsSwitched() {
         goUntilSwitched();
         port.down.add(target().id());
         go(100);
-        assertThat(migrator.isInCutover("s2")).as("given alone").isFalse();
+        assertThat(migrator.isInCutover("s2")).as("only the source has cut over").isFalse();
 
         port.down.clear();
-        while (port.pending.stream().noneMatch(order -> order.what().contains("alone=false"))) {
+        while (port.pending.stream().noneMatch(order -> order.what().contains("sourceOnly=false"))) {
             port.step(random, 0);
             migrator.reconcile();
         }
@@ -195,7 +204,7 @@ class SwitchedWindowTest {
         assertThat(migrator.isInCutover("s2")).isTrue();
     }
 
-    /** With some keys back the target would look like one whose clients have deleted the others. */
+    /** With only some keys restored, the target would look as if its clients had deleted the others. */
     @Test
     void aNewLeaderEndsWhatTheLastBeganToRestore() {
         SlotSet given = goUntilTaken();
@@ -223,10 +232,10 @@ class SwitchedWindowTest {
         go(600);
 
         assertWhole(given);
-        assertThat(port.trace).noneMatch(line -> line.contains("WindowSwitched") || line.contains("CopyEndChanged"));
+        assertThat(port.trace).noneMatch(line -> line.contains("BatchCutOver") || line.contains("CopyEndChanged"));
     }
 
-    /** The second one does not remember the history in which the copy ended. */
+    /** The second new primary does not know the replication history in which the copy ended. */
     @ParameterizedTest(name = "each under another leader: {0}")
     @ValueSource(booleans = {false, true})
     void theEndOfACopyIsFoundAfterTwoElections(boolean replaced) {
@@ -250,7 +259,7 @@ class SwitchedWindowTest {
         assertThat(firstRestore()).contains(place.toString());
     }
 
-    /** It has restarted empty; its replica has all keys, less those that clients have deleted. */
+    /** The primary has restarted empty. Its replica has all keys except those that clients have deleted. */
     @ParameterizedTest(name = "its successor is elected: {0}")
     @ValueSource(booleans = {false, true})
     void nothingIsAskedOfAPrimaryThatMayBeReplaced(boolean elected) {
@@ -270,7 +279,7 @@ class SwitchedWindowTest {
                 .noneMatch(line -> line.contains("RestoreKeys") || line.contains("PurgeSlots[slots=" + given));
     }
 
-    /** A server does so when it makes a backlog for its first replica. */
+    /** A server changes its replication ID when it creates the backlog for its first replica. */
     @ParameterizedTest(name = "the same process: {0}")
     @ValueSource(booleans = {false, true})
     void aSuccessorThatRenamesItsHistoryStillHasAllKeys(boolean same) {
@@ -291,7 +300,7 @@ class SwitchedWindowTest {
                         .toString());
     }
 
-    /** The copy has ended at offset 4711 of history 7. */
+    /** The copy ended at offset 4711 of replication history 7. */
     @ParameterizedTest(name = "{0}")
     @CsvSource({"000000000007:4712:1, true", "000000000007:4711:1, false", "000000000008:9000:1, false"})
     void theLineageOfATargetThatHasRestartedSaysWhetherItHadAllKeys(String lineage, boolean proves) {

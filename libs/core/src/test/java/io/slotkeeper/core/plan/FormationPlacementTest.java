@@ -68,7 +68,7 @@ class FormationPlacementTest {
     @Test
     void tooFewNodesAreRefusedAndOfTooManyThoseAreChosenThatStandApart() {
         assertThatThrownBy(() -> FormationPlacement.plan(new ClusterSettings(2, 1), nodes(3, 3)))
-                .hasMessageContaining("4 nodes are needed, 3 are there");
+                .hasMessageContaining("4 nodes are needed, but only 3 are available");
 
         List<Node> nodes = List.of(node(1, "A", ""), node(2, "A", ""), node(3, "B", ""), node(4, "B", ""));
         assertThat(agents(FormationPlacement.plan(new ClusterSettings(1, 1), nodes)
@@ -79,7 +79,7 @@ class FormationPlacementTest {
                 .containsExactly("a1", "a3");
     }
 
-    /** Four nodes on each host at the most, and fewer shards than nodes could form. */
+    /** Each host has at most four nodes, and there are more nodes than the shards need. */
     @Test
     void shardsAreSpreadOverHostsWheneverTheNodesAllowIt() {
         Property.check(500, input -> {
@@ -145,7 +145,7 @@ class FormationPlacementTest {
         return new Node(Samples.id(number), host, 6000 + number, 16000 + number, zone, "a" + number);
     }
 
-    /** Nodes on hosts of three zones, in any order. */
+    /** Returns nodes on hosts in three zones, in random order. */
     private static List<Node> shuffled(List<Integer> nodesOfHosts, long seed) {
         List<Node> nodes = new ArrayList<>();
         for (int host = 0; host < nodesOfHosts.size(); host++) {

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Nodes whose names say that they belong together; each on a host of its own, as pods are. */
+/** Tests the grouping of nodes into shards by their agent names. Each node has its own host, as pods do. */
 class NamedGroupsTest {
     private final List<Node> nodes = new ArrayList<>();
 
@@ -23,7 +23,7 @@ class NamedGroupsTest {
             node("demo-shard-" + shard + "-0", "");
             node("demo-shard-" + shard + "-1", "");
         }
-        // Addresses come in any order.
+        // Addresses are assigned in arbitrary order.
         nodes.sort(Comparator.comparing(Node::host));
 
         List<Shard> plan = FormationPlacement.plan(new ClusterSettings(12, 1), nodes);
@@ -57,7 +57,7 @@ class NamedGroupsTest {
                 .allSatisfy(shard -> assertThat(shard.nodes().map(Node::zone)).containsExactlyInAnyOrder("a", "b"));
     }
 
-    /** Nodes as shard, ordinal and zone; two shards of two are wanted. */
+    /** Each node is written as shard, ordinal and zone. The cluster needs two shards of two nodes. */
     @ParameterizedTest
     @CsvSource({
         "0-0a 0-1a 1-0b 1-1b,           0-0 0-1 1-0 1-1",
@@ -100,7 +100,7 @@ class NamedGroupsTest {
 
     private void node(String agent, String zone) {
         int number = nodes.size();
-        // Hosts in another order than names.
+        // Hosts sort in a different order than names.
         String host = "10.0.0." + (100 - number);
         nodes.add(new Node(new NodeId(String.format("%040x", number + 1)), host, 6379, 16379, zone, agent));
     }

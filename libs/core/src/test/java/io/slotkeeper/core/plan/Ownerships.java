@@ -5,11 +5,11 @@ import io.slotkeeper.core.slot.SlotSet;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** What becomes of an ownership by a plan. */
+/** Test helpers that apply a plan to an {@link Ownership} and measure the result. */
 final class Ownerships {
     private Ownerships() {}
 
-    /** Into how many ranges the slots of all shards fall: what clients and nodes have to read and keep. */
+    /** Returns the total number of slot ranges of all shards. Clients and nodes must read and store each range. */
     static int fragments(Ownership ownership) {
         return ownership.shards().values().stream()
                 .mapToInt(slots -> slots.ranges().size())

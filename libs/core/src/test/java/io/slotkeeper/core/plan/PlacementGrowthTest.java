@@ -17,7 +17,10 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** Both placements from 3 to 32 shards and back, one shard at a time. {@code docs/placement.md} shows the same table. */
+/**
+ * Grows a cluster from 3 to 32 shards, one shard at a time, with both placements, and checks that the ring can shrink
+ * back. {@code docs/placement.md} shows the same table.
+ */
 class PlacementGrowthTest {
     private static final int FIRST = 3;
     private static final int LAST = 32;

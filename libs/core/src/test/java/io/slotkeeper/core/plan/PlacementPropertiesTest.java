@@ -19,7 +19,7 @@ import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** What holds for any ownership and any weights. */
+/** Tests the properties that hold for any ownership and any weights. */
 class PlacementPropertiesTest {
 
     @Test
@@ -66,7 +66,7 @@ class PlacementPropertiesTest {
         });
     }
 
-    /** No ownership whose counts are as even needs fewer moves: all of them are tried. */
+    /** Tries all equally balanced ownerships, and checks that none of them needs fewer moves. */
     @Test
     void movesAreFewest() {
         Property.check(300, input -> {
@@ -165,7 +165,7 @@ class PlacementPropertiesTest {
         });
     }
 
-    /** The shard of every slot from 0 on, often in long runs. */
+    /** Generates the owning shard of each slot from slot 0 on, often in long runs. */
     private static int[] drawOwners(Input input, String name) {
         List<Integer> runs = input.draw(name + " (one per run)", lists(ints(0, 15), 1, 12));
         int length = input.draw(name + " (run length)", oneOf(List.of(1, 1, 7, 300, 1000)));

@@ -11,7 +11,7 @@ import io.slotkeeper.core.slot.SlotSet;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Shards s1 and s2 have no replica; their primaries are on hosts A and B. */
+/** Shards s1 and s2 have no replicas. Their primaries are on hosts A and B. */
 class ReplicaPlacementTest {
     private final SlotMap map = SlotMap.of(1, List.of(shard("s1", node(1, "A")), shard("s2", node(2, "B"))), List.of());
 

@@ -67,7 +67,7 @@ class SlotPlannerTest {
         assertThat(Ownerships.fragments(before)).isEqualTo(6);
         assertThat(Ownerships.fragments(Ownerships.after(before, plan))).isEqualTo(2);
         assertThat(Ownerships.after(before, plan).slots("s1").size())
-                .as("as balanced")
+                .as("still balanced")
                 .isEqualTo(8192);
         assertThat(plan.slots()).isLessThan(400);
         assertThat(SlotPlanner.rebalance(TWO, Placement.MERGED, Map.of()).moves())
@@ -100,7 +100,7 @@ class SlotPlannerTest {
         assertRefused(
                 () -> SlotPlanner.rebalance(withLost, placement, Map.of()),
                 PlanRefusal.SHARD_LOST,
-                "shard s2 is lost, so its keys can neither be moved");
+                "shard s2 is lost, so keys cannot be moved from it or to it");
         assertRefused(
                 () -> SlotPlanner.rebalance(forming, placement, Map.of()), PlanRefusal.SHARD_FORMING, "shard s1 is");
         assertRefused(
@@ -134,7 +134,7 @@ class SlotPlannerTest {
         assertRefused(
                 () -> SlotPlanner.move(TWO, SlotSet.empty(), Optional.empty(), "s2"),
                 PlanRefusal.SLOT_NOT_OWNED,
-                "no slot is named");
+                "no slots were given");
         assertRefused(
                 () -> SlotPlanner.move(TWO, SlotSet.parse("1"), Optional.empty(), "s7"),
                 PlanRefusal.UNKNOWN_SHARD,
@@ -146,7 +146,7 @@ class SlotPlannerTest {
         assertRefused(
                 () -> SlotPlanner.rebalance(TWO, Placement.RING, Map.of("s1", 100.0)),
                 PlanRefusal.BAD_WEIGHT,
-                "on the ring 1 is an ordinary shard and 64 the most");
+                "with ring placement the normal weight is 1 and the maximum is 64");
     }
 
     private static void assertRefused(ThrowingCallable plan, PlanRefusal refusal, String text) {

@@ -44,11 +44,14 @@ class CommandGuardTest {
         assertThat(check(4, "s1", 4, NEVER, 0)).contains(Result.REFUSED_STALE);
         assertThat(check(4, "s2", 1, NEVER, 0)).isEmpty();
         assertThat(check(4, "", 0, NEVER, 0)).isEmpty();
-        // The refused command's term counts all the same.
+        // The term of a refused command is still recorded.
         assertThat(check(3, "s2", 1, NEVER, 0)).contains(Result.REFUSED_STALE);
     }
 
-    /** Its terms and epochs begin anew; those of the group before, which may come back, go on growing. */
+    /**
+     * The terms and epochs of the new coordinator generation start over. Those of the previous generation, which may
+     * come back, keep growing.
+     */
     @Test
     void obeysAGroupThatTookOverAndNotTheOneBefore() {
         assertThat(check(400, "s1", 90, NEVER, 0)).isEmpty();
@@ -100,7 +103,7 @@ class CommandGuardTest {
 
         assertThat(check(2, "", 0, NEVER, 0)).isEmpty();
         GuardedCommand second = new GuardedCommand(7, new Guard(2, "s1", 1, NEVER), new AgentCommand.Fence());
-        assertThat(guard.tryRemember(second)).as("another leader counts anew").isTrue();
+        assertThat(guard.tryRemember(second)).as("a new leader restarts the command IDs").isTrue();
         assertThat(guard.check(second, 0)).isEmpty();
         assertThat(guard.tryRemember(second)).isFalse();
     }

@@ -20,7 +20,7 @@ class HistoryPointTest {
         assertThat(POINT.isIn(MINE, 5000, ResumePoint.UNKNOWN)).isFalse();
     }
 
-    /** {@code second_repl_offset} is that of the first byte which the new primary did not receive. */
+    /** {@code second_repl_offset} is the offset of the first byte that the new primary did not receive. */
     @Test
     void aPromotedReplicaHoldsWhatItHadReceived() {
         assertThat(POINT.isIn(MINE, 5000, new ResumePoint(FORMER, 1001))).isTrue();

@@ -19,19 +19,19 @@ class LineageTest {
     @ParameterizedTest(name = "{0}")
     @CsvSource({
         "the same data,                       A:5:1,       A:5:1,       true",
-        "data that went on,                   A:9:1,       A:5:1,       true",
+        "newer data,                           A:9:1,       A:5:1,       true",
         "an older copy,                       A:5:1,       A:9:1,       false",
         "a copy from before a switchover,     A:5:1,       A:7:1 B:9:2, false",
         "the successor's data,                A:7:1 B:9:2, A:5:1,       true",
-        "what a former primary kept to itself, A:7:1 B:9:2, A:8:1,       true",
+        "unreplicated writes of a former primary, A:7:1 B:9:2, A:8:1,       true",
         "the former primary itself,           A:8:1,       A:7:1 B:9:2, false",
-        "one that went on when its successor died, A:8:1 outlived=2, A:7:1 B:9:2, true",
-        "a successor that died at once,       A:7:1 B:9:2, A:8:1 outlived=2, false",
+        "a primary that resumed after its successor crashed, A:8:1 outlived=2, A:7:1 B:9:2, true",
+        "a successor that crashed at once,     A:7:1 B:9:2, A:8:1 outlived=2, false",
         "the next successor,                  A:7:1 B:9:3, A:8:1 outlived=2, true",
-        "a restart that lost what came after, A:5:1 C:2:1, A:9:1,       false",
-        "nothing noted in either,             '',          '',          true",
-        "nothing noted here,                  '',          A:1:1,       false",
-        "nothing noted there,                 A:1:1,       '',          true",
+        "a restart that lost the later writes, A:5:1 C:2:1, A:9:1,       false",
+        "no marker in either,                 '',          '',          true",
+        "no marker in the first,              '',          A:1:1,       false",
+        "no marker in the second,             A:1:1,       '',          true",
         "data of another cluster,             A:9:9,       B:1:1,       false",
     })
     void covers(String what, String one, String other, boolean covers) {
@@ -74,7 +74,10 @@ class LineageTest {
         assertThat(ReplicationHistory.parse("")).isEqualTo(ReplicationHistory.NONE);
     }
 
-    /** Whatever becomes of the data: what covers a replica has all that was noted there, but for what an election gave up. */
+    /**
+     * Data that covers a replica's data must contain all writes before the replica's last marker, except those that an
+     * election discarded.
+     */
     @Test
     void neverLetsOldDataReplaceNewer() {
         Property.check(2000, input -> {
@@ -86,7 +89,7 @@ class LineageTest {
         });
     }
 
-    /** A primary and a replica, each with its writes, and a dump of some earlier moment. */
+    /** Models a primary and a replica, each with its writes, and an RDB from an earlier moment. */
     private static final class Shard {
         private final Random random;
         private Copy primary = new Copy(ReplicationHistory.NONE, Set.of(), Set.of());
@@ -97,7 +100,11 @@ class LineageTest {
         private int histories;
         private int epoch = 1;
 
-        /** @param noted what was written before the newest note */
+        /**
+         * One data set.
+         *
+         * @param noted the writes before the newest history marker
+         */
         private record Copy(ReplicationHistory history, Set<Integer> writes, Set<Integer> noted) {}
 
         Shard(Random random) {
@@ -133,11 +140,11 @@ class LineageTest {
                 lost.removeAll(dump.writes);
                 lost.removeAll(givenUp);
                 assertThat(lost)
-                        .as("noted by the replica, and missing in the dump")
+                        .as("writes before the replica's marker that the RDB lacks")
                         .isEmpty();
                 primary = dump;
             } else {
-                // The replica takes over: what only the former process had is lost with it, as in any crash.
+                // The replica is promoted. Writes that only the previous process had are lost, as in any crash.
                 promote();
             }
         }

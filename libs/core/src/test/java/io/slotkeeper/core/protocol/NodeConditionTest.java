@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-/** What an agent tells beside its reports. */
+/** Tests the node condition, which an agent sends in addition to its node report. */
 class NodeConditionTest {
     @Test
     void whatIsToldArrives() {
@@ -21,7 +21,7 @@ class NodeConditionTest {
         assertThat(heard).isEqualTo(told);
         assertThat(heard.obstacle()).contains(WriteObstacle.LOG_FAILS);
         assertThat(heard.users().orElseThrow()).isEqualTo(Map.of("app", "12", "user:odd", "34"));
-        assertThat(heard.libraries()).as("it has none").contains(new TreeMap<>());
+        assertThat(heard.libraries()).as("the node has no libraries").contains(new TreeMap<>());
     }
 
     @Test

@@ -37,7 +37,10 @@ class ReportReaderTest {
         assertThat(briefly(12)).hasSize(41).hasSizeLessThan(FIRST.encode().length / 8);
     }
 
-    /** One for each component, however deep, and so also for those that are added one day. */
+    /**
+     * Returns one changed report for each component at any depth, which includes components that are added in the
+     * future.
+     */
     static Stream<Named<AgentReport>> changed() {
         return Variations.of(FIRST);
     }
@@ -58,6 +61,6 @@ class ReportReaderTest {
         assertThatThrownBy(() -> reader.read(Arrays.copyOf(whole, whole.length - 1)))
                 .isInstanceOf(MalformedEncodingException.class);
 
-        assertThatThrownBy(() -> reader.read(briefly(10))).hasMessage("a brief report follows no whole one");
+        assertThatThrownBy(() -> reader.read(briefly(10))).hasMessage("received a brief report without a preceding full report");
     }
 }

@@ -6,13 +6,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Heartbeats of agent a2, a replica. */
+/** Sample heartbeats of agent a2, whose node is a replica. */
 public final class SampleHeartbeats {
     private static final ReportedNodeState VIEW = Samples.replicaView(2, 1);
 
     private SampleHeartbeats() {}
 
-    /** With every section. Only the offset depends on the sequence number. */
+    /** Returns a heartbeat with every section. Only the offset depends on the sequence number. */
     public static Heartbeat full(String instance, long sequence, long uptimeSeconds) {
         return new Heartbeat(
                 FeatureLevel.V0_3,

@@ -52,18 +52,46 @@ import java.util.Random;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * What the first release wrote must be readable for ever. A missing file is written to {@code target/golden}: look at it,
- * then add it to {@code src/test/resources/golden}. An existing one is never changed.
+ * Checks that every encoding that a release has written stays readable. A missing golden file is generated in
+ * {@code target/golden}: review it, then add it to {@code src/test/resources/golden}. Never change or rename an
+ * existing file.
  */
 class GoldenFilesTest {
+    private static final Path GOLDEN = Path.of("src/test/resources/golden");
+    private static final String SUFFIX = "-v1.bin";
 
-    /** An encoded thing: its file, what it stands for, and its codec. */
+    /** The names in the released files, for the classes whose simple name differs from them. */
+    private static final Map<Class<?>, String> RELEASED_NAMES = Map.ofEntries(
+            Map.entry(AtomicMigrationStarted.class, "WindowEntrusted"),
+            Map.entry(BatchCopyStarted.class, "WindowCopying"),
+            Map.entry(BatchCutOver.class, "WindowSwitched"),
+            Map.entry(BatchDirectionChanged.class, "WindowTurned"),
+            Map.entry(BatchHandedOver.class, "WindowHandedOver"),
+            Map.entry(BatchesClosed.class, "WindowsClosed"),
+            Map.entry(BatchesOpened.class, "WindowsOpened"),
+            Map.entry(DecisionRecorded.class, "DecisionNoted"),
+            Map.entry(ExternalAddressChanged.class, "OutsideAddressChanged"),
+            Map.entry(ForeignChangeHandled.class, "ForeignChangeAnswered"),
+            Map.entry(GenerationStarted.class, "EraBegun"),
+            Map.entry(LeaderNoOp.class, "LeaderPresent"),
+            Map.entry(ManagementModeChanged.class, "CustodyChanged"),
+            Map.entry(OperationThrottled.class, "OperationTuned"),
+            Map.entry(PauseTimeUpdated.class, "PauseCounted"),
+            Map.entry(AgentCommand.CheckMembers.class, "Survey"),
+            Map.entry(AgentCommand.DropSlotClaims.class, "Disclaim"),
+            Map.entry(AgentCommand.ProbeNode.class, "Look"),
+            Map.entry(AgentCommand.ReadLocalConfig.class, "Disclose"),
+            Map.entry(SlotCommand.CutOverSlots.class, "SwitchSlots"),
+            Map.entry(ExternalAddressReport.class, "OutsideReport"));
+
+    /** A golden file's base name, the value that the file encodes, and the codec. */
     record Golden(String file, Object value, Function<Object, byte[]> encode, Function<byte[], Object> decode) {
         @Override
         public String toString() {
@@ -204,17 +232,21 @@ class GoldenFilesTest {
                 new AgentCommand.StopScript());
     }
 
+    private static String releasedName(Class<?> type) {
+        return RELEASED_NAMES.getOrDefault(type, type.getSimpleName());
+    }
+
     static Stream<Golden> all() {
         AgentReport report = Samples.report(2, "i1", 9, ProcessState.GONE, Samples.replicaView(2, 1));
         Stream<Golden> records = records().stream()
                 .map(r -> new Golden(
-                        r.getClass().getSimpleName(),
+                        releasedName(r.getClass()),
                         r,
                         v -> RecordCodec.encode((SlotMapRecord) v),
                         RecordCodec::decode));
         Stream<Golden> commands = commands().stream()
                 .map(o -> new Golden(
-                        "AgentCommand-" + o.getClass().getSimpleName(),
+                        "AgentCommand-" + releasedName(o.getClass()),
                         new GuardedCommand(77, new Guard(5, "s1", 2, 123_456_789), o),
                         v -> ((GuardedCommand) v).encode(),
                         GuardedCommand::decode));
@@ -241,7 +273,7 @@ class GoldenFilesTest {
                         v -> StateCodec.encode((ClusterState) v),
                         StateCodec::decode),
                 new Golden(
-                        "OutsideReport",
+                        releasedName(ExternalAddressReport.class),
                         new ExternalAddressReport("a1", Optional.of(new Address("redis.example", 31_000))),
                         v -> ((ExternalAddressReport) v).encode(),
                         ExternalAddressReport::decode),
@@ -264,7 +296,7 @@ class GoldenFilesTest {
         return Stream.of(records, commands, others).flatMap(Function.identity());
     }
 
-    /** A tagged message may end after any section. */
+    /** Returns all samples except the heartbeat, which is a tagged message and may end after any section. */
     static Stream<Golden> positional() {
         return all().filter(golden -> !(golden.value() instanceof Heartbeat));
     }
@@ -272,7 +304,7 @@ class GoldenFilesTest {
     @ParameterizedTest
     @MethodSource("all")
     void oldEncodingsAreReadAndWrittenTheSame(Golden golden) throws IOException {
-        String name = golden.file() + "-v1.bin";
+        String name = golden.file() + SUFFIX;
         try (InputStream in = GoldenFilesTest.class.getResourceAsStream("/golden/" + name)) {
             if (in == null) {
                 Path file = Path.of("target", "golden", name);
@@ -281,8 +313,56 @@ class GoldenFilesTest {
                 fail("there is no golden file " + name + "; it is at " + file + " now, add it to src/test/resources");
             }
             byte[] bytes = in.readAllBytes();
-            assertThat(golden.decode().apply(bytes)).isEqualTo(golden.value());
-            assertThat(golden.encode().apply(golden.value())).isEqualTo(bytes);
+            Object decoded = golden.decode().apply(bytes);
+            Object expected = golden.value() instanceof ClusterState state
+                    ? withHistoryTextsOf((ClusterState) decoded, state)
+                    : golden.value();
+            assertThat(decoded).isEqualTo(expected);
+            assertThat(golden.encode().apply(expected)).isEqualTo(bytes);
+            assertThat(golden.encode().apply(decoded)).isEqualTo(bytes);
+        }
+    }
+
+    /**
+     * Returns the state with the history texts of the released state, and everything else unchanged. The texts are
+     * generated when a record is applied, so their wording is not part of the format.
+     */
+    private static ClusterState withHistoryTextsOf(ClusterState released, ClusterState state) {
+        assertThat(released.history()).hasSameSizeAs(state.history());
+        List<HistoryEntry> history = IntStream.range(0, state.history().size())
+                .mapToObj(i -> withText(
+                        state.history().get(i), released.history().get(i).text()))
+                .toList();
+        return new ClusterState(
+                state.clusterId(),
+                state.settings(),
+                state.map(),
+                state.nodes(),
+                state.elections(),
+                state.electedEpochs(),
+                history,
+                state.nextSequence(),
+                state.maintenance());
+    }
+
+    private static HistoryEntry withText(HistoryEntry entry, String text) {
+        return new HistoryEntry(
+                entry.sequence(),
+                entry.atMillis(),
+                entry.version(),
+                entry.shard(),
+                entry.event(),
+                entry.code(),
+                text,
+                entry.stats());
+    }
+
+    @Test
+    void everyGoldenFileHasASample() throws IOException {
+        try (Stream<Path> files = Files.list(GOLDEN)) {
+            assertThat(files.map(file -> file.getFileName().toString()))
+                    .containsExactlyInAnyOrderElementsOf(
+                            all().map(golden -> golden.file() + SUFFIX).toList());
         }
     }
 
@@ -324,7 +404,7 @@ class GoldenFilesTest {
             return;
         }
         assertThat(mustRefuse)
-                .as("%s of %d bytes was read", golden, bytes.length)
+                .as("%s of %d bytes was accepted", golden, bytes.length)
                 .isFalse();
     }
 }

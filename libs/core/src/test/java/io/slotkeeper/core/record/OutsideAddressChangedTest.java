@@ -35,7 +35,10 @@ class OutsideAddressChangedTest {
                 .isEmpty();
     }
 
-    /** It must not have to be told again when a node has moved, or has come back without its data and its id. */
+    /**
+     * The agent should not need to report the address again after its node has moved, or has restarted without its data
+     * and its ID.
+     */
     @Test
     void outlivesOtherChangesOfTheMap() {
         Node moved = new Node(id(2), "10.0.0.99", 6379, 16379, "z0", "a2");

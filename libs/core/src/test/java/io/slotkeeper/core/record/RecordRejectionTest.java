@@ -69,7 +69,7 @@ class RecordRejectionTest {
 
         ClusterState undone = Samples.after(electing(), new ElectionAborted("s1", 2, "X", "x", AT));
         assertThat(undone.survivedElection(undone.map().shard("s1").orElseThrow()))
-                .as("nobody was promoted, or nobody knows")
+                .as("the candidate is not known to have been promoted")
                 .isZero();
     }
 

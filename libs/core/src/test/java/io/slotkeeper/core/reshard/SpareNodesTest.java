@@ -33,7 +33,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** Nodes 7 and 8 were in shard s3, which is gone. A shard has one replica. */
+/** Nodes 7 and 8 belonged to shard s3, which has been removed. Each shard has one replica. */
 class SpareNodesTest {
     private final LoopContext context = new LoopContext(ControlOptions.of(new ClusterSettings(2, 1)));
     private final OperationPlanner planner = new OperationPlanner(context);
@@ -45,8 +45,8 @@ class SpareNodesTest {
 
         assertThatThrownBy(() -> planner.plan(request(OperationKind.ADD_SHARD)))
                 .hasMessage(
-                        "a shard needs 2 nodes that are in no shard, are empty and answer; there are 0, and 2 (a7,a8) that"
-                                + " were removed before; those are used only when they are named: --nodes a7,a8");
+                        "a shard needs 2 spare nodes that are empty and reachable; found 0, plus 2 (a7,a8) removed from"
+                                + " the cluster earlier; removed nodes are reused only when you name them: --nodes a7,a8");
         assertThat(planner.plan(request(OperationKind.ADD_SHARD, "a7", "a8"))
                         .added()
                         .orElseThrow()
@@ -62,13 +62,13 @@ class SpareNodesTest {
         answers(7);
         assertThatThrownBy(() -> planner.plan(request(OperationKind.ADD_SHARD)))
                 .hasMessageEndingWith(
-                        "there are 0, and 1 (a7) that were removed before; start more of them with their agents");
+                        "found 0, plus 1 (a7) removed from the cluster earlier; start more nodes with their agents");
         assertThatThrownBy(() -> planner.plan(request(OperationKind.ADD_SHARD, "a7")))
-                .hasMessage("a shard needs 2 nodes; name more than a7");
+                .hasMessage("a shard needs 2 nodes, but the request names only a7");
 
         answers(6);
         assertThatThrownBy(() -> planner.plan(request(OperationKind.ADD_SHARD)))
-                .hasMessageContaining("there are 1 (a6), and 1 (a7)")
+                .hasMessageContaining("found 1 (a6), plus 1 (a7)")
                 .hasMessageEndingWith("--nodes a6,a7");
     }
 

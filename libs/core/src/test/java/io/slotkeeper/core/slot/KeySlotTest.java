@@ -84,7 +84,7 @@ class KeySlotTest {
         return out.toByteArray();
     }
 
-    /** CRC16-XMODEM as its definition says it: polynomial division, bit by bit. */
+    /** Computes the slot with CRC16-XMODEM as defined: bit-by-bit polynomial division. */
     private static int reference(byte[] bytes) {
         int crc = 0;
         for (byte b : bytes) {

@@ -41,7 +41,7 @@ class ClusterIdentityTest {
         assertThat(ClusterIdentity.read(files(agent), ClusterRole.AGENT).expiresAt()).isAfter(Instant.now());
         ClusterIdentity.read(files(coordinator), ClusterRole.AGENT);
         ClusterIdentity.read(files(coordinator), ClusterRole.COORDINATOR);
-        assertRefused(files(agent), ClusterRole.COORDINATOR, "needs OU=slotkeeper-coordinator");
+        assertRefused(files(agent), ClusterRole.COORDINATOR, "OU=slotkeeper-coordinator is required");
     }
 
     @Test
@@ -59,7 +59,7 @@ class ClusterIdentityTest {
         assertRefused(
                 new ClusterFiles(authority, agent.certificate(), agent.certificate()),
                 ClusterRole.AGENT,
-                agent.certificate() + " holds no private key");
+                agent.certificate() + " contains no unencrypted private key");
         assertRefused(
                 new ClusterFiles(authority, directory.resolve("none.pem"), agent.key()),
                 ClusterRole.AGENT,
@@ -118,7 +118,7 @@ class ClusterIdentityTest {
         Files.copy(certificates.key(), at.key(), StandardCopyOption.REPLACE_EXISTING);
     }
 
-    /** Whatever the clock of the file system shows. */
+    /** Sets a future modification time, so that the change is detected regardless of the file system's clock. */
     private static void touch(Path file, int seconds) throws IOException {
         Files.setLastModifiedTime(file, FileTime.from(Instant.now().plusSeconds(seconds)));
     }

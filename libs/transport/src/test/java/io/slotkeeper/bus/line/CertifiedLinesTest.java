@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Who may say what over lines where agents and coordinators have certificates. */
+/** Tests which messages each role may send when agents and coordinators use certificates. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class CertifiedLinesTest {
     private static final String ORDERS = AddressNames.agent("a1", "x");
@@ -130,7 +130,7 @@ class CertifiedLinesTest {
         Awaitility.await().until(() -> answers(c2, REQUESTS));
     }
 
-    /** TLS would go on with the session from before, and so show the former certificate again and again. */
+    /** Without a countermeasure, TLS would resume the earlier session and keep presenting the old certificate. */
     @Test
     void aLineThatBreaksAfterAChangeOfAuthorityComesBack(@TempDir Path place) {
         Certificates.in(place);
@@ -159,7 +159,7 @@ class CertifiedLinesTest {
         return identity.keys().getCertificateChain(identity.keys().getClientAliases("EC", null)[0])[0];
     }
 
-    /** An address that leads to another one, by connections that a test can close. */
+    /** Starts a TCP proxy whose connections the test can close, and returns its address. */
     private SocketAddress relay(SocketAddress to, List<NetSocket> taken) {
         Vertx vertx = Vertx.vertx();
         running.add(vertx);

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Over a real connection. */
+/** Tests message framing over a real connection. */
 class FramingTest {
     private static final int LONGEST = 200_000;
 

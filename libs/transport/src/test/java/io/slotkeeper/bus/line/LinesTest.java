@@ -23,7 +23,7 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Stations on event loops of their own, over real connections. */
+/** Tests connection managers that run on separate event loops and use real connections. */
 class LinesTest {
     private final List<Vertx> running = new ArrayList<>();
     private final Set<SocketAddress> coordinators = new CopyOnWriteArraySet<>();
@@ -121,7 +121,7 @@ class LinesTest {
         Future<byte[]> last = c1.request("silent", bytes("x"), 60_000);
         dying.close().await();
         assertThatThrownBy(() -> last.await(5, TimeUnit.SECONDS))
-                .hasMessage("the connection broke before there was an answer")
+                .hasMessage("the connection closed before the reply arrived")
                 .satisfies(failure ->
                         assertThat(RequestFailedException.isUndelivered(failure)).isFalse());
     }

@@ -19,7 +19,7 @@ class RhythmTest {
         vertx.close().await();
     }
 
-    /** The event loop is blocked for twenty beats; what is due then is one. */
+    /** The event loop is blocked for twenty intervals, and only one tick is due afterwards. */
     @Test
     void missedBeatsAreLeftOut() throws InterruptedException {
         AtomicInteger beats = new AtomicInteger();
@@ -31,7 +31,7 @@ class RhythmTest {
             while (System.nanoTime() < end) {
                 Thread.onSpinWait();
             }
-            // Whatever is due by now runs before this.
+            // All timers that are already due run before this one.
             vertx.setTimer(1, fired -> {
                 atOnce.set(beats.get());
                 counted.countDown();

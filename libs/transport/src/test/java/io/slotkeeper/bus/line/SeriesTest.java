@@ -22,13 +22,13 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Over real connections. A whole message is a word, and its brief form is that word in brackets. */
+/** Tests message series over real connections. A full message is a word, and its delta is that word in parentheses. */
 class SeriesTest {
     private static final String ADDRESS = "reports";
 
     private final List<Vertx> running = new ArrayList<>();
     private final Set<SocketAddress> coordinators = new CopyOnWriteArraySet<>();
-    /** What each listener has heard. */
+    /** The messages that each listener has received. */
     private final List<List<String>> listeners = new CopyOnWriteArrayList<>();
 
     @AfterEach
@@ -115,7 +115,7 @@ class SeriesTest {
         agent.onReachable("ballast", () -> served.set(true));
         Awaitility.await().untilTrue(served);
         try {
-            // More than the buffers of both ends take.
+            // Sends more than the buffers of both ends can hold.
             for (int i = 0; i < 64; i++) {
                 agent.send("ballast", new byte[1 << 20]);
                 agent.request("turn", new byte[0], 10_000).await();
@@ -129,7 +129,7 @@ class SeriesTest {
         repeatUntilHeardBriefly(series, "down");
         assumeTrue(
                 listeners.stream().anyMatch(heard -> heard.contains("up") && heard.contains("down")),
-                "the machine was so slow that the silent line was given up");
+                "the machine was so slow that the stalled connection was closed");
     }
 
     private void repeatUntilHeardBriefly(Series series, String word) {

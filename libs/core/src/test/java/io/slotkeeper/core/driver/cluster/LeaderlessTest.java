@@ -13,7 +13,7 @@ import io.slotkeeper.core.fixture.Samples;
 import io.slotkeeper.core.protocol.ProcessState;
 import org.junit.jupiter.api.Test;
 
-/** Node 1 is the primary of the map. */
+/** In these tests, node 1 is the primary according to the slot map. */
 class LeaderlessTest {
     @Test
     void notWhileThePrimaryIsOne() {

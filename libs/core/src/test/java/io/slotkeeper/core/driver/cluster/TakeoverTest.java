@@ -14,21 +14,21 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class TakeoverTest {
-    /** The shard has slots 0-99, the others 100-199. */
+    /** The shard owns slots 0-99, and other shards own 100-199. */
     private static final AgentCommand.Promote ORDER = new AgentCommand.Promote(
             SlotSet.parse("0-99"), SlotSet.parse("100-199"), 0, "", "", LeaseTiming.defaults(), List.of(), List.of());
 
     @ParameterizedTest(name = "{0}")
     @CsvSource(delimiter = '|', textBlock = """
-            # case                                  | primary | upper | claims        | foreign | added | disowned | in vain
-            it knows all                            | 0-99    | -     | 0-99 100-199  | -       | -     | -        | false
-            some slots are nobody's                 | 0-49    | -     | 0-49 100-199  | -       | 50-99 | -        | false
-            some are another's, which it leaves     | 0-49    | -     | 0-49 50-99    | -       | -     | -        | false
-            some have gone to another shard         | 0-119   | -     | 0-119 120-199 | 100-119 | -     | -        | false
-            it takes its primary for a replica      | -       | 0-119 | 0-119 120-199 | -       | 0-99  | 0-99     | false
-            its primary died before it told of any  | -       | -     | 0-99 100-199  | -       | 0-99  | 0-99     | false
-            and their owner has slots of others too | -       | -     | 0-199         | -       | -     | -        | true
-            it lists no primary                     |         | -     | 0-99 100-199  | -       | -     | -        | true
+            # case                                  | primary | upper | claims        | foreign | added | unassign | gains none
+            the replica knows all owners            | 0-99    | -     | 0-99 100-199  | -       | -     | -        | false
+            some slots are unassigned               | 0-49    | -     | 0-49 100-199  | -       | 50-99 | -        | false
+            slots of another node are left alone    | 0-49    | -     | 0-49 50-99    | -       | -     | -        | false
+            some slots have moved to another shard  | 0-119   | -     | 0-119 120-199 | 100-119 | -     | -        | false
+            its primary is listed as a replica      | -       | 0-119 | 0-119 120-199 | -       | 0-99  | 0-99     | false
+            its primary died before claiming slots  | -       | -     | 0-99 100-199  | -       | 0-99  | 0-99     | false
+            and their owner has other slots too     | -       | -     | 0-199         | -       | -     | -        | true
+            the replica lists no primary            |         | -     | 0-99 100-199  | -       | -     | -        | true
             """)
     void slotsOfAPromotedReplica(
             String name,
@@ -61,13 +61,13 @@ class TakeoverTest {
 
     @ParameterizedTest(name = "{0}")
     @CsvSource(delimiter = '|', textBlock = """
-            # case                              | mark      | of      | primary | added | awaited | marks
-            their source has given them up      | NODE      | 50-99   | 0-49    | 50-99 | -       | 1
-            and they are the shard's first      | NODE      | 0-99    | -       | 0-99  | -       | 1
-            its own shard has given them away   | NODE      | 100-149 | 0-99    | -     | -       | 1
-            their source claims them still      | IMPORTING | 50-99   | 0-49    | -     | 50-99   | 1
-            but its primary has told of them    | IMPORTING | 50-99   | 0-99    | -     | -       | 0
-            they are another's by the log       | IMPORTING | 100-149 | 0-99    | -     | -       | 1
+            # case                              | state     | slots   | primary | added | awaited | states
+            the source has released the slots   | NODE      | 50-99   | 0-49    | 50-99 | -       | 1
+            they are the shard's first slots    | NODE      | 0-99    | -       | 0-99  | -       | 1
+            the replica's shard released them   | NODE      | 100-149 | 0-99    | -     | -       | 1
+            the source still claims the slots   | IMPORTING | 50-99   | 0-49    | -     | 50-99   | 1
+            the primary has claimed them too    | IMPORTING | 50-99   | 0-99    | -     | -       | 0
+            the log gives them to another shard | IMPORTING | 100-149 | 0-99    | -     | -       | 1
             """)
     void slotsOnTheirWay(
             String name, SlotStateChange.Kind kind, String window, String primary, String added, String awaited, int marks) {
@@ -81,12 +81,12 @@ class TakeoverTest {
 
     @ParameterizedTest(name = "{0}")
     @CsvSource(delimiter = '|', textBlock = """
-            # case                       | mark      | primary | open    | unmarked
-            it has missed the marks      | IMPORTING | 0-99    | -       | 100-149
-            it has some                  | IMPORTING | 0-99    | 100-119 | 120-149
-            it has all                   | IMPORTING | 0-99    | 100-149 | -
-            the takeover brings some     | IMPORTING | 0-119   | -       | 120-149
-            its shard has given them off | NODE      | 0-99    | -       | -
+            # case                       | state     | primary | open    | missing
+            no slot is IMPORTING         | IMPORTING | 0-99    | -       | 100-149
+            some slots are IMPORTING     | IMPORTING | 0-99    | 100-119 | 120-149
+            all slots are IMPORTING      | IMPORTING | 0-99    | 100-149 | -
+            the takeover gains some      | IMPORTING | 0-119   | -       | 120-149
+            the shard has released them  | NODE      | 0-99    | -       | -
             """)
     void slotsWhoseKeysComeOneByOne(String name, SlotStateChange.Kind kind, String primary, String open, String unmarked) {
         Takeover takeover = marking(kind, "100-149", primary);
