@@ -1,5 +1,7 @@
 package io.slotkeeper.client;
 
+import java.util.HashSet;
+import java.util.Set;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
@@ -84,6 +86,7 @@ final class FrameReader {
             Optional<Node> primary = Optional.empty();
             List<Node> replicas = List.of();
         };
+        Set<String> down = new HashSet<>();
         object(name -> {
             switch (name) {
                 case "id" -> shard.id = text();
@@ -92,15 +95,16 @@ final class FrameReader {
                 case "state" -> shard.state = text();
                 case "primary" ->
                     shard.primary =
-                            json.currentToken() == JsonToken.VALUE_NULL ? Optional.empty() : Optional.of(node());
-                case "replicas" -> shard.replicas = list(this::node);
+                            json.currentToken() == JsonToken.VALUE_NULL ? Optional.empty() : Optional.of(node(down));
+                case "replicas" -> shard.replicas = list(() -> node(down));
                 default -> json.skipChildren();
             }
         });
-        return new Shard(shard.id, shard.epoch, shard.slots, shard.state, shard.primary, shard.replicas);
+        return new Shard(shard.id, shard.epoch, shard.slots, shard.state, shard.primary, shard.replicas, down);
     }
 
-    private Node node() throws IOException {
+    /** Parses a node, and adds its ID to the set if it is down. */
+    private Node node(Set<String> down) throws IOException {
         var node = new Object() {
             String id = "";
             String host = "";
@@ -108,6 +112,7 @@ final class FrameReader {
             String zone = "";
             String outsideHost = "";
             int outsidePort;
+            boolean down;
         };
         object(name -> {
             switch (name) {
@@ -115,6 +120,7 @@ final class FrameReader {
                 case "host" -> node.host = text();
                 case "port" -> node.port = scalar().getValueAsInt();
                 case "zone" -> node.zone = text();
+                case "down" -> node.down = scalar().getValueAsBoolean();
                 case "outside" ->
                     object(part -> {
                         switch (part) {
@@ -126,6 +132,9 @@ final class FrameReader {
                 default -> json.skipChildren();
             }
         });
+        if (node.down) {
+            down.add(node.id);
+        }
         Node known = new Node(node.id, node.host, node.port, node.zone);
         return outside && !node.outsideHost.isEmpty()
                 ? new Node(node.id, node.outsideHost, node.outsidePort, node.zone, known.address())

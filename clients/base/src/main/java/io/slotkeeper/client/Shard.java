@@ -1,5 +1,6 @@
 package io.slotkeeper.client;
 
+import java.util.Set;
 import io.slotkeeper.core.slot.SlotSet;
 import java.util.List;
 import java.util.Objects;
@@ -16,9 +17,10 @@ import java.util.stream.Stream;
  *     releases may add states
  * @param primary the node that accepts writes while the shard is active; during a failover this is still the old
  *     primary; empty if the shard has none
- * @param replicas the other nodes of the shard
+ * @param replicas the other nodes of the shard, including those that are down
+ * @param downNodes the IDs of the nodes that are down, hung or unreachable; coordinators before 0.3 report none
  */
-public record Shard(String id, long epoch, SlotSet slots, String state, Optional<Node> primary, List<Node> replicas) {
+public record Shard(String id, long epoch, SlotSet slots, String state, Optional<Node> primary, List<Node> replicas, Set<String> downNodes) {
     private static final String FAILING_OVER = "failing-over";
     private static final String SWITCHING_OVER = "switching-over";
 
@@ -28,6 +30,25 @@ public record Shard(String id, long epoch, SlotSet slots, String state, Optional
         Objects.requireNonNull(state);
         Objects.requireNonNull(primary);
         replicas = List.copyOf(replicas);
+        downNodes = Set.copyOf(downNodes);
+    }
+
+    /** Creates a shard in which no node is down. */
+    public Shard(String id, long epoch, SlotSet slots, String state, Optional<Node> primary, List<Node> replicas) {
+        this(id, epoch, slots, state, primary, replicas, Set.of());
+    }
+
+    /**
+     * Returns whether the coordinators have found a node of this shard to be down, hung or unreachable. The mark follows a
+     * failover by some 100 ms. A primary that is down is still the only node that can serve the shard's slots.
+     */
+    public boolean isDown(Node node) {
+        return downNodes.contains(node.id());
+    }
+
+    /** Returns the replicas that are not down. */
+    public List<Node> liveReplicas() {
+        return replicas.stream().filter(replica -> !isDown(replica)).toList();
     }
 
     /**
@@ -51,10 +72,10 @@ public record Shard(String id, long epoch, SlotSet slots, String state, Optional
     }
 
     /**
-     * Returns whether another shard has the same primary, replicas and slots. The ID, epoch and state are not compared.
+     * Returns whether another shard has the same primary, replicas, down nodes and slots. The ID, epoch and state are not compared.
      */
     public boolean servesAs(Shard other) {
-        return primary.equals(other.primary) && replicas.equals(other.replicas) && slots.equals(other.slots);
+        return primary.equals(other.primary) && replicas.equals(other.replicas) && downNodes.equals(other.downNodes) && slots.equals(other.slots);
     }
 
     /** Returns all nodes of the shard, with the primary first. */

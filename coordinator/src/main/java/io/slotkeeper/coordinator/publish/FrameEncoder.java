@@ -77,6 +77,9 @@ public final class FrameEncoder {
                 .put("host", node.host())
                 .put("port", node.port())
                 .put("zone", node.zone());
+        if (map.isDown(node)) {
+            json.put("down", true);
+        }
         map.externalAddressOf(node)
                 .ifPresent(address ->
                         json.putObject("outside").put("host", address.host()).put("port", address.port()));

@@ -1,5 +1,6 @@
 package io.slotkeeper.core.control;
 
+import io.slotkeeper.core.membership.DownNodes;
 import io.slotkeeper.core.adopt.Adoption;
 import io.slotkeeper.core.context.Effect;
 import io.slotkeeper.core.context.LoopContext;
@@ -69,6 +70,7 @@ final class Leadership {
     private final Formation formation;
     private final ReplicaAdmission replicaAdmission;
     private final RetiredNodes retiredNodes;
+    private final DownNodes downNodes;
     private final Leases leases;
     private final StrictWrites strictWrites;
     private final WriteFailureSwitchover writeFailures;
@@ -106,6 +108,7 @@ final class Leadership {
         replicaAdmission = new ReplicaAdmission(context);
         leases = new Leases(context);
         retiredNodes = new RetiredNodes(context, leases);
+        downNodes = new DownNodes(context);
         strictWrites = new StrictWrites(context);
         promotions = new Promotions(context, leases);
         failovers = new Failovers(context, promotions, leases);
@@ -175,6 +178,7 @@ final class Leadership {
         differences.tick();
         declarations.tick();
         adoption.tick();
+        downNodes.tick();
         pauses.tick();
         if (context.isManaging()) {
             // This also runs during a maintenance pause, because the operator has requested the removal of these nodes.

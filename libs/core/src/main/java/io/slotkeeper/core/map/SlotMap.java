@@ -1,5 +1,7 @@
 package io.slotkeeper.core.map;
 
+import java.util.TreeSet;
+import java.util.SortedSet;
 import io.slotkeeper.core.slot.KeySlot;
 import io.slotkeeper.core.slot.SlotRange;
 import java.util.Collection;
@@ -19,13 +21,14 @@ import java.util.TreeMap;
  */
 public final class SlotMap {
     private static final SlotMap EMPTY =
-            new SlotMap(0, new TreeMap<>(), List.of(), new String[KeySlot.SLOTS], new TreeMap<>());
+            new SlotMap(0, new TreeMap<>(), List.of(), new String[KeySlot.SLOTS], new TreeMap<>(), new TreeSet<>());
 
     private final long version;
     private final NavigableMap<String, Shard> shards;
     private final List<SlotMove> migrations;
     private final String[] owners;
     private final SortedMap<String, Address> externalAddresses;
+    private final SortedSet<NodeId> downNodes;
     private final List<Shard> sortedShards;
     private final Map<NodeId, Shard> shardsOfNodes = new HashMap<>();
     private final int lostNodes;
@@ -35,7 +38,8 @@ public final class SlotMap {
             NavigableMap<String, Shard> shards,
             List<SlotMove> migrations,
             String[] owners,
-            SortedMap<String, Address> externalAddresses) {
+            SortedMap<String, Address> externalAddresses,
+ SortedSet<NodeId> downNodes) {
         this.version = version;
         this.shards = shards;
         this.migrations = migrations;
@@ -49,6 +53,8 @@ public final class SlotMap {
             lost += shard.state() == ShardState.LOST ? 1 + shard.replicas().size() : 0;
         }
         this.lostNodes = lost;
+        this.downNodes = new TreeSet<>(downNodes);
+        this.downNodes.retainAll(shardsOfNodes.keySet());
     }
 
     /** Returns the initial map: version 0, without shards. */
@@ -68,7 +74,7 @@ public final class SlotMap {
                 throw new IllegalArgumentException("shard " + shard.id() + " appears twice in the slot map");
             }
         }
-        return new SlotMap(version, byId, List.copyOf(migrations), ownersOf(byId), new TreeMap<>());
+        return new SlotMap(version, byId, List.copyOf(migrations), ownersOf(byId), new TreeMap<>(), new TreeSet<>());
     }
 
     /**
@@ -92,8 +98,7 @@ public final class SlotMap {
                 delta.version(),
                 next,
                 delta.migrations().orElse(migrations),
-                sameSlots ? owners : ownersOf(next),
-                externalAddresses);
+                sameSlots ? owners : ownersOf(next), externalAddresses, downNodes);
     }
 
     /**
@@ -102,7 +107,22 @@ public final class SlotMap {
      * @param addresses the addresses by agent name. A node that is not listed has only its own address
      */
     public SlotMap withExternalAddresses(SortedMap<String, Address> addresses) {
-        return new SlotMap(version, shards, migrations, owners, new TreeMap<>(addresses));
+        return new SlotMap(version, shards, migrations, owners, new TreeMap<>(addresses), downNodes);
+    }
+
+    /** Returns a copy in which exactly these nodes are down. Nodes that are in no shard are ignored. */
+    public SlotMap withDownNodes(Collection<NodeId> nodes) {
+        return new SlotMap(version, shards, migrations, owners, externalAddresses, new TreeSet<>(nodes));
+    }
+
+    /** Returns the nodes that clients should not connect to. */
+    public SortedSet<NodeId> downNodes() {
+        return Collections.unmodifiableSortedSet(downNodes);
+    }
+
+    /** Returns whether the leader has found a node to be down, hung or unreachable. */
+    public boolean isDown(Node node) {
+        return downNodes.contains(node.id());
     }
 
     /** Returns the external addresses by agent name. Nodes without an external address are not listed. */
@@ -193,12 +213,13 @@ public final class SlotMap {
                 && version == that.version
                 && shards.equals(that.shards)
                 && migrations.equals(that.migrations)
-                && externalAddresses.equals(that.externalAddresses);
+                && externalAddresses.equals(that.externalAddresses)
+ && downNodes.equals(that.downNodes);
     }
 
     @Override
     public int hashCode() {
-        return Objects.hash(version, shards, migrations, externalAddresses);
+        return Objects.hash(version, shards, migrations, externalAddresses, downNodes);
     }
 
     @Override

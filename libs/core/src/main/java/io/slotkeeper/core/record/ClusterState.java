@@ -1,5 +1,6 @@
 package io.slotkeeper.core.record;
 
+import java.util.Collection;
 import io.slotkeeper.core.map.Address;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.NodeId;
@@ -176,6 +177,10 @@ public record ClusterState(
     /** Returns a copy with other external addresses, by agent name. */
     ClusterState withExternalAddresses(SortedMap<String, Address> externalAddresses) {
         return with(map.withExternalAddresses(externalAddresses));
+    }
+
+    ClusterState withDownNodes(Collection<NodeId> nodes) {
+        return with(map.withDownNodes(nodes));
     }
 
     private ClusterState with(SlotMap next) {

@@ -48,7 +48,8 @@ public sealed interface SlotMapRecord
                 NodeDropped,
                 ForeignChangeHandled,
                 ExternalAddressChanged,
-                DeclarationChanged {
+                DeclarationChanged,
+                DownNodesChanged {
     default RecordType type() {
         return RecordType.of(this);
     }

@@ -35,6 +35,9 @@ public final class StateCodec {
     /** Format 3, followed by the {@link CopyEnd}s. Written only during a cutover. */
     private static final int WITH_COPY_ENDS = 4;
 
+    /** Format 4, followed by the {@link ClientState}. Written only if that is not empty. */
+    private static final int WITH_CLIENT_STATE = 5;
+
     private StateCodec() {}
 
     public static byte[] encode(ClusterState state) {
@@ -57,11 +60,17 @@ public final class StateCodec {
         if (format >= WITH_COPY_ENDS) {
             out.putList(state.operations().copyEnds(), FieldCodec::write);
         }
+        if (format >= WITH_CLIENT_STATE) {
+            FieldCodec.write(out, ClientState.of(state));
+        }
         return out.toByteArray();
     }
 
     /** Returns the oldest format that can represent the state. */
     private static int format(ClusterState state) {
+        if (!ClientState.of(state).isEmpty()) {
+            return WITH_CLIENT_STATE;
+        }
         if (!state.operations().copyEnds().isEmpty()) {
             return WITH_COPY_ENDS;
         }
@@ -79,7 +88,7 @@ public final class StateCodec {
     public static ClusterState decode(byte[] bytes) {
         BinaryInput in = new BinaryInput(bytes);
         int format = in.getByte();
-        if (format < FORMAT || format > WITH_COPY_ENDS) {
+        if (format < FORMAT || format > WITH_CLIENT_STATE) {
             throw new LaterReleaseException("snapshot format " + format);
         }
         return in.getWhole(i -> {
@@ -87,7 +96,12 @@ public final class StateCodec {
             if (format >= WITH_DECLARED) {
                 state = state.withMaintenance(state.maintenance().withDeclared(FieldCodec.read(i, Declared.class)));
             }
-            return format >= WITH_COPY_ENDS ? withCopyEnds(state, i) : state;
+            if (format >= WITH_COPY_ENDS) {
+                state = withCopyEnds(state, i);
+            }
+            return format >= WITH_CLIENT_STATE
+                    ? FieldCodec.read(i, ClientState.class).addTo(state)
+                    : state;
         });
     }
 
@@ -117,6 +131,21 @@ public final class StateCodec {
         Optional<ClusterSettings> settings =
                 in.getBoolean() ? Optional.of(FieldCodec.read(in, ClusterSettings.class)) : Optional.empty();
         return FieldCodec.read(in, Body.class).toState(clusterId, settings);
+    }
+
+    /** The part of the state that exists only for the benefit of clients. */
+    private record ClientState(List<NodeId> downNodes) {
+        static ClientState of(ClusterState state) {
+            return new ClientState(List.copyOf(state.map().downNodes()));
+        }
+
+        boolean isEmpty() {
+            return downNodes.isEmpty();
+        }
+
+        ClusterState addTo(ClusterState state) {
+            return state.withDownNodes(downNodes);
+        }
     }
 
     /** The fields of format 1 that follow the cluster id and the settings. */
