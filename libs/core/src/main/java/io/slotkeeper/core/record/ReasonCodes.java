@@ -50,7 +50,7 @@ public final class ReasonCodes {
     /** The refusals that are recorded when the automatic switchover from a primary that rejects writes fails. */
     private static final String FAILED_SWITCHOVER =
             """
-            REPLICA_NOT_IN_SYNC PRIMARY_DOWN PRIMARY_NOT_FENCED OPERATION_IN_PROGRESS TIMED_OUT
+            REPLICA_NOT_IN_SYNC PRIMARY_DOWN PRIMARY_NOT_FENCED OPERATION_IN_PROGRESS TIMED_OUT OUTCOME_UNKNOWN
             """;
 
     private static final String CRITICAL =
@@ -69,8 +69,8 @@ public final class ReasonCodes {
                     CRITICAL, Severity.CRITICAL)
             .entrySet()
             .stream()
-            .flatMap(group ->
-                    Arrays.stream(group.getKey().strip().split("\\s+")).map(code -> Map.entry(code, group.getValue())))
+            .flatMap(group -> Arrays.stream(group.getKey().strip().split("\\s+", -1))
+                    .map(code -> Map.entry(code, group.getValue())))
             .collect(Collectors.toUnmodifiableMap(Map.Entry::getKey, Map.Entry::getValue));
 
     private ReasonCodes() {}
