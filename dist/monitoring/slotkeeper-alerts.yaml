@@ -1,4 +1,6 @@
-# Alerts for Prometheus: name this file under `rule_files`. They go by the leader's eyes, and by `up` of the job `slotkeeper`.
+# Prometheus alerts for Slotkeeper. List this file under `rule_files`, and name the scrape job `slotkeeper`.
+# The optional target labels `cluster` and `namespace` tell clusters apart. Only the leader's view of a cluster counts.
+# Each `runbook_url` is relative to the source repository. Prefix it with the URL of your copy to get a working link.
 groups:
   - name: slotkeeper
     rules:
@@ -8,68 +10,83 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: Some slots take no writes.
-          description: "`slotkeeper status` says which, why, and what helps."
+          summary: "Some slots do not accept writes{{ with $labels.cluster }} in cluster {{ . }}{{ end }}."
+          description: "Run `slotkeeper status` to see the affected shards, the cause and the next step."
+          runbook_url: "docs/troubleshooting.md#slotkeeperwritesrefused"
       - alert: SlotkeeperNoLeader
-        # Also for a day after the last of them was heard.
-        expr: count by (job) (max_over_time(slotkeeper_leader[1d])) unless on (job) slotkeeper_leader == 1
+        # The range keeps the alert firing for a day after the last coordinator has stopped.
+        # The last clause ignores the old series of a job whose targets have all been given a `cluster` label since.
+        expr: |-
+          count by (cluster, namespace, job) (max_over_time(slotkeeper_leader[1d]))
+          unless on (cluster, namespace, job) slotkeeper_leader == 1
+          unless on (cluster, namespace, job) (
+            count by (namespace, job) (slotkeeper_leader{cluster!=""}) unless on (namespace, job) up{cluster=""}
+          )
         for: 30s
         labels:
           severity: critical
         annotations:
-          summary: The coordinators have no leader, so no primary that dies is replaced.
-          description: A majority of them must run and reach each other. Redis serves on meanwhile.
+          summary: "The coordinators have no leader{{ with $labels.cluster }} in cluster {{ . }}{{ end }}."
+          description: "Failed primaries are not replaced. Check that a quorum of coordinators is running and connected."
+          runbook_url: "docs/troubleshooting.md#slotkeepernoleader"
       - alert: SlotkeeperProcessGone
         expr: up{job="slotkeeper"} == 0
         for: 1m
         labels:
           severity: warning
         annotations:
-          summary: "{{ $labels.instance }} does not answer."
-          description: A coordinator or an agent does not run, or Prometheus may not read its metrics.
+          summary: "Prometheus cannot scrape {{ $labels.instance }}{{ with $labels.cluster }} in cluster {{ . }}{{ end }}."
+          description: "The coordinator or agent is down, or the scrape configuration has the wrong scheme, CA or token."
+          runbook_url: "docs/troubleshooting.md#slotkeeperprocessgone"
       - alert: SlotkeeperFinding
-        expr: slotkeeper_finding == 1 and on (instance) slotkeeper_leader == 1
+        expr: slotkeeper_finding == 1 and on (cluster, namespace, instance) slotkeeper_leader == 1
         for: 1m
         labels:
           severity: warning
         annotations:
-          summary: "{{ $labels.code }} {{ $labels.shard }}"
-          description: "`slotkeeper status` has the sentence for it, and what helps."
+          summary: "Slotkeeper reports {{ $labels.code }}{{ with $labels.shard }} for shard {{ . }}{{ end }}{{ with $labels.cluster }} in cluster {{ . }}{{ end }}."
+          description: "Run `slotkeeper status` to see the details and the next step."
+          runbook_url: "docs/troubleshooting.md#{{ $labels.code | toLower }}"
       - alert: SlotkeeperAgentSilent
-        expr: slotkeeper_heartbeat_age_seconds > 5 and on (instance) slotkeeper_leader == 1
+        expr: slotkeeper_heartbeat_age_seconds > 5 and on (cluster, namespace, instance) slotkeeper_leader == 1
         for: 30s
         labels:
           severity: warning
         annotations:
-          summary: "No reports from agent {{ $labels.agent }}: nobody guards its node."
-          description: Start the agent again, or look after its host.
+          summary: "Agent {{ $labels.agent }}{{ with $labels.cluster }} in cluster {{ . }}{{ end }} has stopped sending heartbeats."
+          description: "Its node cannot be fenced or repaired. Restart the agent, or check its host and network."
+          runbook_url: "docs/troubleshooting.md#slotkeeperagentsilent"
       - alert: SlotkeeperReplicationLag
-        expr: slotkeeper_replication_lag_bytes > 64 * 1024 * 1024 and on (instance) slotkeeper_leader == 1
+        expr: slotkeeper_replication_lag_bytes > 64 * 1024 * 1024 and on (cluster, namespace, instance) slotkeeper_leader == 1
         for: 5m
         labels:
           severity: warning
         annotations:
-          summary: "Replicas of {{ $labels.shard }} are {{ $value | humanize1024 }}B behind."
-          description: A failover now would lose as much.
+          summary: "A replica of shard {{ $labels.shard }}{{ with $labels.cluster }} in cluster {{ . }}{{ end }} is {{ $value | humanize1024 }}B behind its primary."
+          description: "A failover to that replica would lose those writes. Check its CPU, its network and the write rate."
+          runbook_url: "docs/troubleshooting.md#slotkeeperreplicationlag"
       - alert: SlotkeeperLoopLate
         expr: slotkeeper_event_loop_lag_seconds > 0.5 and slotkeeper_leader == 1
         for: 1m
         labels:
           severity: warning
         annotations:
-          summary: The leader gets too little processor time.
-          description: Failovers take longer, and leases are renewed late.
+          summary: "The leader {{ $labels.instance }}{{ with $labels.cluster }} in cluster {{ . }}{{ end }} is overloaded."
+          description: "Its control loop is more than 0.5 s late, which delays failovers and lease renewals. Give it more CPU."
+          runbook_url: "docs/troubleshooting.md#slotkeeperlooplate"
       - alert: SlotkeeperCertificateEnds
         expr: slotkeeper_certificate_left_seconds < 14 * 86400
         labels:
           severity: warning
         annotations:
-          summary: "The certificate of {{ $labels.instance }} ends in {{ $value | humanizeDuration }}."
-          description: Replace the files; they are read again by themselves.
+          summary: "The certificate of {{ $labels.instance }}{{ with $labels.cluster }} in cluster {{ . }}{{ end }} expires in {{ $value | humanizeDuration }}."
+          description: "Replace the certificate and key files. The process reloads them without a restart."
+          runbook_url: "docs/troubleshooting.md#slotkeepercertificateends"
       - alert: SlotkeeperNotificationLost
         expr: increase(slotkeeper_notifications_total{outcome="lost"}[15m]) > 0
         labels:
           severity: warning
         annotations:
-          summary: "{{ $labels.instance }} could not deliver a notification."
-          description: Its log says why.
+          summary: "Coordinator {{ $labels.instance }}{{ with $labels.cluster }} in cluster {{ . }}{{ end }} could not deliver a notification."
+          description: "The coordinator's log has the error. Run `slotkeeper history` to see the events that you missed."
+          runbook_url: "docs/troubleshooting.md#slotkeepernotificationlost"

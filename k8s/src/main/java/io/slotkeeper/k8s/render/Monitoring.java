@@ -42,8 +42,15 @@ final class Monitoring {
                 .build();
     }
 
-    private static Map<String, Object> endpoint(String port) {
-        return new TreeMap<>(Map.of("port", port, "path", "/metrics", "interval", "15s"));
+    /**
+     * Returns an endpoint whose targets get the label {@code cluster}. The alerts and the dashboard tell clusters apart
+     * by that label and by {@code namespace}, which the Prometheus operator adds.
+     */
+    private Map<String, Object> endpoint(String port) {
+        Map<String, String> clusterLabel =
+                new TreeMap<>(Map.of("action", "replace", "targetLabel", "cluster", "replacement", names.cluster()));
+        return new TreeMap<>(
+                Map.of("port", port, "path", "/metrics", "interval", "15s", "relabelings", List.of(clusterLabel)));
     }
 
     ConfigMap dashboard() {

@@ -15,11 +15,12 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/** The files of {@code dist/monitoring}. Those that follow from another one are written with {@code -Dslotkeeper.docs.write=true}. */
+/** Checks the files in {@code dist/monitoring}. {@code -Dslotkeeper.docs.write=true} regenerates the derived files. */
 class MonitoringFilesTest {
     private static final Path ROOT = Path.of("../dist/monitoring");
     private static final ObjectMapper JSON = new ObjectMapper();
@@ -35,13 +36,13 @@ class MonitoringFilesTest {
         JsonNode plain = YAML.readTree(ROOT.resolve("slotkeeper-alerts.yaml").toFile());
         ArrayNode rules = (ArrayNode) plain.at("/groups/0/rules");
         for (int i = rules.size() - 1; i >= 0; i--) {
-            // Jobs have other names there, and Kubernetes looks after processes.
+            // On Kubernetes the jobs have different names, and the kubelet restarts processes.
             if (rules.get(i).path("alert").asText().equals("SlotkeeperProcessGone")) {
                 rules.remove(i);
             }
         }
         rule.set("spec", plain);
-        assertIs("slotkeeper-prometheusrule.yaml", YAML.writeValueAsString(rule));
+        assertGenerated("slotkeeper-prometheusrule.yaml", YAML.writeValueAsString(rule));
     }
 
     @Test
@@ -49,6 +50,7 @@ class MonitoringFilesTest {
         try (var in = MonitoringFilesTest.class.getResourceAsStream("/io/slotkeeper/k8s/render/dashboard.json")) {
             String text = new String(in.readAllBytes(), StandardCharsets.UTF_8)
                     .replace("{namespace=\\\"$namespace\\\"}", "")
+                    .replace("namespace=\\\"$namespace\\\", ", "")
                     .replace("by (pod)", "by (instance)")
                     .replace("{{pod}}", "{{instance}}");
             ObjectNode dashboard = (ObjectNode) JSON.readTree(text);
@@ -59,13 +61,13 @@ class MonitoringFilesTest {
                 }
             }
             assertThat(dashboard.toString()).doesNotContain("namespace", "pod");
-            assertIs(
+            assertGenerated(
                     "slotkeeper-dashboard.json",
                     JSON.writerWithDefaultPrettyPrinter().writeValueAsString(dashboard) + "\n");
         }
     }
 
-    private static void assertIs(String name, String expected) throws IOException {
+    private static void assertGenerated(String name, String expected) throws IOException {
         Path file = ROOT.resolve(name);
         if (Boolean.getBoolean("slotkeeper.docs.write")) {
             Files.writeString(file, expected);
@@ -88,10 +90,34 @@ class MonitoringFilesTest {
     }
 
     @Test
+    void eachAlertLinksToItsTroubleshootingEntry() throws IOException {
+        String guide = Files.readString(Path.of("../docs/troubleshooting.md"));
+        for (JsonNode rule : YAML.readTree(ROOT.resolve("slotkeeper-alerts.yaml").toFile()).at("/groups/0/rules")) {
+            String alert = rule.path("alert").asText();
+            String runbook = rule.at("/annotations/runbook_url").asText();
+            if (alert.equals("SlotkeeperFinding")) {
+                assertThat(runbook).isEqualTo("docs/troubleshooting.md#{{ $labels.code | toLower }}");
+            } else {
+                assertThat(runbook).isEqualTo("docs/troubleshooting.md#" + alert.toLowerCase(Locale.ROOT));
+                assertThat(guide.lines()).contains("### " + alert);
+            }
+        }
+    }
+
+    @Test
+    void eachPanelShowsOnlyTheSelectedCluster() throws IOException {
+        JsonNode dashboard = JSON.readTree(ROOT.resolve("slotkeeper-dashboard.json").toFile());
+        assertThat(dashboard.path("templating").findValuesAsText("name")).contains("cluster");
+        assertThat(dashboard.findValuesAsText("expr"))
+                .isNotEmpty()
+                .allMatch(query -> query.contains("{cluster=\"$cluster\"}"));
+    }
+
+    @Test
     void promtoolAcceptsTheAlertsAndTheirTests() throws Exception {
-        boolean there = Arrays.stream(System.getenv("PATH").split(File.pathSeparator))
+        boolean installed = Arrays.stream(System.getenv("PATH").split(File.pathSeparator))
                 .anyMatch(directory -> Files.isExecutable(Path.of(directory, "promtool")));
-        assumeTrue(there, "there is no promtool, of the package prometheus");
+        assumeTrue(installed, "promtool is not on the PATH; install the package prometheus");
         assertPasses("promtool", "check", "rules", "slotkeeper-alerts.yaml");
         assertPasses("promtool", "test", "rules", "slotkeeper-alerts-test.yaml");
     }
