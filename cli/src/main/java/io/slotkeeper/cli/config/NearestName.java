@@ -5,11 +5,11 @@ import java.util.Comparator;
 import java.util.Optional;
 
 /** Suggests the intended name for a misspelled one. */
-final class NearestName {
+public final class NearestName {
     private NearestName() {}
 
     /** Returns the known name with the smallest edit distance, or empty if none is close. */
-    static Optional<String> to(String given, Collection<String> known) {
+    public static Optional<String> to(String given, Collection<String> known) {
         int limit = Math.max(2, given.length() / 3);
         return known.stream()
                 .filter(name -> editDistance(given, name) <= limit)

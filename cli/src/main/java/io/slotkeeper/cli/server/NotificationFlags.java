@@ -1,8 +1,10 @@
 package io.slotkeeper.cli.server;
 
+import io.slotkeeper.cli.config.NearestName;
 import io.slotkeeper.commandline.CommandFailure;
 import io.slotkeeper.commandline.ExitCode;
 import io.slotkeeper.coordinator.notify.NotifyOptions;
+import io.slotkeeper.core.record.ReasonCodes;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
@@ -10,6 +12,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import org.slf4j.LoggerFactory;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.TypeConversionException;
@@ -40,8 +43,21 @@ final class NotificationFlags {
                         + " paused operations; RECOVERED.")
     List<String> notifyCodes = List.of();
 
-    /** Validates the files before anything starts, and returns the notification settings. */
+    /** Fails if a code can never cause a notification. Only {@code config check} is this strict. */
+    void requireKnownCodes() {
+        Optional<String> problem = unknownCodesMessage();
+        if (problem.isPresent()) {
+            throw new CommandFailure(ExitCode.USAGE, problem.get());
+        }
+    }
+
+    /**
+     * Validates the files before anything starts, and returns the notification settings. An unknown code only logs a
+     * warning, because earlier releases accepted it and an upgraded coordinator must still start.
+     */
     NotifyOptions options() {
+        // The logger is not a static field, so that commands such as --help do not initialize logging.
+        unknownCodesMessage().ifPresent(LoggerFactory.getLogger(NotificationFlags.class)::warn);
         if (notifyUrlFile != null) {
             try {
                 NotifyOptions.requireAddress(notifyUrlFile);
@@ -58,6 +74,25 @@ final class NotificationFlags {
                 Optional.ofNullable(notifyUrlFile),
                 Optional.ofNullable(notifyCommand),
                 notifyCodes.isEmpty() ? NotifyOptions.DEFAULT_CODES : new HashSet<>(notifyCodes));
+    }
+
+    private Optional<String> unknownCodesMessage() {
+        List<String> sentences = notifyCodes.stream()
+                .distinct()
+                .filter(code -> !ReasonCodes.isKnown(code))
+                .map(NotificationFlags::describeUnknown)
+                .toList();
+        return sentences.isEmpty()
+                ? Optional.empty()
+                : Optional.of("--notify-codes: " + String.join(" ", sentences)
+                        + " The codes are listed in docs/troubleshooting.md.");
+    }
+
+    private static String describeUnknown(String code) {
+        return code + " never appears in the history, so it cannot cause a notification."
+                + NearestName.to(code, ReasonCodes.all())
+                        .map(nearest -> " Did you mean " + nearest + "?")
+                        .orElse("");
     }
 
     /** Parses a reason code, ignoring case. */
