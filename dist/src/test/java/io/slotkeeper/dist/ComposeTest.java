@@ -19,7 +19,7 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.yaml.snakeyaml.Yaml;
 
-/** Reads {@code deploy/compose.yaml} as Compose does, and its commands as the programs in the images do. */
+/** Reads {@code compose.yaml} as Compose does, and parses its commands as the programs in the images do. */
 class ComposeTest {
     private final List<CoordinatorSettings> coordinators = new ArrayList<>();
     private final List<AgentSettings> agents = new ArrayList<>();
@@ -71,7 +71,7 @@ class ComposeTest {
         new Cli(environment, new Listening()).execute(words.toArray(String[]::new));
     }
 
-    /** Starts nothing. */
+    /** A launcher that records the settings and starts nothing. */
     private final class Listening implements ProcessLauncher {
         @Override
         public StartingServer startCoordinator(CoordinatorSettings settings) {
@@ -91,7 +91,7 @@ class ComposeTest {
         }
 
         private static StartingServer nothing() {
-            return StartingServer.of(CompletableFuture.failedFuture(new IllegalStateException("only read")));
+            return StartingServer.of(CompletableFuture.failedFuture(new IllegalStateException("the test only parses the command")));
         }
     }
 }

@@ -7,7 +7,7 @@ import io.slotkeeper.cli.process.DefaultLauncher;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** The launcher's class path is put together here, so this is where the operator must be found. */
+/** This module assembles the launcher's class path, so the Kubernetes operator's commands must be discoverable here. */
 class OperatorSubcommandsTest {
     @Test
     void areFoundByTheCommandLine() {

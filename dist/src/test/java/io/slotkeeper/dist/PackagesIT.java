@@ -20,12 +20,12 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What the build has made is installed and used, as its readers do. */
+/** Installs and runs the built packages as a user would. */
 class PackagesIT {
     /** Hazelcast, Ratis, the embedded server and the S3 client make up three quarters of this. */
     private static final long LARGEST = 80_000_000;
 
-    /** The agents' one is the tenth after the coordinator's. */
+    /** The number of cluster ports to reserve. The agents' port is ten above the coordinator's. */
     private static final int CLUSTER_PORTS = 11;
 
     @TempDir
@@ -63,7 +63,7 @@ class PackagesIT {
         assertThat(run(program, "operator", "--help").output()).contains("--agent-image");
     }
 
-    /** With one shard; the first line that counts is READY. */
+    /** Runs a quickstart with one shard until it prints READY, and stops it. */
     private void quickstart(String program) throws Exception {
         int http = FreePorts.reserve();
         Process process = builder(List.of(
@@ -86,7 +86,7 @@ class PackagesIT {
                 line = out.readLine();
             }
             assertThat(line).as(String.join("\n", lines)).startsWith("READY http://127.0.0.1:" + http);
-            // Process.destroy() would close what is still to be read.
+            // Process.destroy() would close the output before it is fully read.
             process.toHandle().destroy();
             while (line != null) {
                 line = out.readLine();
@@ -188,7 +188,7 @@ class PackagesIT {
         builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
         builder.environment()
                 .put("SLOTKEEPER_CACHE_DIR", directory.resolve("cache").toString());
-        // As where there is no redis-server.
+        // Use the embedded server, as on a machine without redis-server.
         builder.environment().put("SLOTKEEPER_JAVA_OPTS", "-Dslotkeeper.redis.binary=embedded");
         return builder;
     }

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The drop-ins, and their {@code ExecStop} script with a stand-in for the {@code slotkeeper} command. */
+/** Tests the systemd drop-ins, and their {@code ExecStop} script with a stand-in for the {@code slotkeeper} command. */
 class ServerDropInsTest {
     private static final Path FILES = Path.of("src/main/files/systemd");
     private static final String SETTINGS = "NODE=a1\nSLOTKEEPER_COORDINATOR=http://c1:8080\n";

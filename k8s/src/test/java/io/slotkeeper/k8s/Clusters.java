@@ -3,22 +3,22 @@ package io.slotkeeper.k8s;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import io.slotkeeper.k8s.api.RedisCluster;
 
-/** Clusters as users write them. */
+/** Creates {@code RedisCluster} resources as users write them. */
 public final class Clusters {
-    /** What an API server would have given them. */
+    /** The UID that an API server would have assigned. */
     public static final String UID = "6f0c2f6e-0d5c-4f0e-9d53-5b4a3c0f8a11";
 
     private Clusters() {}
 
-    /** With an empty spec. */
+    /** Returns a cluster with an empty spec. */
     public static RedisCluster named(String name) {
         return of(name, "{}");
     }
 
     /**
-     * In the namespace {@code ns}.
+     * Returns a cluster in the namespace {@code ns}.
      *
-     * @param spec in YAML
+     * @param spec the spec in YAML
      */
     public static RedisCluster of(String name, String spec) {
         String yaml = """

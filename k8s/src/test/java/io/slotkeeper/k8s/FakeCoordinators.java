@@ -18,10 +18,10 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 
-/** Coordinators in memory: a map of shards, spare nodes, and operations that end when a test says so. Not thread-safe. */
+/** In-memory coordinators with a slot map, spare nodes, and operations that the test completes. Not thread-safe. */
 public final class FakeCoordinators implements CoordinatorApi {
     private final String cluster;
-    /** Agents by shard; the first is the primary. */
+    /** The agents of each shard. The first one is the primary's. */
     private final Map<String, List<String>> shards = new TreeMap<>();
 
     private final Map<String, Finding> findings = new TreeMap<>();
@@ -41,7 +41,7 @@ public final class FakeCoordinators implements CoordinatorApi {
     private Optional<String> refusal = Optional.empty();
     private Optional<String> earlierRelease = Optional.empty();
 
-    /** Formed, and all is well. */
+    /** Creates a formed, healthy cluster. */
     public FakeCoordinators(String cluster, int shards, int pods) {
         this.cluster = cluster;
         for (int i = 0; i < shards; i++) {
@@ -53,33 +53,33 @@ public final class FakeCoordinators implements CoordinatorApi {
         }
     }
 
-    /** Whether they answer. */
+    /** Sets whether the coordinators respond. */
     public void reachable(boolean answer) {
         reachable = answer;
     }
 
-    /** Whether the map has shards. */
+    /** Sets whether the slot map has shards. */
     public void formed(boolean yes) {
         formed = yes;
     }
 
-    /** Agents that have registered; those in no shard are spares. */
+    /** Sets the registered agents. Those in no shard are spares. */
     public void registered(Supplier<Collection<String>> agents) {
         registered = agents;
     }
 
-    /** An agent of a shard does not report. */
+    /** Makes an agent of a shard stop sending heartbeats. */
     public void silence(String agent) {
         silent.add(agent);
     }
 
-    /** The map is without a shard whose nodes hold its keys. */
+    /** Removes a shard from the slot map while its nodes keep their keys. */
     public void forget(String shard) {
         shards.remove(shard);
         keysOfSpares = 1;
     }
 
-    /** The shard has a diagnosis; an empty one: none. */
+    /** Sets the shard's finding, given as {@code CODE: text}. An empty string clears it. */
     public void finding(String shard, String text) {
         if (text.isEmpty()) {
             findings.remove(shard);
@@ -89,22 +89,22 @@ public final class FakeCoordinators implements CoordinatorApi {
         }
     }
 
-    /** Switchovers and operations are refused with this text; absent: not. */
+    /** Refuses all change requests with this text, or accepts them again if it is empty. */
     public void refuse(Optional<String> text) {
         refusal = text;
     }
 
-    /** The shards that handed over, in order. */
+    /** Returns the shards that were switched over, in order. */
     public List<String> switchovers() {
         return switchovers;
     }
 
-    /** All operations that were begun, as {@code kind shard nodes}. */
+    /** Returns all started operations, as {@code kind shard nodes}. */
     public List<String> begun() {
         return operations.stream().map(Operation::text).toList();
     }
 
-    /** The last operation gets another state; when it is done, what it is about has happened. */
+    /** Sets the state of the last operation. The state {@code done} also applies the operation to the slot map. */
     public void last(String state, String code, String reason, Optional<Instant> endedAt) {
         Operation before = operations.remove(operations.size() - 1);
         operations.add(new Operation(
@@ -114,19 +114,19 @@ public final class FakeCoordinators implements CoordinatorApi {
         }
     }
 
-    /** The last operation is done, if it is under way. */
+    /** Completes the last operation if it is in progress. */
     public void finishAll(Optional<Instant> endedAt) {
         if (!operations.isEmpty() && operations.get(operations.size() - 1).isInProgress()) {
             last("done", "DONE", "", endedAt);
         }
     }
 
-    /** Pod of a primary. */
+    /** Returns the pod of a shard's primary. */
     public String primary(String shard) {
         return shards.get(shard).get(0);
     }
 
-    /** The shards with their pods, the primary first. */
+    /** Returns the pods of each shard, with the primary first. */
     public Map<String, List<String>> shards() {
         return shards;
     }
@@ -173,12 +173,12 @@ public final class FakeCoordinators implements CoordinatorApi {
         shards.get(shard).add(0, to);
     }
 
-    /** The agents whose nodes are not promoted; tests add to it. */
+    /** Returns the mutable set of drained agents. */
     public Set<String> drained() {
         return drained;
     }
 
-    /** The agents whose drains were to be undone, refused or not. */
+    /** Returns the agents for which an undrain was requested, including refused requests. */
     public List<String> undrainsAsked() {
         return undrainsAsked;
     }
@@ -218,12 +218,15 @@ public final class FakeCoordinators implements CoordinatorApi {
         users.remove(name);
     }
 
-    /** Declared ones with their rules. */
+    /** Returns the managed users and their rules. */
     public Map<String, String> users() {
         return users;
     }
 
-    /** They, or agents, are of an earlier release, and refuse declarations with this code; absent: they are not. */
+    /**
+     * Simulates coordinators or agents of an earlier release, which refuse managed settings with this code. An empty
+     * value ends the simulation.
+     */
     public void earlierRelease(Optional<String> code) {
         earlierRelease = code;
     }
@@ -245,16 +248,16 @@ public final class FakeCoordinators implements CoordinatorApi {
     private void refuseDeclaration() {
         refuseIfTold("DECLARATION_REFUSED");
         earlierRelease.ifPresent(code -> {
-            throw new CoordinatorsException(code, "an agent is of an earlier release", null);
+            throw new CoordinatorsException(code, "an agent runs an earlier release", null);
         });
     }
 
-    /** Declared ones with their values. */
+    /** Returns the managed settings and their values. */
     public Map<String, String> settings() {
         return settings;
     }
 
-    /** All that was asked for about settings, in order. */
+    /** Returns all accepted requests to set or reset a setting, in order. */
     public List<String> settingsTold() {
         return settingsTold;
     }

@@ -31,16 +31,17 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The whole operator, with its watches and its election, against the mock API server. */
+/** Runs the whole Kubernetes operator, with its watches and leader election, against the mock API server. */
 @Tag("full")
 class OperatorProcessTest {
     private static final ResyncIntervals FAST = new ResyncIntervals(Duration.ofMillis(200), Duration.ofMillis(200));
-    /** A lease that nobody gave back lasts for 15 s, and the machine may be busy. */
+    /** An unreleased Lease lasts 15 s, and the machine may be busy. */
     private static final Duration TIMEOUT = Duration.ofSeconds(90);
 
     /**
-     * Rights whose use this test does not see: a step of a rolling update needs coordinators (see {@code ReconciliationTest}); of
-     * some kinds nothing is ever too much here; and one only another API server asks for.
+     * The permissions that this test does not exercise. Rolling update steps need coordinators (see
+     * {@code ReconciliationTest}), some kinds of resource are never surplus here, and only other API servers require
+     * one of the permissions.
      */
     private static final List<String> NOT_SEEN_HERE = List.of(
             "update redisclusters/finalizers",
@@ -93,7 +94,7 @@ class OperatorProcessTest {
                     .toList();
             calls.removeIf(call -> call.resource().equals("selfsubjectrulesreviews"));
             assertThat(calls).allSatisfy(call -> assertThat(rules)
-                    .as(call + " is not among the rights")
+                    .as(call + " must be permitted by a rule")
                     .anyMatch(call::isAllowedBy));
             assertThat(unused(rules, calls)).containsExactlyElementsOf(NOT_SEEN_HERE);
         }
@@ -127,7 +128,7 @@ class OperatorProcessTest {
                 Thread waiting = new Thread(second::start);
                 waiting.start();
                 first.close();
-                // This API server does not tell a watch what has happened since the list before it.
+                // The mock API server does not replay the events between a list and the following watch.
                 await(() -> api.calls("second").contains(new Call("second", "watch", "", "services")));
                 api.client()
                         .services()
@@ -144,7 +145,7 @@ class OperatorProcessTest {
         }
     }
 
-    /** Else a Deployment could not replace its pods: the new one waits for the lease of the old one. */
+    /** Otherwise a Deployment could not replace its pods, because the new pod waits for the Lease of the old one. */
     @Test
     void anOperatorThatWaitsToBeElectedIsReady() throws IOException, InterruptedException {
         int port = FreePorts.reserve();
@@ -202,7 +203,7 @@ class OperatorProcessTest {
         api.client().resource(Clusters.of("demo", spec)).create();
     }
 
-    /** The operator writes to the same object: who comes second looks again. */
+    /** Changes the spec. Retries on a conflict, because the Kubernetes operator writes to the same object. */
     private static void change(ApiServer api, String spec) {
         boolean changed = false;
         while (!changed) {

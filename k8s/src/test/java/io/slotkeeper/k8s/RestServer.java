@@ -15,7 +15,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CopyOnWriteArraySet;
 
-/** Answers requests with what was prepared for them. */
+/** A fake HTTP server that returns prepared responses. */
 public final class RestServer implements AutoCloseable {
     private final HttpServer server;
     private final Map<String, Answer> answers = new ConcurrentHashMap<>();
@@ -25,44 +25,44 @@ public final class RestServer implements AutoCloseable {
 
     private record Answer(int status, String body, Runnable callback) {}
 
-    /** Listens at a free port of 127.0.0.1. */
+    /** Starts the server on a free port of 127.0.0.1. */
     public RestServer() throws IOException {
         server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.createContext("/", this::answer);
         server.start();
     }
 
-    /** Base address. */
+    /** Returns the base URL. */
     public URI address() {
         return URI.create("http://127.0.0.1:" + server.getAddress().getPort());
     }
 
-    /** From now on, {@code METHOD PATH} is answered like this. */
+    /** Sets the response to a request, which is given as {@code METHOD PATH}. */
     public void answer(String request, int status, String body) {
         answer(request, status, body, () -> {});
     }
 
-    /** The same; before it is sent, something else happens. */
+    /** Sets the response to a request, and a callback that runs before the response is sent. */
     public void answer(String request, int status, String body, Runnable callback) {
         answers.put(request, new Answer(status, body, callback));
     }
 
-    /** A problem document. */
+    /** Returns a JSON problem document. */
     public static String problem(String code, String text) {
         return "{\"code\":\"" + code + "\",\"title\":\"x\",\"detail\":\"" + text + "\"}";
     }
 
-    /** What was shown to it. */
+    /** Returns the Authorization headers that were received. */
     public Set<String> authorizations() {
         return authorizations;
     }
 
-    /** What was asked. */
+    /** Returns the requests that were received. */
     public List<String> requests() {
         return requests;
     }
 
-    /** Of the requests, in their order. */
+    /** Returns the request bodies, in order. */
     public List<String> bodies() {
         return bodies;
     }

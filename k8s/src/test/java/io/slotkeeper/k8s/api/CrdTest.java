@@ -18,7 +18,7 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Holds the checked-in CRD against the types. Writes it with {@code -Dslotkeeper.docs.write=true}. */
+/** Compares the checked-in CRD with the Java types. {@code -Dslotkeeper.docs.write=true} regenerates the file. */
 class CrdTest {
     private static final Path FILE = Path.of("src/main/resources/io/slotkeeper/k8s/api", CrdManifest.FILE);
 
@@ -53,7 +53,9 @@ class CrdTest {
                 .containsExactly("Shards", "Replicas", "Ready", "Reason", "Map", "Age");
     }
 
-    /** The API server fills in the defaults of the schema; a test or an older object has those of the types. */
+    /**
+     * The API server fills in the schema's defaults, while tests and older objects get the defaults of the Java types.
+     */
     @Test
     void typesAndSchemaHaveTheSameDefaults() throws IOException {
         JsonNode ofTypes = new ObjectMapper()
@@ -80,7 +82,7 @@ class CrdTest {
         });
     }
 
-    /** {@code kubectl explain} shows nothing else. */
+    /** The descriptions are all that {@code kubectl explain} shows. */
     @Test
     void everyFieldSaysWhatItMeansAndWhatHoldsWithoutIt() {
         List<String> wrong = new ArrayList<>();
@@ -91,7 +93,7 @@ class CrdTest {
     private static void inspect(String path, JSONSchemaProps schema, List<String> wrong) {
         if (schema.getXKubernetesValidations().stream()
                 .anyMatch(rule -> rule.getMessage() == null || rule.getReason() == null)) {
-            wrong.add(path + " has a rule that does not say what to do");
+            wrong.add(path + " has a rule without a message or reason");
         }
         if (schema.getXKubernetesValidations().stream().distinct().count()
                 != schema.getXKubernetesValidations().size()) {
@@ -101,18 +103,18 @@ class CrdTest {
             String at = path + "." + name;
             String description = Objects.requireNonNullElse(property.getDescription(), "");
             if (!description.endsWith(".")) {
-                wrong.add(at + " has no sentence");
+                wrong.add(at + " has no description that ends with a period");
             }
             boolean alwaysThere =
                     schema.getRequired().contains(name) || at.endsWith("[].name") || !at.startsWith(".spec.");
             boolean tellsDefault = Pattern.compile("Default: |[Ww]ithout (it|any|one)\\b|leave it out")
                     .matcher(description)
                     .find();
-            // The parts of a group have their own.
+            // The fields of a group have their own defaults.
             boolean isGroup =
                     property.getDefault() != null && property.getDefault().isObject();
             if (!alwaysThere && !isGroup && !tellsDefault) {
-                wrong.add(at + " does not say what holds without it");
+                wrong.add(at + " does not document its default");
             }
             inspect(at, property, wrong);
         });

@@ -21,13 +21,16 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 
-/** The CRD as it follows from the types, with what the generator cannot express. */
+/** Generates the CRD from the Java types, and adds what the generator cannot express. */
 final class GeneratedCrd {
-    /** What Kubernetes takes for a quantity. The generator leaves it out; one that cannot be read would stop the whole watch. */
+    /**
+     * The Kubernetes pattern for a quantity, which the generator omits. A stored quantity that cannot be parsed would
+     * stop the whole watch.
+     */
     private static final String QUANTITY =
             "^[+-]?([0-9]+(\\.[0-9]*)?|\\.[0-9]+)([KMGTPE]i|[numkMGTPE]|[eE][+-]?[0-9]+)?$";
 
-    /** Descriptions of fields whose types are those of Kubernetes, by the name of the field around them and their own. */
+    /** Descriptions for the fields of Kubernetes types, keyed by {@code parent.field}. */
     private static final Map<String, String> FOREIGN = Map.ofEntries(
             Map.entry(".spec", "Desired state of the cluster."),
             Map.entry(".status", "Observed state of the cluster, as of the last reconciliation."),
@@ -90,7 +93,7 @@ final class GeneratedCrd {
         return crd;
     }
 
-    /** The order of the annotations; the generator sorts by path. */
+    /** Returns the position of a column's annotation. The generator sorts the columns by path instead. */
     private static int declaredAt(CustomResourceColumnDefinition column) {
         return Arrays.stream(RedisCluster.class.getAnnotationsByType(AdditionalPrinterColumn.class))
                 .map(AdditionalPrinterColumn::name)
@@ -98,7 +101,10 @@ final class GeneratedCrd {
                 .indexOf(column.getName());
     }
 
-    /** An annotation of a record's component is on its field and its accessor, and the generator finds both. */
+    /**
+     * Removes duplicate rules. The generator finds an annotation of a record component on both the field and the
+     * accessor.
+     */
     private static void withoutDoubles(JSONSchemaProps schema) {
         schema.setXKubernetesValidations(List.copyOf(new LinkedHashSet<>(schema.getXKubernetesValidations())));
         schema.getProperties().values().forEach(GeneratedCrd::withoutDoubles);
@@ -114,7 +120,10 @@ final class GeneratedCrd {
         schema.getProperties().values().forEach(GeneratedCrd::limitQuantities);
     }
 
-    /** Services and pods get the name. What has a status was made before there was this rule, and must stay writable. */
+    /**
+     * Restricts the name, because Services and pods are named after it. A resource with a status may predate this rule
+     * and must stay writable.
+     */
     private static void limitName(JSONSchemaProps root) {
         root.setXKubernetesValidations(List.of(new ValidationRuleBuilder()
                 .withRule("has(self.status) || self.metadata.name.matches('^[a-z]([-a-z0-9]{0,"
@@ -127,8 +136,9 @@ final class GeneratedCrd {
     }
 
     /**
-     * Fields of any type, since YAML reads an unquoted {@code yes} as a boolean. Rules do not see such fields. So every name that
-     * is not the user's is a field that no value suits, and the server's refusal shows the sentence in the place of those that do.
+     * Allows values of any type in {@code redis.config}, because YAML reads an unquoted {@code yes} as a boolean. CEL
+     * rules cannot see untyped fields. Each reserved directive is therefore an enum whose only value is an explanation,
+     * which the API server prints as the list of supported values.
      */
     private static void openConfig(JSONSchemaProps config) {
         config.setAdditionalProperties(null);
@@ -145,7 +155,10 @@ final class GeneratedCrd {
         }
     }
 
-    /** Adds what the types of Kubernetes do not say, and the default, which {@code kubectl explain} does not show by itself. */
+    /**
+     * Adds the descriptions that Kubernetes types lack. Also appends the default, which {@code kubectl explain} does
+     * not show.
+     */
     private static void describe(String name, JSONSchemaProps schema) {
         JsonNode usual = schema.getDefault();
         if (usual != null && usual.isValueNode()) {
@@ -162,7 +175,7 @@ final class GeneratedCrd {
         });
     }
 
-    /** One condition of each type, also for server-side apply. */
+    /** Keys the conditions by type, so that each type occurs once, also with server-side apply. */
     private static void keyConditions(JSONSchemaProps conditions) {
         conditions.setXKubernetesListType("map");
         conditions.setXKubernetesListMapKeys(List.of("type"));

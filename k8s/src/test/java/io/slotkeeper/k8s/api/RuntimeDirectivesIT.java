@@ -17,14 +17,14 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Holds the table against the server of the PATH. */
+/** Checks the table of runtime directives against the redis-server on the PATH. */
 class RuntimeDirectivesIT {
     @TempDir
     Path directory;
 
     @Test
     void aRunningServerTakesThemAndHasWhatTheTableSays() throws Exception {
-        assumeTrue(isInstalled("redis-server") && isInstalled("redis-cli"), "there is no redis-server on the PATH");
+        assumeTrue(isInstalled("redis-server") && isInstalled("redis-cli"), "requires redis-server on the PATH");
         Process server = new ProcessBuilder("redis-server", "--port", "0", "--unixsocket", "s")
                 .directory(directory.toFile())
                 .redirectOutput(ProcessBuilder.Redirect.DISCARD)
@@ -37,7 +37,7 @@ class RuntimeDirectivesIT {
             for (String name : RuntimeDirectives.all()) {
                 String before = ask("CONFIG", "GET", name);
                 if (before.isEmpty()) {
-                    continue; // of a later release
+                    continue; // The directive belongs to a later Redis release.
                 }
                 known++;
                 String present = before.substring(before.indexOf('\n') + 1);

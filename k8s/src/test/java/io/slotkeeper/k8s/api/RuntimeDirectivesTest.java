@@ -28,7 +28,7 @@ class RuntimeDirectivesTest {
         assertThat(RuntimeDirectives.configSetValue(name, Optional.ofNullable(argument))).isEqualTo(Optional.ofNullable(value));
     }
 
-    /** Coordinators refuse them, or agents need them. */
+    /** The coordinators refuse these directives, or the agents depend on them. */
     @Test
     void noneIsSlotkeepersOwn() {
         assertThat(RuntimeDirectives.all()).noneMatch(ReservedDirectives::contains);

@@ -54,9 +54,9 @@ class LeaveCommandTest {
                         .filter(each -> each.startsWith("POST"))
                         .count())
                 .isGreaterThan(1);
-        assertThat(messages.toString()).contains("pod-1 may still lead a shard").contains("not in sync");
+        assertThat(messages.toString()).contains("pod-1 may still be the primary of a shard").contains("not in sync");
         assertThat(directory.resolve("left"))
-                .as("the node is stopped all the same")
+                .as("the node is stopped anyway")
                 .exists();
     }
 

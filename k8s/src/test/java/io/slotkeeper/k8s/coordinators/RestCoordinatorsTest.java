@@ -15,7 +15,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 class RestCoordinatorsTest {
-    /** As {@code /openapi.yaml} describes it, shortened. */
+    /** A shortened status response in the format of {@code /openapi.yaml}. */
     private static final String STATUS = """
             {"id":"demo-coordinator-0","leader":"demo-coordinator-0","clusterId":"x","version":42,"ready":false,
              "phase":"degraded","text":"Shard s1 has lost a replica.",
@@ -124,11 +124,11 @@ class RestCoordinatorsTest {
         server.answer(
                 "POST /v1/shards/s1/switchover",
                 409,
-                RestServer.problem("REPLICA_NOT_IN_SYNC", "the replica has not finished its first copy"));
+                RestServer.problem("REPLICA_NOT_IN_SYNC", "the replica has not finished its initial sync"));
         assertThatThrownBy(() -> coordinators.switchover("s1"))
                 .isInstanceOfSatisfying(
                         CoordinatorsException.class, e -> assertThat(e.code()).isEqualTo("REPLICA_NOT_IN_SYNC"))
-                .hasMessageContaining("has not finished its first copy");
+                .hasMessageContaining("has not finished its initial sync");
     }
 
     @Test

@@ -31,7 +31,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Holds the checked-in manifests and chart against the code. Writes them with {@code -Dslotkeeper.docs.write=true}. */
+/**
+ * Compares the checked-in manifests and Helm chart with the code. {@code -Dslotkeeper.docs.write=true} regenerates
+ * them.
+ */
 class InstallFilesTest {
     private static final Path ROOT = Path.of("deploy");
     private static final CustomResources API = new CustomResources();
@@ -55,12 +58,12 @@ class InstallFilesTest {
             assertThat(there.filter(Files::isRegularFile)
                             .map(path -> ROOT.relativize(path).toString())
                             .filter(path -> !path.startsWith("samples/")))
-                    .as("no file that nobody writes")
+                    .as("every file is generated")
                     .containsExactlyInAnyOrderElementsOf(InstallFiles.all().keySet());
         }
     }
 
-    /** Helm and kustomize themselves need not be installed: their steps for these files are few enough to repeat here. */
+    /** Emulates the few steps that Helm and kustomize perform on these files, so that neither has to be installed. */
     @Test
     void theChartAndTheManifestsAreTheSame() throws IOException {
         Map<String, JsonNode> plain = new TreeMap<>();
@@ -69,7 +72,7 @@ class InstallFilesTest {
         }
         JsonNode namespace = plain.remove("Namespace/" + InstallFiles.NAMESPACE);
         assertThat(namespace)
-                .as("Helm makes the namespace by --create-namespace")
+                .as("only the manifests have a Namespace; Helm uses --create-namespace")
                 .isNotNull();
         JsonNode values = YAML.readTree(file("helm/slotkeeper/values.yaml"));
         Map<String, JsonNode> chart = new TreeMap<>();
@@ -101,7 +104,10 @@ class InstallFilesTest {
         assertThat(edit.at("/rules/0/verbs")).extracting(JsonNode::asText).contains("create", "delete");
     }
 
-    /** An image that is always pulled cannot be loaded into the machines; one that changes under its tag is never rolled out. */
+    /**
+     * An image that is always pulled cannot be preloaded on the Kubernetes nodes, and an image that changes under its
+     * tag is never rolled out.
+     */
     @Test
     void imagesAreThoseOfThisVersion() throws IOException {
         assertThat(Files.readString(Path.of("../pom.xml"))).contains("<version>" + Images.VERSION + "</version>");
@@ -129,7 +135,7 @@ class InstallFilesTest {
     }
 
     private static void add(Map<String, JsonNode> resources, String yaml) throws IOException {
-        // The chart has lists that are empty until somebody fills them.
+        // The chart has lists that are empty unless the user sets values.
         JsonNode resource = YAML.readTree(yaml.replaceAll(" *[A-Za-z]+: \\[]\n", ""));
         resources.put(
                 resource.path("kind").asText() + "/"
@@ -137,7 +143,7 @@ class InstallFilesTest {
                 resource);
     }
 
-    /** A field that the types of Kubernetes do not have would be lost on the way through them. */
+    /** A field that the Kubernetes types lack would be lost in the round trip through them. */
     @Test
     void everyManifestHasOnlyFieldsThatKubernetesKnows() throws IOException {
         for (String path : InstallFiles.all().keySet()) {
@@ -227,11 +233,14 @@ class InstallFilesTest {
                 .contains(good ? "[]" : "beginning with a letter, so that Services and pods can have its name");
         ((ObjectNode) cluster).putObject("status");
         assertThat(problems(Optional.empty(), cluster))
-                .as("an old one can still be changed")
+                .as("an existing cluster can still be changed")
                 .isEmpty();
     }
 
-    /** An object that is stored and cannot be read would stop the operator's watch, and so the work for all clusters. */
+    /**
+     * A stored object that cannot be parsed would stop the Kubernetes operator's watch, and with it the reconciliation
+     * of all clusters.
+     */
     @ParameterizedTest
     @MethodSource("oddValues")
     void whatTheSchemaAcceptsCanBeRead(String pointer, JsonNode value) throws IOException {

@@ -26,15 +26,18 @@ import java.util.logging.Logger;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** An API server in this process: fabric8's mock with server-side apply, what kubectl needs, and the CRD installed. */
+/** An in-process API server: fabric8's mock with server-side apply, kubectl support, and the CRD installed. */
 public final class ApiServer implements AutoCloseable {
-    /** For its parts, which only read it. */
+    /** Shared by the parts of the mock, which only read it. */
     static final CustomResourceDefinition CRD = CrdManifest.load();
 
-    /** Shared, since each learns the types of Kubernetes anew. */
+    /** Shared, because each instance would scan the Kubernetes types again. */
     private static final KubernetesSerialization SERIALIZATION = new KubernetesSerialization();
 
-    /** Kept, or its level would be forgotten. {@link #calls()} has what it would print. */
+    /**
+     * A strong reference, without which the logger would lose its level. {@link #calls()} has the information that it
+     * would print.
+     */
     private static final Logger REQUEST_LOG = Logger.getLogger(MockWebServer.class.getName());
 
     private static final CustomResourceDefinitionContext CLUSTERS = CustomResourceDefinitionContext.fromCrd(CRD);
@@ -44,7 +47,7 @@ public final class ApiServer implements AutoCloseable {
             new KubernetesMockServer(new Context(), new MockWebServer(), new HashMap<>(), dispatcher, false);
     private final KubernetesClient client;
 
-    /** Runs at once. */
+    /** Starts the server. */
     public ApiServer() {
         dispatcher.expectCustomResource(CLUSTERS);
         dispatcher.expectCustomResource(new CustomResourceDefinitionContext.Builder()
@@ -60,46 +63,49 @@ public final class ApiServer implements AutoCloseable {
                 (KubernetesClientBuilder builder) -> builder.withKubernetesSerialization(SERIALIZATION));
     }
 
-    /** A client that nobody else closes. */
+    /** Returns the shared client, which callers must not close. */
     public KubernetesClient client() {
         return client;
     }
 
-    /** Another client, for an operator that closes it; its calls are told apart by this name. */
+    /** Returns a new client that the caller closes. The name identifies its calls. */
     public KubernetesClient newClient(String name) {
         Config config =
                 new ConfigBuilder(client.getConfiguration()).withUserAgent(name).build();
         return new KubernetesClientBuilder().withConfig(config).build();
     }
 
-    /** All calls until now. */
+    /** Returns all calls so far. */
     public List<Call> calls() {
         return dispatcher.calls();
     }
 
-    /** Those of a client. */
+    /** Returns the calls of the named client. */
     public Set<Call> calls(String name) {
         return dispatcher.calls().stream()
                 .filter(call -> call.caller().equals(name))
                 .collect(Collectors.toCollection(LinkedHashSet::new));
     }
 
-    /** From now on every call of that method to a path with that part fails. */
+    /** Makes every call with this method fail if its path contains the given part. */
     public void refuse(String method, String pathPart, int status, String message) {
         dispatcher.refuse(new ApplyDispatcher.Refusal(method, pathPart, status, message));
     }
 
-    /** From the n-th write on, counted from 1, every call fails, as for somebody who was killed; 0: none does. Returns the writes since the last call. */
+    /**
+     * Makes every call fail from the n-th write on, counted from 1, as if the caller had been killed; 0 disables this.
+     * Returns the number of writes since the last call of this method.
+     */
     public int failFromWrite(int n) {
         return dispatcher.failFromWrite(n);
     }
 
-    /** Nothing fails any more. */
+    /** Removes all failures that {@link #refuse} has set up. */
     public void refuseNothing() {
         dispatcher.refuseNothing();
     }
 
-    /** The state of a cluster, read from the server once for each type. */
+    /** Returns the live resources of a cluster. Each type is read from the server once. */
     public LiveResources live(RedisCluster cluster) {
         Map<Class<?>, List<? extends HasMetadata>> read = new HashMap<>();
         return new LiveResources() {

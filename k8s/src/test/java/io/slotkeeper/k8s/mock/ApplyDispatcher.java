@@ -22,12 +22,12 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /**
- * The mock API server in CRUD mode, with what it lacks: server-side apply, defaults and validation of a {@code RedisCluster},
- * and a record of all calls.
+ * Extends the mock API server's CRUD mode with server-side apply, defaults and validation for {@code RedisCluster}, and
+ * a record of all calls.
  *
- * <p>Apply as far as the operator uses it: fields of objects are merged, lists are replaced whole, fields that the same manager
- * applied before and now leaves out are removed, and what changes nothing gives no new resource version. There is one field
- * manager.
+ * <p>Apply is implemented as far as the Kubernetes operator uses it. Object fields are merged, and lists are replaced.
+ * Fields that the same manager applied before and now omits are removed. An apply that changes nothing keeps the
+ * resource version. There is one field manager.
  */
 class ApplyDispatcher extends KubernetesCrudDispatcher {
     private static final ObjectMapper JSON = new ObjectMapper();
@@ -41,7 +41,7 @@ class ApplyDispatcher extends KubernetesCrudDispatcher {
     private volatile int failFrom;
     private volatile int writes;
 
-    /** What the schema of a custom resource or its rules do not allow. */
+    /** Thrown when a custom resource violates its schema or validation rules. */
     private static final class Invalid extends RuntimeException {
         private static final long serialVersionUID = 1L;
 
@@ -50,10 +50,13 @@ class ApplyDispatcher extends KubernetesCrudDispatcher {
         }
     }
 
-    /** A call that is answered with a failure instead. */
+    /** A rule that makes matching calls fail. */
     record Refusal(String method, String pathPart, int status, String message) {}
 
-    /** From the n-th write on, counted from 1, everything fails; 0: nothing does. Returns the writes since the last call. */
+    /**
+     * Makes every call fail from the n-th write on, counted from 1; 0 disables this. Returns the number of writes since
+     * the last call of this method.
+     */
     int failFromWrite(int n) {
         int before = writes;
         failFrom = n;
@@ -77,7 +80,7 @@ class ApplyDispatcher extends KubernetesCrudDispatcher {
     public MockResponse dispatch(RecordedRequest request) {
         calls.add(Call.of(request));
         if (isBeyondTheLastWrite(request)) {
-            // Not a failure of the server, which the client would try again.
+            // Use 401, because the client would retry a server error.
             return failure(401, "the operator was killed");
         }
         for (Refusal refusal : refusals) {
@@ -89,7 +92,7 @@ class ApplyDispatcher extends KubernetesCrudDispatcher {
         if (request.getMethod().equals("GET")) {
             return super.dispatch(request);
         }
-        // One after the other: a patch reads what it changes.
+        // Serialize the writes, because a patch reads the object that it changes.
         synchronized (applied) {
             try {
                 return request.getPath().endsWith("/selfsubjectrulesreviews")
@@ -101,7 +104,7 @@ class ApplyDispatcher extends KubernetesCrudDispatcher {
         }
     }
 
-    /** Everything that is stored comes by here. */
+    /** Validates custom resources. Every write to the store passes through this method. */
     @Override
     public void processEvent(
             String path, AttributeSet query, AttributeSet before, GenericKubernetesResource resource, String now) {
@@ -128,7 +131,10 @@ class ApplyDispatcher extends KubernetesCrudDispatcher {
         }
     }
 
-    /** Calls come one after the other from the operator's thread. */
+    /**
+     * Counts a write, and returns whether the call must fail. Calls arrive one at a time from the Kubernetes operator's
+     * thread.
+     */
     private boolean isBeyondTheLastWrite(RecordedRequest request) {
         boolean write = !request.getMethod().equals("GET");
         int before = writes;
@@ -146,7 +152,10 @@ class ApplyDispatcher extends KubernetesCrudDispatcher {
         return new MockResponse().setResponseCode(code).setBody(status.toString());
     }
 
-    /** JOSDK asks whether it may take part in an election; every account may ask such things about itself. */
+    /**
+     * Grants the Lease permissions that JOSDK checks before leader election. Every account may query its own
+     * permissions.
+     */
     private static MockResponse leasesAllowed() {
         return new MockResponse().setResponseCode(201).setBody("""
                 {"kind":"SelfSubjectRulesReview","apiVersion":"authorization.k8s.io/v1","status":{"incomplete":false,
@@ -200,12 +209,15 @@ class ApplyDispatcher extends KubernetesCrudDispatcher {
         return handleUpdate(request(HttpMethod.PUT, path, merge((ObjectNode) live, patch)));
     }
 
-    /** Who comes back with the same name has not been applied yet. */
+    /**
+     * Returns the key for the applied fields. The key includes the UID, so a recreated object starts with no applied
+     * fields.
+     */
     private static String manager(String path, JsonNode resource) {
         return path + " of " + resource.path("metadata").path("uid").asText();
     }
 
-    /** As RFC 7386 says; the mock's own merge patch appends to lists. */
+    /** Merges as specified in RFC 7386. The mock's own merge patch appends to lists. */
     private static JsonNode merge(ObjectNode live, JsonNode patch) {
         patch.properties().forEach(field -> {
             JsonNode there = live.path(field.getKey());
@@ -226,7 +238,7 @@ class ApplyDispatcher extends KubernetesCrudDispatcher {
         return new RecordedRequest("HTTP/1.1", method, path, headers, new Buffer().writeUtf8(body.toString()));
     }
 
-    /** What was applied before and is left out now becomes {@code null}: to be removed. */
+    /** Sets fields that were applied before and are now omitted to {@code null}, which removes them. */
     private static void addRemovals(ObjectNode patch, JsonNode before, JsonNode now) {
         List<String> names = new ArrayList<>();
         before.fieldNames().forEachRemaining(names::add);

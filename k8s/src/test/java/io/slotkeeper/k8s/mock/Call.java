@@ -7,12 +7,12 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A call to an API server as its authorizer sees it.
+ * A call to an API server, as its authorizer sees it.
  *
- * @param caller its user agent
+ * @param caller the user agent of the call
  * @param verb for example {@code watch}
- * @param group API group, empty for the core
- * @param resource with its subresource, for example {@code redisclusters/status}
+ * @param group the API group; empty for the core group
+ * @param resource the resource and its subresource, for example {@code redisclusters/status}
  */
 public record Call(String caller, String verb, String group, String resource) {
     private static final Pattern PATH = Pattern.compile(
@@ -23,7 +23,7 @@ public record Call(String caller, String verb, String group, String resource) {
         return of(caller(request), request.getMethod(), request.getPath());
     }
 
-    /** An apply of something that does not exist is this, too. */
+    /** Returns the create call that an apply of a missing object implies. */
     static Call creation(RecordedRequest apply, String path) {
         return of(caller(apply), "POST", path.substring(0, path.lastIndexOf('/')));
     }
@@ -54,7 +54,7 @@ public record Call(String caller, String verb, String group, String resource) {
         };
     }
 
-    /** Whether a rule allows it. */
+    /** Returns whether an RBAC rule allows this call. */
     public boolean isAllowedBy(PolicyRule rule) {
         return rule.getApiGroups().contains(group)
                 && rule.getResources().contains(resource)

@@ -21,8 +21,9 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * The rules in {@code x-kubernetes-validations}, evaluated as an API server does: one that names {@code oldSelf} only where there
- * was a value before. Of the functions that Kubernetes adds to the language there is {@code quantity}. Thread-safe.
+ * Evaluates the rules in {@code x-kubernetes-validations} as an API server does. A rule that uses {@code oldSelf}
+ * applies only if there is a previous value. Of the functions that Kubernetes adds to CEL, only {@code quantity} is
+ * supported. Thread-safe.
  */
 final class CelRules {
     private static final ObjectMapper JSON = new ObjectMapper();
@@ -50,7 +51,7 @@ final class CelRules {
             .build();
     private final Map<String, CelRuntime.Program> programs = new ConcurrentHashMap<>();
 
-    /** Adds the messages of the rules that a value, or anything in it, breaks. */
+    /** Adds the messages of all rules that a value or its children violate. */
     void check(String path, JsonNode schema, Optional<JsonNode> before, JsonNode value, List<String> problems) {
         for (JsonNode rule : schema.path("x-kubernetes-validations")) {
             String text = rule.path("rule").asText();
@@ -69,7 +70,7 @@ final class CelRules {
             }
         });
         if (value.isArray()) {
-            // Items of lists have no value before, unless the list has keys; ours with rules have none.
+            // List items have no previous value unless the list has keys. None of our lists with rules has keys.
             value.forEach(item -> check(path + "[]", schema.path("items"), Optional.empty(), item, problems));
         }
     }
@@ -93,7 +94,7 @@ final class CelRules {
         }
     }
 
-    /** Integers are long in the language. */
+    /** Converts JSON to the Java values that CEL expects. CEL integers are longs. */
     private static Object java(JsonNode value) {
         if (value.isIntegralNumber()) {
             return value.longValue();

@@ -13,15 +13,16 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What an API server does with a {@code RedisCluster} before it stores it: it fills in the defaults of the CRD's schema, then
- * refuses what the schema or its rules do not allow, unknown fields too, as kubectl asks for. Thread-safe.
+ * Processes a {@code RedisCluster} as an API server does before storing it. Fills in the defaults of the CRD's schema,
+ * and then rejects violations of the schema or its rules. Unknown fields are rejected too, as kubectl requests.
+ * Thread-safe.
  */
 public final class CustomResources {
     private final JsonNode schema;
     private final JsonSchema checks;
     private final CelRules rules = new CelRules();
 
-    /** With the CRD of this release. */
+    /** Loads the CRD of this release. */
     public CustomResources() {
         JsonNode crd = json();
         schema = crd;
@@ -56,7 +57,7 @@ public final class CustomResources {
         }
     }
 
-    /** Puts the defaults into a resource that leaves them out. */
+    /** Adds the defaults for the fields that a resource omits. */
     public void addDefaults(JsonNode resource) {
         addDefaults(schema, resource);
     }
@@ -78,7 +79,10 @@ public final class CustomResources {
         });
     }
 
-    /** What is wrong with a resource that has its defaults, as {@code path: sentence}; nothing when it may be stored. */
+    /**
+     * Returns the violations of a resource that already has its defaults, as {@code path: message}. The list is empty
+     * if the resource may be stored.
+     */
     public List<String> problems(Optional<JsonNode> before, JsonNode resource) {
         List<String> problems = new ArrayList<>();
         checks.validate(resource).forEach(message -> problems.add(message.getMessage()));

@@ -10,10 +10,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** What kubectl asks a server about itself: groups, resources with their short names, and which fields there are. Immutable. */
+/**
+ * Serves the discovery documents that kubectl requests: API groups, resources with their short names, and the OpenAPI
+ * schema. Immutable.
+ */
 final class Discovery {
     private static final ObjectMapper JSON = new ObjectMapper();
-    /** Documents by path; GROUP, VERSION and the like stand for what the CRD says. */
+    /** The documents by path. GROUP, VERSION and similar placeholders are filled in from the CRD. */
     private static final Map<String, String> DOCUMENTS = Map.of(
             "/api",
             "{kind: APIVersions, versions: [v1]}",
@@ -70,7 +73,7 @@ final class Discovery {
                 .replace("VERBS", "[create, delete, get, list, patch, update, watch]");
     }
 
-    /** The document at a path without its query; absent when it is none of these. */
+    /** Returns the document at a path without a query, or empty if there is none. */
     Optional<String> get(String path) {
         return Optional.ofNullable(answers.get(path)).map(JsonNode::toString);
     }

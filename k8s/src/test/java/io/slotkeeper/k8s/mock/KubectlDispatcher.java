@@ -17,7 +17,10 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** What kubectl needs beside the operator's calls: discovery, tables, the scale subresource, the events of one resource. */
+/**
+ * Adds what kubectl needs beyond the Kubernetes operator's calls: discovery, tables, the scale subresource, and the
+ * events of one resource.
+ */
 final class KubectlDispatcher extends ApplyDispatcher {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final Pattern OF_OBJECT = Pattern.compile("involvedObject\\.uid=([^,&]+)");

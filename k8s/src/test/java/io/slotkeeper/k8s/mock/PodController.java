@@ -16,35 +16,38 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
 
-/** Makes the pods of StatefulSets, without running anything: all that is scheduled is ready at once, unless told otherwise. */
+/**
+ * Creates the pods of StatefulSets without running anything. Pods are ready immediately, unless the test specifies
+ * otherwise.
+ */
 public final class PodController {
     private final KubernetesClient client;
     private final Set<String> broken = new HashSet<>();
     private final Set<String> useless = new HashSet<>();
     private int addresses;
 
-    /** For the StatefulSets of one namespace. */
+    /** Creates a controller for the StatefulSets of one namespace. */
     public PodController(KubernetesClient client) {
         this.client = client;
     }
 
-    /** New pods of that name do not become ready: their image cannot be pulled. */
+    /** Makes new pods with this name fail to pull their image. */
     public void breakPod(String name) {
         broken.add(name);
     }
 
-    /** New pods of that name run and do not become ready. */
+    /** Makes new pods with this name run without becoming ready. */
     public void makeUseless(String name) {
         useless.add(name);
     }
 
-    /** New pods of that name become ready again. */
+    /** Lets new pods with this name become ready again. */
     public void mendPod(String name) {
         broken.remove(name);
         useless.remove(name);
     }
 
-    /** The agent of a pod that is there crashes again and again, while its server runs. */
+    /** Puts the agent of an existing pod into CrashLoopBackOff while its server keeps running. */
     public void crashAgent(String name) {
         ContainerStatus agent = new ContainerStatusBuilder()
                 .withName("agent")
@@ -55,7 +58,7 @@ public final class PodController {
         change(name, status -> status.setInitContainerStatuses(List.of(agent)));
     }
 
-    /** The agent of a pod that is there runs again, after so many restarts in all. */
+    /** Marks the agent of an existing pod as running again, with the given restart count. */
     public void restartAgent(String name, int restarts) {
         Pod pod = client.pods().inNamespace("ns").withName(name).require();
         pod.getStatus()
@@ -66,7 +69,7 @@ public final class PodController {
         client.resource(pod).updateStatus();
     }
 
-    /** The server of a pod that is there runs, and is not ready any more. */
+    /** Marks an existing pod as not ready while its server keeps running. */
     public void loseReadiness(String name) {
         change(name, status -> {});
     }
@@ -86,7 +89,7 @@ public final class PodController {
         client.resource(pod).updateStatus();
     }
 
-    /** Makes what is missing, removes what is too much. */
+    /** Creates missing pods and deletes surplus ones. */
     public void run() {
         List<StatefulSet> sets =
                 client.apps().statefulSets().inNamespace("ns").list().getItems();

@@ -5,14 +5,14 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fabric8.kubernetes.api.model.apiextensions.v1.CustomResourceSubresourceScale;
 
-/** The scale subresource as the CRD describes it. Immutable. */
+/** Implements the scale subresource as the CRD describes it. Immutable. */
 final class Scales {
     private static final ObjectMapper JSON = new ObjectMapper();
 
     private final CustomResourceSubresourceScale paths =
             ApiServer.CRD.getSpec().getVersions().get(0).getSubresources().getScale();
 
-    /** What {@code GET …/scale} answers. */
+    /** Returns the response to {@code GET …/scale}. */
     String of(JsonNode resource) {
         ObjectNode scale = JSON.createObjectNode().put("kind", "Scale").put("apiVersion", "autoscaling/v1");
         scale.set("metadata", resource.path("metadata"));
@@ -27,7 +27,7 @@ final class Scales {
         return scale.toString();
     }
 
-    /** A merge patch of the resource that does what one of its scale does. */
+    /** Translates a patch of the scale subresource into a merge patch of the resource. */
     String patch(JsonNode scalePatch) {
         JsonNode value = scalePatch.at("/spec/replicas");
         String[] names = paths.getSpecReplicasPath().substring(1).split("\\.", -1);

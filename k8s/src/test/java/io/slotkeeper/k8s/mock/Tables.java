@@ -11,16 +11,16 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The columns of the CRD, filled in as an API server does for {@code kubectl get}. Immutable. */
+/** Fills in the printer columns of the CRD, as an API server does for {@code kubectl get}. Immutable. */
 final class Tables {
     private static final ObjectMapper JSON = new ObjectMapper();
-    /** {@code .list[?(@.key=="value")].field}, the only filter that the columns use. */
+    /** Matches {@code .list[?(@.key=="value")].field}, the only filter that the columns use. */
     private static final Pattern FILTER = Pattern.compile("(.+)\\[\\?\\(@\\.(\\w+)==\"(.+)\"\\)]\\.(\\w+)");
 
     private final List<CustomResourceColumnDefinition> columns =
             ApiServer.CRD.getSpec().getVersions().get(0).getAdditionalPrinterColumns();
 
-    /** A table of one resource, or of the items of a list. */
+    /** Returns the table for one resource, or for the items of a list. */
     String of(JsonNode found) {
         ObjectNode table = JSON.createObjectNode().put("kind", "Table").put("apiVersion", "meta.k8s.io/v1");
         ArrayNode definitions = table.putArray("columnDefinitions");

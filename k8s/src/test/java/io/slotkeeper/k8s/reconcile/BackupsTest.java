@@ -9,7 +9,7 @@ import io.fabric8.kubernetes.api.model.batch.v1.CronJobStatusBuilder;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import org.junit.jupiter.api.Test;
 
-/** The schedule of a resource, and what Kubernetes has made of it. */
+/** Tests the backup CronJob of a cluster, and the status that is derived from its Jobs. */
 class BackupsTest extends LooksAtACluster {
     private static final String NIGHTLY = "backup: {schedule: '15 2 * * *', volumeClaim: backups, keep: 3}";
 
@@ -27,11 +27,11 @@ class BackupsTest extends LooksAtACluster {
         pod(
                 "two",
                 "{containerStatuses: [{name: backup, state: {terminated: {exitCode: 1, message: \"Shard s1 …\\n"
-                        + "Trouble with /backups: No space left on device.\\n\"}}}]}");
+                        + "Cannot write to /backups: No space left on device.\\n\"}}}]}");
         look();
         assertThat(status("BackupFailed")).isEqualTo("True JobFailed");
         assertThat(condition("BackupFailed").getMessage())
-                .isEqualTo("the backup two of 2026-11-25T02:15:00Z has failed: Trouble with /backups: No space left on"
+                .isEqualTo("the backup two, started at 2026-11-25T02:15:00Z, has failed: Cannot write to /backups: No space left on"
                         + " device. (kubectl logs job/two)");
         assertThat(api.client().v1().events().inNamespace("ns").list().getItems())
                 .anyMatch(event ->
@@ -39,7 +39,7 @@ class BackupsTest extends LooksAtACluster {
 
         job("three", "2026-11-26T02:15:00Z", "active: 1");
         look();
-        assertThat(status("BackupFailed")).as("it only runs").isEqualTo("True JobFailed");
+        assertThat(status("BackupFailed")).as("a running backup does not clear the failure").isEqualTo("True JobFailed");
         job("three", "2026-11-26T02:15:00Z", "conditions: [{type: Complete, status: 'True'}]");
         job("four", "restore", "2026-11-26T12:00:00Z", "conditions: [{type: Failed, status: 'True'}]");
         CronJob schedule = schedule();
@@ -69,7 +69,7 @@ class BackupsTest extends LooksAtACluster {
         settle();
         user("backup: {schedule: '15 25 * * *', volumeClaim: backups}");
         look();
-        assertThat(condition("Degraded").getMessage()).startsWith("backup.schedule: '25' is no hour: use 0 to 23");
+        assertThat(condition("Degraded").getMessage()).startsWith("backup.schedule: '25' is not a valid hour: use 0 to 23");
         assertThat(schedule().getSpec().getSchedule()).isEqualTo("15 2 * * *");
         user("{}");
         look();

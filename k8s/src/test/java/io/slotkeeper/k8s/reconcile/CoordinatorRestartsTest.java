@@ -30,10 +30,13 @@ class CoordinatorRestartsTest {
             .endSpec()
             .build();
 
-    /** A letter for each pod: {@code o} outdated, {@code n} new, capitals when they are not ready, {@code e} ending, {@code -} missing. */
+    /**
+     * Each letter is a pod: {@code o} outdated, {@code n} new, {@code e} terminating, {@code -} missing. A capital letter
+     * is a pod that is not ready.
+     */
     @ParameterizedTest
     @CsvSource({
-        // pods, the StatefulSet waits, replaced here, blocked
+        // pods, whether the StatefulSet waits, pod to delete, reason for blocking
         "ooo,   false,    ,",
         "ooN,   false,    ,",
         "oNn,   true,     ,",

@@ -7,7 +7,10 @@ import io.fabric8.kubernetes.client.dsl.PodResource;
 import io.slotkeeper.k8s.FakeCoordinators;
 import org.junit.jupiter.api.Test;
 
-/** A StatefulSet that rolls takes its last pod whether those before it are there or not. */
+/**
+ * The rolling update of a StatefulSet deletes its last pod even if earlier pods are down, so the Kubernetes operator
+ * has to hold it back.
+ */
 class CoordinatorRollTest extends LooksAtACluster {
     private static final String FIRST = "demo-coordinator-0";
     private static final String SMALL = "shards: 1\nreplicasPerShard: 0\n";

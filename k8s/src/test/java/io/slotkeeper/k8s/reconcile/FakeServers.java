@@ -8,11 +8,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Redis servers that know the passwords which the Secret had when their pods started. Not thread-safe. */
+/** Fake Redis servers that accept the passwords which the Secret had when their pods started. Not thread-safe. */
 final class FakeServers implements PasswordProbe {
     private final Map<String, PasswordSecret> secrets = new HashMap<>();
 
-    /** Those of these pods run; the ones that are new have this Secret. */
+    /** Marks the servers of these pods as running. New servers get the passwords of this Secret. */
     void started(List<Pod> pods, PasswordSecret secret) {
         pods.forEach(pod -> secrets.putIfAbsent(pod.getStatus().getPodIP(), secret));
     }

@@ -14,7 +14,10 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** What cannot start is replaced as soon as the spec is corrected, and what runs waits for a maintenance window. */
+/**
+ * Tests the correction of a wrong spec. Pods that cannot start are replaced immediately, and running pods wait for a
+ * maintenance window.
+ */
 class FirstMistakeTest extends LooksAtACluster {
     private static final String AT_NIGHT = "maintenanceWindows: [{start: '02:00', minutes: 60}]\n";
 
@@ -55,7 +58,10 @@ class FirstMistakeTest extends LooksAtACluster {
         assertThat(status("UpdateBlocked")).isEqualTo("False AsExpected");
     }
 
-    /** A setting with which Redis starts and agents cannot work: its pods run, and none is ready before the cluster is formed. */
+    /**
+     * Redis starts with this setting, but the agents cannot connect. The pods run, and none is ready before the cluster
+     * is formed.
+     */
     @Test
     void aNewClusterIsWholeSoonAfterItsSettingsAreCorrected() {
         List<String> all = IntStream.range(0, 6)
@@ -75,10 +81,10 @@ class FirstMistakeTest extends LooksAtACluster {
         assertThat(uids().values()).hasSize(6).doesNotContainAnyElementsOf(before.values());
         Map<String, String> changed = uids();
         settle();
-        assertThat(uids()).as("pods that only start are left alone").isEqualTo(changed);
+        assertThat(uids()).as("pods that are still starting are not replaced").isEqualTo(changed);
     }
 
-    /** Pods that are ready form the cluster with what they have read at their start. */
+    /** Ready pods form the cluster with the settings that they read at startup. */
     @Test
     void aSettingThatIsCorrectedJustBeforeTheClusterFormsReachesThePodsThatRun() {
         pods.makeUseless("demo-shard-0-1");
@@ -110,7 +116,7 @@ class FirstMistakeTest extends LooksAtACluster {
         assertThat(coordinatorPods()).isEqualTo(before);
         assertThat(status("UpdateBlocked")).isEqualTo("True OutsideMaintenanceWindow");
 
-        // The last one is lost and comes back with an image that cannot be pulled.
+        // The last coordinator pod is lost, and is recreated with an image that cannot be pulled.
         pods.breakPod("demo-coordinator-2");
         api.client().pods().inNamespace("ns").withName("demo-coordinator-2").delete();
         pods.run();
@@ -128,7 +134,7 @@ class FirstMistakeTest extends LooksAtACluster {
         assertThat(partition()).isEmpty();
     }
 
-    /** Their images by name. */
+    /** Returns the image of each coordinator pod, by pod name. */
     private Map<String, String> coordinatorPods() {
         return api
                 .client()
@@ -145,7 +151,7 @@ class FirstMistakeTest extends LooksAtACluster {
         return pod.getSpec().getContainers().get(0).getImage();
     }
 
-    /** Pods of lower ordinals are not updated. */
+    /** Returns the partition of the rolling update. Pods with a lower ordinal are not updated. */
     private Optional<Integer> partition() {
         return Optional.ofNullable(api.client()
                         .apps()

@@ -11,8 +11,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * A cluster is made, rolled, given another setting, scaled out and in. In its n-th life the operator is killed before the n-th write for each of these
- * wishes, and the next operator goes on from what is there: all lives end the same.
+ * Creates a cluster, updates its image, changes a setting, and scales it out and in. In run n, the Kubernetes operator
+ * is killed before the n-th write of each change, and its successor continues. All runs must end in the same state.
  */
 @Tag("full")
 class KilledOperatorTest {
@@ -40,7 +40,7 @@ class KilledOperatorTest {
         private int writes;
         private int kills;
 
-        /** The operator is killed before its n-th write for each wish. */
+        /** Creates a run that kills the Kubernetes operator before the n-th write of each change. */
         Life(int n) {
             lastWrite = n;
             coordinators = new FakeCoordinators("demo", 1, 2);
@@ -49,7 +49,7 @@ class KilledOperatorTest {
             aMachine();
         }
 
-        /** How often the operator was killed. */
+        /** Applies all changes, and returns how often the Kubernetes operator was killed. */
         int live() {
             user("{shards: 1}");
             until(() -> redisPods().size() == 2);
@@ -103,7 +103,7 @@ class KilledOperatorTest {
 
         @Override
         public String toString() {
-            return "a life with a kill before write " + lastWrite;
+            return "the run with a kill before write " + lastWrite;
         }
     }
 }

@@ -16,14 +16,14 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a user sees who works with kubectl, the real one, beside the operator. */
+/** Tests what a user of the real kubectl sees while the Kubernetes operator runs. */
 class KubectlTest extends LooksAtACluster {
     private static final Path SAMPLE = Path.of("deploy/samples/minimal.yaml");
 
     @TempDir
     Path home;
 
-    /** A run of kubectl that has ended. */
+    /** The result of a kubectl command. */
     private record Run(int exitCode, String output) {}
 
     @BeforeEach
@@ -31,7 +31,7 @@ class KubectlTest extends LooksAtACluster {
         assumeTrue(
                 Arrays.stream(System.getenv("PATH").split(File.pathSeparator))
                         .anyMatch(directory -> Files.isExecutable(Path.of(directory, "kubectl"))),
-                "there is no kubectl on the PATH");
+                "requires kubectl on the PATH");
     }
 
     private Run kubectl(String... arguments) throws IOException, InterruptedException {
@@ -85,14 +85,14 @@ class KubectlTest extends LooksAtACluster {
     void whatIsWrongIsSaidAndNotStored() throws IOException, InterruptedException {
         Run even = kubectl("apply", "-f", file("{coordinators: {count: 2}}"));
         assertThat(even.exitCode()).isNotZero();
-        assertThat(even.output()).contains("coordinators are 1, 3 or 5");
+        assertThat(even.output()).contains("the number of coordinators must be 1, 3 or 5");
         Run typo = kubectl("apply", "-f", file("{shardz: 2}"));
         assertThat(typo.exitCode()).isNotZero();
         assertThat(typo.output()).contains("shardz");
         assertThat(cluster()).isNull();
     }
 
-    /** An unquoted yes is a boolean, and a number is one. */
+    /** YAML parses an unquoted {@code yes} as a boolean, and unquoted digits as a number. */
     @Test
     void settingsOfRedisNeedNoQuotes() throws IOException, InterruptedException {
         succeeds("apply", "-f", file("{redis: {config: {appendonly: yes, activedefrag: off, maxclients: 10000}}}"));
@@ -152,6 +152,6 @@ class KubectlTest extends LooksAtACluster {
     @Test
     void explainKnowsEveryField() throws IOException, InterruptedException {
         assertThat(succeeds("explain", "rdc.spec.shards"))
-                .contains("Shards, each the owner of a part of the slots. Default: 3.");
+                .contains("Number of shards. Each shard owns a share of the hash slots. Default: 3.");
     }
 }

@@ -26,7 +26,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 
-/** A user, the operator and what they see: looks at one cluster, one after the other, against the mock API server. */
+/**
+ * Base class for tests that act as the user of one cluster and run reconciliations step by step against the mock API
+ * server.
+ */
 @Tag("full")
 abstract class LooksAtACluster {
     static final Images IMAGES = Images.ofRelease("1.2.3");
@@ -88,7 +91,7 @@ abstract class LooksAtACluster {
         return Base64.getEncoder().encodeToString(text.getBytes(StandardCharsets.UTF_8));
     }
 
-    /** Pods that are new have started with the Secret as it is. */
+    /** Gives the servers of new pods the current passwords of the Secret. */
     private void noticeServers() {
         new Applier(api.client())
                 .secret("ns", "pw")
@@ -139,7 +142,7 @@ abstract class LooksAtACluster {
                 .getItems();
     }
 
-    /** Of the Redis pods, by name. */
+    /** Returns the UIDs of the Redis pods, by pod name. */
     Map<String, String> uids() {
         Map<String, String> uids = new TreeMap<>();
         redisPods()
@@ -158,7 +161,7 @@ abstract class LooksAtACluster {
                 .getItems();
     }
 
-    /** Of all that the operator makes; and the cluster's spec. */
+    /** Returns the version and content of every resource that the Kubernetes operator manages, by kind and name. */
     Map<String, String> versions() {
         Map<String, String> versions = new TreeMap<>();
         LiveResources live = api.live(cluster());

@@ -28,7 +28,7 @@ class NewsTest {
             assertThat(all).isEmpty();
         } else {
             String reason = now.substring(now.indexOf(' ') + 1);
-            assertThat(all).containsExactly(new ClusterEvent(news.equals("Warning"), reason, "why"));
+            assertThat(all).containsExactly(new ClusterEvent(news.equals("Warning"), reason, "details"));
         }
     }
 
@@ -38,7 +38,7 @@ class NewsTest {
                 .withType(type)
                 .withStatus(statusAndReason.substring(0, blank))
                 .withReason(statusAndReason.substring(blank + 1))
-                .withMessage("why")
+                .withMessage("details")
                 .build();
     }
 }

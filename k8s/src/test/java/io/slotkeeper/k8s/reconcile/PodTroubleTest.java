@@ -25,7 +25,7 @@ class PodTroubleTest {
                         set(0),
                         pods("{containerStatuses: [{name: redis, state: {waiting: {reason: ErrImagePull}}}]}", """
                         {conditions: [{type: PodScheduled, status: "False", message: "0/3 nodes are available"}]}""")))
-                .contains("pod demo-shard-0-1 finds no machine: 0/3 nodes are available");
+                .contains("pod demo-shard-0-1 cannot be scheduled: 0/3 nodes are available");
     }
 
     @Test
@@ -33,14 +33,14 @@ class PodTroubleTest {
         assertThat(trouble(set(1), pods(STARTS, """
                         {initContainerStatuses: [{name: agent, state: {waiting:
                           {reason: ImagePullBackOff, message: "Back-off pulling image"}}}]}""")))
-                .contains("container agent of pod demo-shard-0-1 waits: ImagePullBackOff, Back-off pulling image");
+                .contains("container agent of pod demo-shard-0-1 is waiting: ImagePullBackOff, Back-off pulling image");
     }
 
     @Test
     void podsThatNobodyMakesHaveTheReasonOfTheirSetsEvent() {
         assertThat(PodDiagnosis.of(set(0), pods(STARTS), set -> Optional.of("exceeded quota")))
-                .contains("demo-shard-0 has 0 of 2 pods ready, and 1 not made yet: exceeded quota");
-        assertThat(trouble(set(0), pods(STARTS))).contains("demo-shard-0 has 0 of 2 pods ready, and 1 not made yet");
+                .contains("demo-shard-0 has 0 of 2 pods ready, and 1 not created yet: exceeded quota");
+        assertThat(trouble(set(0), pods(STARTS))).contains("demo-shard-0 has 0 of 2 pods ready, and 1 not created yet");
     }
 
     @Test

@@ -35,7 +35,7 @@ class PodUpkeepTest extends LooksAtACluster {
 
         coordinators.drained().addAll(before.keySet());
         look();
-        assertThat(coordinators.drained()).as("drained by hand").isEqualTo(before.keySet());
+        assertThat(coordinators.drained()).as("manual drains are kept").isEqualTo(before.keySet());
 
         pods.restartAgent(POD, 2);
         look();
@@ -73,7 +73,9 @@ class PodUpkeepTest extends LooksAtACluster {
         assertThat(counted()).containsExactly("demo-shard-0-0");
     }
 
-    /** The mock API server knows no expressions in selectors. */
+    /**
+     * Returns the pods that the disruption budget selects. The mock API server does not evaluate selector expressions.
+     */
     private List<String> counted() {
         LabelSelector selector = api.client()
                 .policy()

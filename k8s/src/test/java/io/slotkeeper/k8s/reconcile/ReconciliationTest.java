@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What becomes of a spec: resources that are made, kept as they are, and go. */
+/** Tests how resources are created, kept in sync with the spec, and deleted. */
 class ReconciliationTest extends LooksAtACluster {
     @Test
     void createsEverythingAndASecondLookChangesNothing() {
@@ -33,7 +33,7 @@ class ReconciliationTest extends LooksAtACluster {
         look();
         assertThat(versions()).isEqualTo(before);
         assertThat(api.calls().subList(calls, api.calls().size()))
-                .as("nothing but reads")
+                .as("only reads")
                 .allMatch(call -> call.verb().equals("list") || call.verb().equals("get"));
     }
 
@@ -123,9 +123,9 @@ class ReconciliationTest extends LooksAtACluster {
         look();
         assertThat(status("Degraded")).isEqualTo("True NameTaken");
         assertThat(condition("Degraded").getMessage())
-                .startsWith("there is a Service demo that does not belong to this cluster");
+                .startsWith("the Service demo already exists and does not belong to this cluster");
         assertThat(api.client().resource(theirs).get()).isEqualTo(theirs);
-        assertThat(shardSets()).as("nothing is made").isEmpty();
+        assertThat(shardSets()).as("nothing is created").isEmpty();
         api.client().resource(theirs).delete();
         settle();
         assertThat(status("Degraded")).isEqualTo("False AsExpected");
@@ -191,11 +191,11 @@ class ReconciliationTest extends LooksAtACluster {
     @CsvSource(
             delimiter = '|',
             value = {
-                "'save 1': x           | 'save 1' is not a directive",
-                "save: [60, 1]         | 'save' needs its arguments in one line",
-                "save: \"60 1\\nport 1\" | 'save' needs its arguments in one line",
-                "save: null            | 'save' needs its arguments in one line",
-                "cluster-of-tomorrow: 1 | 'cluster-of-tomorrow' is set by Slotkeeper: leave it out"
+                "'save 1': x           | 'save 1' is not a redis.conf directive",
+                "save: [60, 1]         | 'save' must be a single-line string",
+                "save: \"60 1\\nport 1\" | 'save' must be a single-line string",
+                "save: null            | 'save' must be a single-line string",
+                "cluster-of-tomorrow: 1 | 'cluster-of-tomorrow' is set by Slotkeeper: remove it"
             })
     void aSpecThatCannotWorkIsRefusedWhole(String config, String reason) {
         user("redis: {config: {" + config + "}}");

@@ -12,7 +12,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** A volume claim is deleted only when the operator removes its pod. */
+/** Checks that a volume claim is deleted only when the Kubernetes operator removes its pod. */
 class RedisVolumesTest extends LooksAtACluster {
     private static final String SPEC = "{shards: 1, storage: {size: 1Gi}%s}";
     private static final String FIRST = "data-demo-shard-0-0";

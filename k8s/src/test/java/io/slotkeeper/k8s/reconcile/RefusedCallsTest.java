@@ -6,7 +6,7 @@ import io.fabric8.kubernetes.api.model.EventBuilder;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import org.junit.jupiter.api.Test;
 
-/** What the API server does not let the operator do. */
+/** Tests requests that the API server refuses. */
 class RefusedCallsTest extends LooksAtACluster {
     @Test
     void anOperatorWithoutRightsSaysSoAndGoesOnWhenItHasThem() {
@@ -35,7 +35,7 @@ class RefusedCallsTest extends LooksAtACluster {
         user("redis: {image: 'redis:8'}");
         look();
         assertThat(status("Degraded")).isEqualTo("False AsExpected");
-        assertThat(cluster().getStatus().update()).as("it was not replaced").isEmpty();
+        assertThat(cluster().getStatus().update()).as("the pod was not replaced").isEmpty();
         api.refuseNothing();
         look();
         assertThat(redisPods()).hasSize(5);
@@ -62,7 +62,7 @@ class RefusedCallsTest extends LooksAtACluster {
         event(set, "FailedCreate", "create Pod demo-shard-0-1 failed: an older reason", "10:00:07Z");
         look();
         assertThat(condition("Progressing").getMessage())
-                .endsWith("demo-shard-0 has 1 of 2 pods ready, and 1 not made yet: create Pod demo-shard-0-1 failed:"
+                .endsWith("demo-shard-0 has 1 of 2 pods ready, and 1 not created yet: create Pod demo-shard-0-1 failed:"
                         + " exceeded quota: small");
     }
 

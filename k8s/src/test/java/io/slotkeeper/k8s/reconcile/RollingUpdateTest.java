@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-/** A change of what pods are made of: one pod after the other, replicas first. */
+/** Tests changes of the pod template. Pods are replaced one at a time, replicas first. */
 class RollingUpdateTest extends LooksAtACluster {
     @Test
     void rollsReplicasFirstThenHandsOverThenTheOldPrimary() {
@@ -23,7 +23,7 @@ class RollingUpdateTest extends LooksAtACluster {
         Map<String, String> uids = uids();
         for (int i = 0; i < 30; i++) {
             look();
-            assertThat(missingPods()).as("never more than one pod away").isLessThanOrEqualTo(1);
+            assertThat(missingPods()).as("number of missing pods").isLessThanOrEqualTo(1);
             pods.run();
             for (Map.Entry<String, String> pod : uids().entrySet()) {
                 if (!pod.getValue().equals(uids.put(pod.getKey(), pod.getValue()))) {
@@ -96,7 +96,7 @@ class RollingUpdateTest extends LooksAtACluster {
                 .startsWith("demo-shard-0-1 was replaced at 2026-11-25T10:00");
         assertThat(coordinators.switchovers()).isEmpty();
 
-        // The user takes the change back: the pod that cannot start is outdated itself, and replaced.
+        // The user reverts the change. The pod that cannot start is then outdated itself, and is replaced.
         pods.mendPod("demo-shard-0-1");
         user("update: {stepTimeoutSeconds: 600}");
         for (int i = 0; i < 30; i++) {

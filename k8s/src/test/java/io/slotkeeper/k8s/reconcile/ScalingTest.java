@@ -10,7 +10,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** The size of the spec becomes that of the cluster, by operations of the coordinators. */
+/** Checks that coordinator operations scale the cluster to the size in the spec. */
 class ScalingTest extends LooksAtACluster {
     @BeforeEach
     void podsRegister() {
@@ -37,7 +37,7 @@ class ScalingTest extends LooksAtACluster {
         coordinators.formed(true);
         user("shards: 4");
         look();
-        assertThat(coordinatorTemplate()).as("they are not restarted any more").isEqualTo(second);
+        assertThat(coordinatorTemplate()).as("coordinators of a formed cluster are not restarted").isEqualTo(second);
     }
 
     @Test
@@ -46,7 +46,7 @@ class ScalingTest extends LooksAtACluster {
         user("shards: 4");
         look();
         assertThat(shardSets()).hasSize(4);
-        assertThat(coordinators.begun()).as("its pods are not there yet").isEmpty();
+        assertThat(coordinators.begun()).as("the new pods do not exist yet").isEmpty();
         assertThat(status("Progressing")).isEqualTo("True Scaling");
         pods.run();
         look();
@@ -69,7 +69,7 @@ class ScalingTest extends LooksAtACluster {
         assertThat(coordinators.begun()).containsExactly("remove-shard s3 []");
         coordinators.shards().remove("s3");
         look();
-        assertThat(shardSets()).as("nodes are still emptied").hasSize(3);
+        assertThat(shardSets()).as("the operation is still emptying the nodes").hasSize(3);
         done();
         assertThat(sizes()).containsExactly("demo-shard-0 2", "demo-shard-1 2");
         assertThat(status("ScalingBlocked")).isEqualTo("False AsExpected");
@@ -78,7 +78,7 @@ class ScalingTest extends LooksAtACluster {
         assertThat(redisPods()).hasSize(4);
     }
 
-    /** As after coordinators were restored from a backup that is older than the shard. */
+    /** This happens after the coordinators are restored from a backup that is older than the shard. */
     @Test
     void podsWithKeysStayThoughTheMapIsWithoutThem() {
         formed();
@@ -107,7 +107,7 @@ class ScalingTest extends LooksAtACluster {
         coordinators.switchover("s1", "demo-shard-0-2");
         user("{shards: 1, replicasPerShard: 0}");
         look();
-        assertThat(coordinators.primary("s1")).as("the pod that stays leads").isEqualTo("demo-shard-0-0");
+        assertThat(coordinators.primary("s1")).as("the remaining pod is the primary").isEqualTo("demo-shard-0-0");
         look();
         assertThat(coordinators.begun()).last().isEqualTo("remove-replica [demo-shard-0-1, demo-shard-0-2]");
         assertThat(sizes()).containsExactly("demo-shard-0 3");
@@ -185,10 +185,10 @@ class ScalingTest extends LooksAtACluster {
         coordinators.formed(true);
         api.client().resource(set("demo-shard-2")).delete();
         look();
-        assertThat(shardSets()).as("what was deleted is made again").hasSize(3);
+        assertThat(shardSets()).as("the deleted StatefulSet is recreated").hasSize(3);
     }
 
-    /** The newest operation ends, and the cluster is looked at until nothing changes. */
+    /** Completes the newest operation, and reconciles until nothing changes. */
     private void done() {
         coordinators.last("done", "DONE", "", Optional.of(now));
         look();

@@ -11,21 +11,21 @@ class ScheduleTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "every night     | 'every night' is no schedule: write minute, hour, day, month and weekday",
-                "15 2 * *        | is no schedule",
-                "15 2 * * * *    | is no schedule",
-                "@every 1h       | is no schedule",
-                "TZ=UTC 2 * * *  | is no schedule",
-                "61 2 * * *      | '61' is no minute: use 0 to 59, for example 15 2 * * *",
-                "15 24 * * *     | '24' is no hour: use 0 to 23",
-                "15 2 0 * *      | '0' is no day of a month: use 1 to 31",
-                "15 2 * 13 *     | '13' is no month: use 1 to 12 or jan to dec",
-                "15 2 * * 7      | '7' is no weekday: use 0 to 6 or sun to sat",
-                "15 2 * * Mon-Su | 'Su' is no weekday",
-                "15 5-2 * * *    | '5-2' stands for no hour: write the lower one first",
-                "*/0 2 * * *     | '*/0' stands for no minute: a step is 1 or more",
-                "1,,2 2 * * *    | '' is no minute",
-                "15 2 30 2 *     | never comes: no such month has a day 30"
+                "every night     | 'every night' is not a valid cron schedule: give minute, hour, day of month, month and day of week",
+                "15 2 * *        | is not a valid cron schedule",
+                "15 2 * * * *    | is not a valid cron schedule",
+                "@every 1h       | is not a valid cron schedule",
+                "TZ=UTC 2 * * *  | is not a valid cron schedule",
+                "61 2 * * *      | '61' is not a valid minute: use 0 to 59, for example 15 2 * * *",
+                "15 24 * * *     | '24' is not a valid hour: use 0 to 23",
+                "15 2 0 * *      | '0' is not a valid day of the month: use 1 to 31",
+                "15 2 * 13 *     | '13' is not a valid month: use 1 to 12 or jan to dec",
+                "15 2 * * 7      | '7' is not a valid weekday: use 0 to 6 or sun to sat",
+                "15 2 * * Mon-Su | 'Su' is not a valid weekday",
+                "15 5-2 * * *    | '5-2' matches no hour: put the lower bound of the range first",
+                "*/0 2 * * *     | '*/0' matches no minute: the step must be at least 1",
+                "1,,2 2 * * *    | '' is not a valid minute",
+                "15 2 30 2 *     | never fires: none of its months has a day 30"
             })
     void whatIsWrongIsNamed(String schedule, String cause) {
         assertThat(CronSchedule.problem(schedule))

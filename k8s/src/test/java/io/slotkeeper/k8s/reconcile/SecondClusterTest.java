@@ -9,7 +9,7 @@ import io.slotkeeper.k8s.render.ResourceNames;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** A cluster is deleted, and another one of its name created at once. */
+/** Deletes a cluster, and immediately creates another one with the same name. */
 class SecondClusterTest extends LooksAtACluster {
     @Test
     void isMadeWhenEverythingOfTheFirstIsGone() {

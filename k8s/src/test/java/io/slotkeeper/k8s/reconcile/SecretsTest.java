@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
-/** Passwords, certificates and tokens: what the user has to give, and how it is changed. */
+/** Tests which passwords, certificates and tokens the user must provide, and how they are rotated. */
 class SecretsTest extends LooksAtACluster {
     @Test
     void aPasswordIsRolledOutInThreeSteps() {
@@ -40,7 +40,7 @@ class SecretsTest extends LooksAtACluster {
         assertThat(status("UpdateBlocked")).isEqualTo("False AsExpected");
     }
 
-    /** New pods could not log in to their primaries, nor old ones to new primaries. */
+    /** New pods could not authenticate to their primaries, and old pods could not authenticate to new primaries. */
     @Test
     void aPasswordThatRunningServersDoNotKnowIsNotRolledOut() {
         password("old");
@@ -53,7 +53,7 @@ class SecretsTest extends LooksAtACluster {
         assertThat(status("Ready")).isEqualTo("True AllShardsServe");
         assertThat(status("UpdateBlocked")).isEqualTo("True PasswordNotAccepted");
         assertThat(condition("UpdateBlocked").getMessage())
-                .contains(" does not accept the new password: put the old one back as password")
+                .contains(" does not accept the new password: in the Secret, put the old password back")
                 .doesNotContain("'new'", "'old'");
 
         passwords("old", "new");
@@ -62,7 +62,7 @@ class SecretsTest extends LooksAtACluster {
         settle();
         assertThat(status("UpdateBlocked")).isEqualTo("True PasswordNotAccepted");
         assertThat(condition("UpdateBlocked").getMessage())
-                .contains(" still logs in with the old password: put that into also-accepted");
+                .contains(" still authenticates with the old password: keep that password in the key also-accepted");
     }
 
     @Test

@@ -8,7 +8,7 @@ import io.slotkeeper.k8s.render.ResourceNames;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** A resource whose type may not be installed. */
+/** Tests the ServiceMonitor, whose resource type may not be installed. */
 class ServiceMonitorTest extends LooksAtACluster {
     @Test
     void aMissingPrometheusOperatorStopsNothingElse() {
@@ -52,7 +52,7 @@ class ServiceMonitorTest extends LooksAtACluster {
         int calls = api.calls().size();
         look();
         assertThat(api.calls().subList(calls, api.calls().size()))
-                .as("nothing but reads")
+                .as("only reads")
                 .allMatch(call -> call.verb().equals("list") || call.verb().equals("get"));
         user("monitoring: {serviceMonitor: true, serviceMonitorLabels: {release: prometheus}}");
         look();

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Changes of {@code redis.config}: what servers take while they run replaces no pod. */
+/** Tests changes of {@code redis.config}. Directives that servers accept at runtime replace no pod. */
 class SettingsTest extends LooksAtACluster {
     @Test
     void whatServersTakeWhileTheyRunIsDeclaredAndReplacesNoPod() {
@@ -28,7 +28,7 @@ class SettingsTest extends LooksAtACluster {
 
         user("{}");
         settle();
-        assertThat(coordinators.settings()).as("as if it had never been there").containsOnly(Map.entry("save", ""));
+        assertThat(coordinators.settings()).as("removed settings are no longer managed").containsOnly(Map.entry("save", ""));
         assertThat(coordinators.settingsTold())
                 .endsWith(
                         "maxmemory=0",
@@ -73,7 +73,7 @@ class SettingsTest extends LooksAtACluster {
         user(spec.formatted("4000mb", "5Gi"));
         pods.run();
         look();
-        assertThat(condition("Progressing").getMessage()).contains("maxmemory is raised when");
+        assertThat(condition("Progressing").getMessage()).contains("maxmemory will be raised when");
         until(() -> coordinators.settings().containsValue("4000mb"));
         assertThat(pods()).doesNotContainAnyElementsOf(before);
     }
@@ -100,7 +100,7 @@ class SettingsTest extends LooksAtACluster {
         assertThat(coordinators.settings()).containsEntry("maxmemory", "1gb");
     }
 
-    /** Servers differ in what they have by themselves, so only a new start gives them that. */
+    /** The default differs between server versions, so only a restart restores it. */
     @Test
     void aDeclaredSettingWithoutACommonDefaultEndsByReplacingPodsEachTime() {
         user("{}");
@@ -118,19 +118,19 @@ class SettingsTest extends LooksAtACluster {
         }
     }
 
-    /** A pod that restarts with a value that no server takes would not come back. */
+    /** A pod that restarts with a value that the server rejects would not start. */
     @Test
     void aValueThatIsRefusedIsNotWrittenAndTheReasonIsSaid() {
         user("redis: {config: {maxmemory-policy: allkeys-lru}}");
         settle();
         List<String> before = pods();
-        coordinators.refuse(Optional.of("demo-shard-0-0 does not take it: argument must be one of ..."));
+        coordinators.refuse(Optional.of("demo-shard-0-0 rejects it: argument must be one of ..."));
         user("redis: {config: {maxmemory-policy: allkeys}}");
         settle();
         assertThat(status("UpdateBlocked")).isEqualTo("True SettingsNotDeclared");
         assertThat(condition("UpdateBlocked").getMessage())
                 .isEqualTo(
-                        "redis.config: maxmemory-policy: demo-shard-0-0 does not take it: argument must be one of ...");
+                        "redis.config: maxmemory-policy: demo-shard-0-0 rejects it: argument must be one of ...");
         assertThat(file()).contains("maxmemory-policy allkeys-lru\n");
         assertThat(pods()).isEqualTo(before);
 
@@ -138,7 +138,7 @@ class SettingsTest extends LooksAtACluster {
         coordinators.reachable(false);
         user("redis: {config: {maxmemory-policy: allkeys-lfu}}");
         look();
-        assertThat(condition("UpdateBlocked").getMessage()).contains("waits until a coordinator answers");
+        assertThat(condition("UpdateBlocked").getMessage()).contains("cannot be applied until a coordinator answers");
         coordinators.reachable(true);
         look();
         assertThat(coordinators.settings()).containsEntry("maxmemory-policy", "allkeys-lfu");
@@ -146,7 +146,7 @@ class SettingsTest extends LooksAtACluster {
         assertThat(pods()).isEqualTo(before);
     }
 
-    /** Images that the spec names stay what they are when the operator is updated. */
+    /** Images that are pinned in the spec do not change when the Kubernetes operator is upgraded. */
     @ParameterizedTest
     @CsvSource({"UNKNOWN_PATH, '', true", "WRONG_STATE, 'agent: {image: a}', true", "WRONG_STATE, '', false"})
     void partsOfTheFirstReleaseGetChangesByRestartsAsBefore(String code, String images, boolean replaced) {
@@ -162,12 +162,15 @@ class SettingsTest extends LooksAtACluster {
             assertThat(status("UpdateBlocked")).isEqualTo("False AsExpected");
         } else {
             settle();
-            assertThat(pods()).as("they are of this release in a moment").isEqualTo(before);
+            assertThat(pods()).as("no pod is replaced, because the images are about to be upgraded").isEqualTo(before);
             assertThat(status("UpdateBlocked")).isEqualTo("True SettingsNotDeclared");
         }
     }
 
-    /** As an operator of the first release left it: no resource says what is counted. */
+    /**
+     * Simulates resources from the first release of the Kubernetes operator, which lack the counted-directives
+     * annotation.
+     */
     @Test
     void aNewOperatorReplacesNoPodForAChangeThatItFinds() {
         user("redis: {config: {maxmemory: 1gb}}");
@@ -182,7 +185,7 @@ class SettingsTest extends LooksAtACluster {
         api.client().resource(configMap()).delete();
         settle();
         assertThat(file()).contains("maxmemory 2gb\n");
-        assertThat(pods()).as("the StatefulSets know it too").isEqualTo(before);
+        assertThat(pods()).as("the StatefulSets have the annotation too").isEqualTo(before);
     }
 
     private void forget() {

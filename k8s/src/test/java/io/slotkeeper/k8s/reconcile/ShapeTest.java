@@ -18,10 +18,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class ShapeTest {
-    /** Without a map, as when a cluster is made again of the volumes of its Redis pods alone. */
+    /** There is no slot map when a cluster is recreated from the volumes of its Redis pods alone. */
     @ParameterizedTest
     @CsvSource({
-        // map, up, follows, keys, pods
+        // has a slot map, node is up, node is a replica, keys, expected pods
         "false, true,  false, 7, 2",
         "false, false, false, 7, 2",
         "false, true,  true,  7, 1",

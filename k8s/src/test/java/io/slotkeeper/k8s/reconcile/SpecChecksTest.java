@@ -10,19 +10,19 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What people write under {@code redis.config}. */
+/** Tests the validation of {@code redis.config} and {@code backup}. */
 class SpecChecksTest {
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
             value = {
-                "repl-diskless-sync-max-replicas: 1    | restarted without its data",
+                "repl-diskless-sync-max-replicas: 1    | restarted empty",
                 "replica-ignore-maxmemory: no          | evicts keys",
                 "slave-ignore-maxmemory: 'No'          | evicts keys",
-                "min-replicas-max-lag: 0               | refuse writes",
+                "min-replicas-max-lag: 0               | keeps accepting writes",
                 "rename-command: CONFIG secret         | agents need this command",
-                "repl-diskless-sync: no                | leave it out",
-                "tls-made-up-tomorrow: yes             | leave it out",
+                "repl-diskless-sync: no                | remove it",
+                "tls-made-up-tomorrow: yes             | remove it",
                 "Maxclients: 100                       | lower case"
             })
     void whatWouldCostDataIsRefusedWithTheReason(String line, String reason) {

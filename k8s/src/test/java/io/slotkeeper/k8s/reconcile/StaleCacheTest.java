@@ -11,7 +11,7 @@ import java.time.ZoneOffset;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** The operator's copy of a cluster may be older than what it wrote itself. */
+/** The Kubernetes operator's cached copy of a cluster may be older than its own last write. */
 class StaleCacheTest extends LooksAtACluster {
     @Test
     void theStepsOfARollingUpdateAreNotForgotten() {
@@ -45,7 +45,7 @@ class StaleCacheTest extends LooksAtACluster {
                 .reconcile(cached, context(cached));
     }
 
-    /** What the reconciler uses of JOSDK's context. */
+    /** Returns a stub with the parts of JOSDK's context that the reconciler uses. */
     @SuppressWarnings("unchecked") // The proxy of a generic interface has no type argument.
     private Context<RedisCluster> context(RedisCluster cluster) {
         return (Context<RedisCluster>) Proxy.newProxyInstance(

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The status while pods are outdated. */
+/** Tests the status while pods are outdated. */
 class StatusReportTest {
     private final RedisCluster cluster = Clusters.named("demo");
     private final FakeCoordinators coordinators = new FakeCoordinators("demo", 3, 2);

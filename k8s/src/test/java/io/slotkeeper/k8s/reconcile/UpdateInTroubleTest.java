@@ -10,7 +10,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** People change the resource most when something is wrong: the update must neither take the last copy then, nor wait for ever. */
+/**
+ * Tests updates of an unhealthy cluster, which is when users change the resource most. The update must neither destroy
+ * the last copy of the data nor wait forever.
+ */
 class UpdateInTroubleTest extends LooksAtACluster {
     private static final String PRIMARY = "demo-shard-0-0";
     private static final String REPLICA = "demo-shard-0-1";
@@ -42,7 +45,7 @@ class UpdateInTroubleTest extends LooksAtACluster {
     void aReplicaWhoseAgentCrashesIsReplacedWhileItsPrimaryServes() {
         pods.crashAgent(REPLICA);
         coordinators.silence(REPLICA);
-        coordinators.finding("s1", "AGENT_LOST: No reports from agent " + REPLICA);
+        coordinators.finding("s1", "AGENT_LOST: No heartbeats from agent " + REPLICA);
         user(CHANGED);
         look();
         assertThat(uids()).containsOnlyKeys(PRIMARY);
@@ -52,7 +55,7 @@ class UpdateInTroubleTest extends LooksAtACluster {
     @ValueSource(strings = {"PRIMARY_RESTARTED_EMPTY", "COPY_WITHHELD"})
     void aReplicaThatMayHoldMoreThanItsPrimaryStays(String diagnosis) {
         pods.loseReadiness(REPLICA);
-        coordinators.finding("s1", diagnosis + ": as the coordinators say it");
+        coordinators.finding("s1", diagnosis + ": details");
         user(CHANGED);
         settle();
         assertBlockedBy(REPLICA + " may hold the only copy");

@@ -6,9 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** ACL users of the resource, with their passwords from Secrets. */
+/** Tests the ACL users of the spec, whose passwords come from Secrets. */
 class UsersTest extends LooksAtACluster {
-    /** SHA-256 of "one" and "two". */
+    /** The SHA-256 hashes of "one" and "two". */
     private static final String ONE = "#7692c3ad3540bb803c020b3aee66cd8887123234ea0c6e7143c0add73ff431ed";
 
     private static final String TWO = "#3fc4ccfe745870e2c0d99f71f30ff0656c8dedd41cc1d7d3d376b0dbe685e2f3";
@@ -38,14 +38,14 @@ class UsersTest extends LooksAtACluster {
         assertThat(redisPods().stream().map(pod -> pod.getMetadata().getUid())).isEqualTo(pods);
     }
 
-    /** A refused one was never the resource's: somebody else may have declared it. */
+    /** A refused user never belonged to the resource, and may have been created by other means. */
     @Test
     void aUserThatWasRefusedIsNotRemoved() {
         password("one");
         user("{}");
         settle();
         coordinators.declareUser("app", "+@all");
-        coordinators.refuse(Optional.of("no node takes that"));
+        coordinators.refuse(Optional.of("the nodes reject these rules"));
         user("{users: [{name: app, rules: '+@x', secretName: pw}]}");
         look();
         assertThat(cluster().getStatus().users()).isEmpty();
@@ -69,7 +69,7 @@ class UsersTest extends LooksAtACluster {
         user("{users: [{name: app, rules: '+@all', secretName: pw}, {name: refused, rules: '+@x', secretName: pw}]}");
         look();
         assertThat(condition("UpdateBlocked").getMessage()).contains("user old: it may or may not have happened");
-        assertThat(cluster().getStatus().users()).as("to be tried again").containsExactly("app", "old");
+        assertThat(cluster().getStatus().users()).as("the removal will be retried").containsExactly("app", "old");
 
         coordinators.refuse(Optional.empty());
         user("{users: [{name: app, rules: '+@all', secretName: pw}]}");
@@ -82,7 +82,7 @@ class UsersTest extends LooksAtACluster {
         assertThat(status("UpdateBlocked")).isEqualTo("False AsExpected");
     }
 
-    /** Else a user could stay whom the resource has made and names no more. */
+    /** Otherwise a user that the resource created could survive its removal from the spec. */
     @Test
     void aUserIsNotedBeforeItIsDeclared() {
         password("one");

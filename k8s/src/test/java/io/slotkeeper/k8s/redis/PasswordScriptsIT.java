@@ -26,11 +26,13 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The scripts of a Redis pod with a real server, while its Secret changes. The pod has a loopback address of its own. */
+/**
+ * Runs the scripts of a Redis pod with a real server while its Secret changes. The pod has its own loopback address.
+ */
 class PasswordScriptsIT {
     private static final String ADDRESS = "127.77.0.1";
 
-    /** Answers the probe of the start script as Redis 8 does. */
+    /** A stand-in that responds to the start script's probe like Redis 8. */
     private static final String REDIS_8 = """
             #!/bin/sh
             if [ "$1" = - ]; then cat >/dev/null; echo "# Configured to not listen anywhere, exiting."; exit 1; fi
@@ -38,7 +40,7 @@ class PasswordScriptsIT {
 
     private String path = System.getenv("PATH");
 
-    /** Others may use the port of 127.0.0.1. */
+    /** The pod's second bind address. Empty by default, because another process may use the port on 127.0.0.1. */
     private String local = "";
 
     @TempDir
@@ -49,7 +51,7 @@ class PasswordScriptsIT {
 
     @BeforeEach
     void aPod() throws IOException {
-        assumeTrue(isInstalled("redis-server") && isInstalled("redis-cli"), "there is no redis-server on the PATH");
+        assumeTrue(isInstalled("redis-server") && isInstalled("redis-cli"), "requires redis-server on the PATH");
         assumeTrue(isFree(), "port 6379 of " + ADDRESS + " cannot be used");
         for (String directory : List.of("conf", "run", "data", "auth")) {
             Files.createDirectory(pod.resolve(directory));
@@ -96,7 +98,7 @@ class PasswordScriptsIT {
         assertThat(logins.readMasterauth(ADDRESS, "third", Optional.empty())).isEmpty();
     }
 
-    /** As {@code kubectl port-forward} and {@code kubectl exec} do. */
+    /** Both {@code kubectl port-forward} and {@code kubectl exec} connect through the pod's loopback address. */
     @Test
     void aServerAnswersItsOwnPodToo() throws Exception {
         local = "127.77.0.2";

@@ -119,7 +119,7 @@ class RenderingTest {
                         .getTemplate()
                         .getMetadata()
                         .getLabels())
-                .as("no part of a Service, a budget or a shard")
+                .as("the pod is not selected by a Service, a disruption budget or a shard")
                 .containsEntry(ResourceNames.COMPONENT, "backup");
     }
 
@@ -143,7 +143,7 @@ class RenderingTest {
         });
     }
 
-    /** The rules of the "restricted" Pod Security Standard, and a root file system that nobody writes to. */
+    /** Checks the "restricted" Pod Security Standard, and a read-only root file system. */
     @Test
     void podsMeetTheRestrictedStandard() {
         RedisCluster cluster = Clusters.of("demo", "auth: {secretName: pw}\nstorage: {size: 1Gi}");
@@ -190,7 +190,7 @@ class RenderingTest {
         PodSpec pod = set.getSpec().getTemplate().getSpec();
         Container agent = pod.getInitContainers().get(0);
         assertThat(pod.getShareProcessNamespace()).isTrue();
-        assertThat(agent.getRestartPolicy()).as("a sidecar: ends after redis").isEqualTo("Always");
+        assertThat(agent.getRestartPolicy()).as("the agent is a sidecar, which stops after redis").isEqualTo("Always");
         assertThat(agent.getResources().getLimits().get("memory"))
                 .as("enough for the agent and its hook")
                 .isEqualTo(new Quantity("384Mi"));
@@ -199,7 +199,7 @@ class RenderingTest {
                 .contains("--timeout=20s", "--then-create=/run/slotkeeper/left");
         Container redis = pod.getContainers().get(0);
         assertThat(redis.getResources().getRequests())
-                .as("without one it would starve beside its agent")
+                .as("without a CPU request, the agent would starve redis")
                 .containsEntry("cpu", new Quantity("250m"));
         assertThat(redis.getLifecycle().getPreStop().getExec().getCommand())
                 .containsExactly("sh", "/etc/slotkeeper/redis/leave.sh");
@@ -251,7 +251,10 @@ class RenderingTest {
                 .doesNotContain("secretKeyRef");
     }
 
-    /** By environment variables, which coordinators and agents of the first release pass over. */
+    /**
+     * The topology port is configured with environment variables, which coordinators and agents of the first release
+     * ignore.
+     */
     @Test
     void theTopologyPortIsGuardedAsTheNodesAre() {
         assertThat(Serialization.asYaml(render(Clusters.named("demo"))))
@@ -297,7 +300,10 @@ class RenderingTest {
                 .isNotEqualTo(before);
     }
 
-    /** Another fingerprint replaces all pods when only the operator is upgraded. Change these only on purpose, with a changelog entry. */
+    /**
+     * A changed fingerprint replaces all pods when only the Kubernetes operator is upgraded. Change these values only
+     * on purpose, with a changelog entry.
+     */
     @Test
     void podFingerprintsAreStable() {
         String images = "agent: {image: 'agent:1'}\nredis: {image: 'redis:7.2'";

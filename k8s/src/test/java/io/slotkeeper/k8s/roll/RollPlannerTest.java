@@ -16,10 +16,13 @@ import org.junit.jupiter.params.provider.CsvSource;
 class RollPlannerTest {
     private static final Instant NOW = Instant.parse("2026-11-25T10:00:00Z");
 
-    /** A letter for each pod: {@code o} outdated, {@code n} new, {@code s} new and not ready, {@code e} outdated and ending. */
+    /**
+     * Each letter is a pod: {@code o} outdated, {@code n} new, {@code s} new and not ready, {@code e} outdated and
+     * terminating.
+     */
     @ParameterizedTest
     @CsvSource({
-        // first shard, second, seconds since demo-shard-0-1 was replaced, reason, whom it names
+        // first shard, second shard, seconds since demo-shard-0-1 was replaced, reason, subject of the message
         "ns, nn, 601, StepTimedOut, demo-shard-0-1",
         "ns, nn, 599, ,",
         "ns, oo, 599, ,",

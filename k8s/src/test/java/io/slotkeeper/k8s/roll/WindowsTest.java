@@ -11,7 +11,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class WindowsTest {
-    /** From Wednesday 23:00 for two hours. */
+    /** A window of two hours from Wednesday 23:00. */
     private static final List<MaintenanceWindow> WEDNESDAY_NIGHT =
             List.of(new MaintenanceWindow(List.of(Day.Wed), "23:00", 120));
 

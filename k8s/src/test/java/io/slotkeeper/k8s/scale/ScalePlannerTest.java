@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** One shard of two pods is to have one. The other's volume goes with it. */
+/** Scales a shard from two pods down to one. The removed pod's volume is deleted with it. */
 class ScalePlannerTest {
     private static final String STAYS = "demo-shard-0-0";
     private static final String GOES = "demo-shard-0-1";
@@ -30,7 +30,7 @@ class ScalePlannerTest {
     })
     void aReplicaThatIsDownLeavesOnlyWhileItsPrimaryServes(
             String state, boolean primaryUp, String finding, String expected) {
-        List<Finding> findings = finding == null ? List.of() : List.of(new Finding(finding, "so it is"));
+        List<Finding> findings = finding == null ? List.of() : List.of(new Finding(finding, "details"));
         Shard shard = new Shard("s1", state, 16_384, findings);
         List<Node> nodes = List.of(
                 new Node(STAYS, Optional.of("s1"), true, primaryUp, false, 0),
@@ -45,7 +45,7 @@ class ScalePlannerTest {
                 .isEqualTo("KeysInNoShard");
     }
 
-    /** The coordinators form no shard that is smaller than all others. */
+    /** The coordinators do not form a shard that has fewer nodes than all other shards. */
     @Test
     void replicasLeaveBeforeASmallerShardIsAdded() {
         String added = "demo-shard-1-0";
@@ -63,7 +63,7 @@ class ScalePlannerTest {
                 .hasValue(new ScalePlan.StartOperation("remove-replica", "", List.of(GOES)));
     }
 
-    /** The kind of the operation that is begun, or the reason why none is. */
+    /** Returns the kind of the planned operation, or the reason why scaling is blocked. */
     private static String next(List<Shard> shards, List<Node> nodes) {
         CoordinatorsView view = new CoordinatorsView(Optional.of("c"), 1, true, "", shards, nodes, List.of());
         RedisStatefulSet set = new RedisStatefulSet(0, 2, List.of(new RedisStatefulSet.Pod(STAYS, 0, true), new RedisStatefulSet.Pod(GOES, 1, false)));

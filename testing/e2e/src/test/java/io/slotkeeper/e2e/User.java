@@ -94,7 +94,7 @@ final class User {
                 .collect(Collectors.toMap(
                         name -> name, name -> text(kubernetes.logs().resolve(name + ".agent.log"))
                                 .lines()
-                                .filter(line -> line.contains("has read its certificate"))
+                                .filter(line -> line.contains("has reloaded its certificate"))
                                 .count()));
     }
 

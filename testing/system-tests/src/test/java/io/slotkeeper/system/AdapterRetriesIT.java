@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.RedisClusterClient;
 
-/** What the adapters for Jedis and Vert.x send again of commands that block, and of batches. */
+/** Tests which blocking commands and batches the Jedis and Vert.x adapters retry. */
 class AdapterRetriesIT extends AdaptersAtAShard {
     private final Vertx vertx = Vertx.vertx();
 
@@ -51,7 +51,7 @@ class AdapterRetriesIT extends AdaptersAtAShard {
         Future<String> job = text(redis.send(cmd(Command.BLPOP, "jobs", 0)));
         awaitInfo(primary, "blocked_clients", "1");
         assertThat(job).failsWithin(timeout).withThrowableOfType(TimeoutException.class);
-        // With a newer map than that of its first attempt, the second one comes at once.
+        // The retry starts immediately, because the slot map is newer than at the first attempt.
         coordinator.skipTo(inMap(primary), inMap(replica));
 
         promoteReplica();
@@ -77,7 +77,7 @@ class AdapterRetriesIT extends AdaptersAtAShard {
         Future<String> answers = text(redis(RetryPolicy.DEFAULT.withPatience(SOON))
                 .batch(List.of(cmd(Command.EXISTS, "count"), cmd(Command.INCR, "count"))));
         try (Jedis node = new Jedis(primary.address())) {
-            Await.until(SOON, () -> "a refusal", () -> node.info("errorstats").contains("NOREPLICAS"));
+            Await.until(SOON, () -> "a NOREPLICAS error", () -> node.info("errorstats").contains("NOREPLICAS"));
         }
 
         fence(false);

@@ -20,7 +20,10 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import redis.clients.jedis.RedisClusterClient;
 
-/** The adapters at a primary and its replica, where the test decides what the nodes do and what the coordinator tells of it. */
+/**
+ * Base class for adapter tests against one primary and its replica. The test controls the nodes, and the slot map that
+ * a scripted coordinator publishes.
+ */
 abstract class AdaptersAtAShard {
     static final Duration SOON = Duration.ofSeconds(20);
 
@@ -73,7 +76,7 @@ abstract class AdaptersAtAShard {
     void assumeShardChannels() {
         try (RedisProbe node = new RedisProbe(primary.address())) {
             assumeThat(node.info("redis_version"))
-                    .as("a Redis that knows SSUBSCRIBE")
+                    .as("Redis version; SSUBSCRIBE needs 7.0")
                     .doesNotStartWith("6.");
         }
     }
@@ -91,7 +94,7 @@ abstract class AdaptersAtAShard {
         }
     }
 
-    /** The nodes first; the map follows when they agree. */
+    /** Promotes the replica, and publishes the new slot map once the nodes agree. */
     void switchOver() {
         promoteReplica();
         cluster.awaitHealthy(SOON);

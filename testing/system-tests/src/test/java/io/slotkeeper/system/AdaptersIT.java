@@ -37,7 +37,7 @@ import redis.clients.jedis.JedisShardedPubSub;
 import redis.clients.jedis.RedisClusterClient;
 import redis.clients.jedis.exceptions.JedisConnectionException;
 
-/** How the adapters find the node of a command or a subscription. */
+/** Tests how the adapters route commands and subscriptions to nodes. */
 class AdaptersIT extends AdaptersAtAShard {
     @Test
     void jedisSendsACommandWithoutAKeyAgainOnlyIfItMay() {
@@ -54,7 +54,7 @@ class AdaptersIT extends AdaptersAtAShard {
         }
     }
 
-    /** The client finds out when it has sent its next command. */
+    /** Kills the client's connection. The client notices only after it has sent its next command. */
     private void breakConnectionOf(RedisClusterClient client) {
         client.get("k");
         try (RedisProbe node = new RedisProbe(primary.address())) {
@@ -119,7 +119,7 @@ class AdaptersIT extends AdaptersAtAShard {
             }
         };
         String moved = HashTags.forSlot(NativeCluster.SLOTS - 1);
-        // The last map has all slots at the first of two primaries.
+        // The last published slot map assigns all slots to the first of two primaries.
         try (NativeCluster two = NativeCluster.start(RedisBinary.find(), 2, 0, Duration.ofMinutes(1));
                 ScriptedCoordinator former = new ScriptedCoordinator(inMap(two.primaryOf(0)));
                 SlotMapSubscription old = SlotMapSubscription.to(Coordinators.at(former.address()));
@@ -142,13 +142,13 @@ class AdaptersIT extends AdaptersAtAShard {
         JedisShardedPubSub listener = new JedisShardedPubSub() {
             @Override
             public void onSSubscribe(String channel, int count) {
-                throw new IllegalStateException("of the application");
+                throw new IllegalStateException("thrown by the application");
             }
         };
         try (RedisClusterClient redis = jedis(slots, Resend.READS)) {
             redis.set("k", "its own");
             assertThatThrownBy(() -> ShardedSubscription.follow(slots, redis, listener, "news"))
-                    .hasMessage("of the application");
+                    .hasMessage("thrown by the application");
             run(primary, "SPUBLISH", "news", "no value");
 
             assertThat(redis.get("k")).isEqualTo("its own");
@@ -174,7 +174,7 @@ class AdaptersIT extends AdaptersAtAShard {
         }
     }
 
-    /** After it has told its map. */
+    /** Stops the coordinator after the subscription has received its slot map. */
     private static void lose(ScriptedCoordinator lost, SlotMapSubscription subscription) {
         Await.until(SOON, () -> "a map", subscription::live);
         lost.close();
@@ -215,7 +215,10 @@ class AdaptersIT extends AdaptersAtAShard {
         }
     }
 
-    /** Both steps run while the primary answers nothing: one before it is replaced, one after the map has said so. */
+    /**
+     * Freezes the primary and replaces it. {@code before} runs before the promotion, and {@code after} runs once the
+     * new slot map is published. The old primary is frozen during both.
+     */
     private void replaceSilentPrimary(Runnable before, Runnable after) {
         String former = inMap(primary);
         primary.sigstop();

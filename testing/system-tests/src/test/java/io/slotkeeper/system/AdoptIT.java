@@ -15,7 +15,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** A native cluster under load is observed, adopted, failed over and handed back. */
+/** Observes, adopts, fails over and releases a native Redis Cluster under load. */
 @ExtendWith(PrintLogs.class)
 class AdoptIT implements PrintLogs.Source {
     private static final List<String> SETTINGS = List.of(
@@ -38,7 +38,7 @@ class AdoptIT implements PrintLogs.Source {
 
     @Test
     void aRunningClusterIsTakenOverAndHandedBackUnderLoad() {
-        // Six agents in one cold JVM do all at once here, and on a busy machine that takes longer than a usual lease.
+        // Six agents work at the same time in one cold JVM. On a busy machine that takes longer than the default lease.
         SystemOptions options = SystemOptions.of("adopt", 3, 1).withCoordinatorFlags("--adopt", "--lease=3s");
         NativeCluster running = NativeCluster.start(options.binary(), 3, 1, NODE_TIMEOUT);
         try (SystemCluster beside = SystemCluster.beside(running.group(), options)) {
@@ -46,7 +46,7 @@ class AdoptIT implements PrintLogs.Source {
             awaitPhase(cluster, "waiting");
             Await.asserted(SystemCluster.SOON, () -> assertThat(
                             cluster.rest().get("/v1/status").path("nodes").findValuesAsText("role"))
-                    .as("roles of nodes that are in the log, and in no shard")
+                    .as("roles of registered nodes that belong to no shard")
                     .hasSize(6)
                     .containsOnly("spare"));
             giveAll(cluster, "CONFIG", "SET", "slowlog-max-len", "64");
@@ -79,7 +79,7 @@ class AdoptIT implements PrintLogs.Source {
         done(onceAllAreHeard(cluster, "adopt", "--dry-run"), "s1: slots 0-5460");
         done(onceAllAreHeard(cluster, "observe"), "Slotkeeper is observing");
         assertThat(settings(cluster)).isEqualTo(before);
-        assertThat(cluster.cli("failover", "s1").err()).contains("promotes nobody; adopt the cluster first");
+        assertThat(cluster.cli("failover", "s1").err()).contains("cannot promote a replica; adopt the cluster first");
         done(onceAllAreHeard(cluster, "adopt"), "All 3 shards serve");
         cluster.awaitHealthy();
         load.awaitMore(500, SystemCluster.SOON);
@@ -91,10 +91,13 @@ class AdoptIT implements PrintLogs.Source {
         });
     }
 
-    /** Agents that a busy machine has not run for a second are a reason to refuse, and to change nothing. */
+    /**
+     * Runs a command, and retries while it is refused because of a silent agent. A busy machine can starve an agent for
+     * a second; the refusal changes nothing.
+     */
     private static CommandResult onceAllAreHeard(SystemCluster cluster, String... words) {
-        return Await.value(SystemCluster.SOON, () -> "agents that are heard", () -> Optional.of(cluster.cli(words))
-                .filter(result -> !result.err().contains("its agent is silent")));
+        return Await.value(SystemCluster.SOON, () -> "heartbeats from all agents", () -> Optional.of(cluster.cli(words))
+                .filter(result -> !result.err().contains("has stopped sending heartbeats")));
     }
 
     private static void giveAll(SystemCluster cluster, String... command) {
@@ -122,7 +125,7 @@ class AdoptIT implements PrintLogs.Source {
         ClusterChecks.assertCleanForRedisCli(cluster);
     }
 
-    /** Redis' own failover works again, and the map follows it. */
+    /** Checks that Redis Cluster's own failover works again, and that the slot map follows it. */
     private static void failOverNatively(SystemCluster cluster) {
         String former = cluster.primary("s3");
         String heir = cluster.replicas("s3").get(0);

@@ -22,10 +22,14 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The nodes of a {@link SystemCluster} and their agents, one JVM for every agent or for all. The node with index i has agent {@code a(i+1)}.
+ * Runs the nodes of a {@link SystemCluster} and their agents. The agents have one JVM each or share one. The node with
+ * index i has the agent {@code a(i+1)}.
  */
 final class AgentJvms implements AutoCloseable {
-    /** With a young generation as large as a coordinator's, the agent would collect all of its heap again and again. */
+    /**
+     * The heap options of an agent. With a young generation as large as a coordinator's, the agent would run full
+     * collections all the time.
+     */
     private static final List<String> HEAP = List.of("-Xmx48m");
 
     private final SystemOptions options;
@@ -37,9 +41,9 @@ final class AgentJvms implements AutoCloseable {
     private final Map<String, RedisServer> added = new TreeMap<>();
 
     /**
-     * Starts none yet.
+     * Creates the fixture without starting any agent.
      *
-     * @param seeds where agents look for coordinators
+     * @param seeds supplies the addresses at which agents look for coordinators
      */
     AgentJvms(SystemOptions options, Path logs, LocalRedisGroup redis, Supplier<String> seeds) {
         this.options = options;
@@ -48,7 +52,7 @@ final class AgentJvms implements AutoCloseable {
         this.seeds = seeds;
     }
 
-    /** Starts all. */
+    /** Starts all agents. */
     void start() {
         if (options.agentsApart()) {
             for (int i = 0; i < options.nodes(); i++) {
@@ -59,7 +63,7 @@ final class AgentJvms implements AutoCloseable {
         }
     }
 
-    /** Starts all in one JVM, which is made from the words of them all. */
+    /** Starts all agents in one JVM, which {@code jvm} creates from their combined arguments. */
     void startIn(Function<List<String>, JavaProcess> jvm) {
         List<String> all = new ArrayList<>();
         for (int i = 0; i < options.nodes(); i++) {
@@ -69,7 +73,7 @@ final class AgentJvms implements AutoCloseable {
         servers.keySet().forEach(name -> jvms.put(name, together));
     }
 
-    /** Takes a node among {@link #servers}, and returns the name of its agent. */
+    /** Adds a node to {@link #servers} and returns the name of its agent. */
     private String enlist(int index) {
         String name = "a" + (index + 1);
         servers.put(name, redis.server(index));
@@ -80,7 +84,7 @@ final class AgentJvms implements AutoCloseable {
         startExtra(name, name, nodeWords(server));
     }
 
-    /** Starts one more agent; its end is the end of the cluster as well. */
+    /** Starts an additional agent, which is stopped together with the cluster. */
     JavaProcess startExtra(String name, String logName, List<String> words) {
         JavaProcess started = JavaProcess.slotkeeper(
                 options.release(),
@@ -92,7 +96,7 @@ final class AgentJvms implements AutoCloseable {
         return started;
     }
 
-    /** Starts more agents, in one JVM; each has words of its own. */
+    /** Starts additional agents in one JVM, each with its own arguments. */
     void startExtras(String logName, Map<String, List<String>> wordsByName) {
         List<String> all = new ArrayList<>();
         int index = jvms.size();
@@ -107,7 +111,10 @@ final class AgentJvms implements AutoCloseable {
         return List.of("-Xmx" + (32 + 16 * agents) + "m");
     }
 
-    /** Starts more nodes, whose agents share a JVM; they are in no shard. Not among {@link #servers}. */
+    /**
+     * Starts additional nodes whose agents share a JVM. The nodes belong to no shard and are not listed in
+     * {@link #servers}.
+     */
     void addNodes(String... names) {
         startExtras(
                 "added", Stream.of(names).collect(Collectors.toMap(name -> name, name -> nodeWords(startNode(name)))));
@@ -132,14 +139,14 @@ final class AgentJvms implements AutoCloseable {
         jvms.values().stream().distinct().forEach(JavaProcess::takePrecedence);
     }
 
-    /** Restarts one as another release, with more words than it had at first. */
+    /** Restarts an agent with another release, and with arguments in addition to its original ones. */
     void replace(String name, Release release, List<String> more) {
         get(name).replaceBy(release, HEAP, more);
-        // Until they miss the one before, the coordinators call all well.
+        // The cluster looks healthy until the coordinators miss the old process, so wait for the new one here.
         get(name).awaitOutput("agent " + name + " runs", SystemCluster.SOON);
     }
 
-    /** Where an agent finds its node. */
+    /** Returns the arguments that connect an agent to its node. */
     private List<String> nodeWords(RedisServer server) {
         List<String> words = new ArrayList<>();
         if (options.overSockets()) {
@@ -171,12 +178,12 @@ final class AgentJvms implements AutoCloseable {
         return all;
     }
 
-    /** Writes the file from which all agents read the password of their nodes, also while they run. */
+    /** Writes the Redis password file of all agents. Running agents reread the file. */
     Path secretFile(String secret) {
         try {
             return Files.writeString(redis.directory().resolve("redis-password"), secret);
         } catch (IOException e) {
-            throw new UncheckedIOException("no password file", e);
+            throw new UncheckedIOException("cannot write the password file", e);
         }
     }
 
@@ -184,22 +191,22 @@ final class AgentJvms implements AutoCloseable {
         return jvms.get(name);
     }
 
-    /** Agents whose nodes the cluster was started with. */
+    /** Returns the names of the agents that the cluster was started with. */
     Set<String> names() {
         return servers.keySet();
     }
 
-    /** Their nodes. */
+    /** Returns the nodes that the cluster was started with. */
     List<RedisServer> servers() {
         return List.copyOf(servers.values());
     }
 
-    /** The node of an agent. */
+    /** Returns the node of an agent. */
     RedisServer server(String agent) {
         return servers.getOrDefault(agent, added.get(agent));
     }
 
-    /** Kills a node and its agent, and starts both where nothing has listened before: as a pod that comes back with another address. */
+    /** Kills a node and its agent, and restarts both on new ports, like a pod that comes back with another address. */
     void move(String name) {
         RedisServer before = servers.get(name);
         RedisServerOptions.Endpoint endpoint = before.options().endpoint();
@@ -215,7 +222,9 @@ final class AgentJvms implements AutoCloseable {
         start(name, after);
     }
 
-    /** Stops all nodes and agents, and starts them with their data at new addresses. The old addresses drop packets. */
+    /**
+     * Stops all nodes and agents, and restarts them with their data at new addresses. The old addresses drop packets.
+     */
     void readdressAll() {
         TestNetwork network = options.places().network().orElseThrow();
         names().forEach(name -> jvms.remove(name).close());
@@ -225,12 +234,12 @@ final class AgentJvms implements AutoCloseable {
         servers.forEach((name, server) -> start(name, server.start().awaitAnswering(SystemCluster.SOON)));
     }
 
-    /** Kills the node if it runs, deletes its data and starts it at once, with other options from now on. */
+    /** Kills the node if it is running, deletes its data, and restarts it immediately with changed options. */
     RedisServer restartEmpty(String agent, UnaryOperator<RedisServerOptions> change) {
         return reconfigure(agent, change).restartEmpty();
     }
 
-    /** Kills the node of an agent and changes how it is started. Its files stay. */
+    /** Kills the node of an agent and changes its start options. The node's files are kept. */
     RedisServer reconfigure(String agent, UnaryOperator<RedisServerOptions> change) {
         RedisServer before = servers.get(agent);
         before.close();
@@ -239,7 +248,10 @@ final class AgentJvms implements AutoCloseable {
         return after;
     }
 
-    /** Ends the agents only: nobody takes the end of a node for a crash once the coordinators have ended too. */
+    /**
+     * Stops only the agents. The nodes are stopped after the coordinators, so that their exit is not mistaken for a
+     * crash.
+     */
     @Override
     public void close() {
         jvms.values().forEach(JavaProcess::close);

@@ -10,13 +10,13 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Agents die or hang while their nodes are well: nothing may happen to the nodes. */
+/** Kills or freezes agents while their nodes are healthy. The nodes must not be affected. */
 @OnSharedCluster
 class AgentLossIT {
     private static final Duration QUIET = Duration.ofSeconds(10);
-    /** An agent calls a node hung that has not answered for so long, whatever its process does. */
+    /** An agent reports a node as hung after this time without a reply, whatever the state of the node's process. */
     private static final Duration BUSY_AFTER = Duration.ofSeconds(15);
-    /** A heartbeat and a half: after it the agent has asked its silent node. */
+    /** One and a half heartbeat intervals. After this time the agent has sent a probe to its frozen node. */
     private static final Duration ASKED = Duration.ofMillis(150);
 
     @Test
@@ -46,14 +46,15 @@ class AgentLossIT {
             cluster.agent(frozen).thaw();
             cluster.heal();
             load.awaitMore(100, SystemCluster.SOON);
-            // Its node may have been replaced meanwhile, so that agent may fence it until it has heard more.
+            // The thawed agent may fence its node until the leader answers, because the node could have been replaced
+            // meanwhile.
             assertNothingLost(cluster, load.stop(), "NOREPLICAS");
         }
         assertThat(cluster.rest().get("/v1/slots")).isEqualTo(map);
         cluster.awaitHistory(entries, "s1", "DECISION_NOTED", "RECOVERED");
     }
 
-    /** The silence that it finds when it goes on is its own. */
+    /** An agent that was frozen must not count its own pause as silence of the node. */
     @Test
     void anAgentThatWasStoppedWithAnOpenQuestionDoesNotTakeItsNodeForHung(SystemCluster cluster) {
         String primary = cluster.primary("s2");

@@ -6,8 +6,10 @@ import org.junit.platform.suite.api.SelectPackages;
 import org.junit.platform.suite.api.Suite;
 
 /**
- * The tests that share clusters, as one piece: the build hands classes to two JVMs one by one, and a cluster ends with the piece that started it.
- * It is the longest, so its name comes first. The module's pom keeps its classes from running a second time.
+ * Runs all tests that share clusters as one suite. The build distributes classes over two JVMs one by one, and a
+ * cluster stops with the class or suite that started it.
+ *
+ * <p>This suite takes longest, so its name sorts first. The module's pom keeps its classes from running a second time.
  */
 @Suite(failIfNoTests = false)
 @SelectPackages("io.slotkeeper.system")

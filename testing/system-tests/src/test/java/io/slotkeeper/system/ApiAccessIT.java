@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A coordinator without a cluster, which speaks TLS and wants tokens, and the command line. */
+/** Tests the command line against a coordinator that requires TLS and API tokens. The coordinator has no cluster. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class ApiAccessIT {
     private static final String ADMIN = "admin-token-of-this-test";
@@ -50,7 +50,7 @@ class ApiAccessIT {
                         "--api-tokens-file=" + tokens,
                         "--api-cert-file=" + certificates.certificate(),
                         "--api-key-file=" + certificates.key()));
-        coordinator.awaitOutput("serves at https://127.0.0.1:" + port, SystemCluster.SOON);
+        coordinator.awaitOutput("is listening at https://127.0.0.1:" + port, SystemCluster.SOON);
     }
 
     @AfterAll
@@ -58,7 +58,7 @@ class ApiAccessIT {
         coordinator.close();
     }
 
-    /** A command that trusts the certificate and shows a token. */
+    /** Runs a command that trusts the certificate and sends a token. */
     private CommandResult run(String token, String... words) throws IOException {
         List<String> all = new ArrayList<>(List.of(words));
         all.add("--api-ca-file=" + certificates.authority());

@@ -12,7 +12,7 @@ import java.util.Comparator;
 import java.util.function.IntUnaryOperator;
 import java.util.stream.Stream;
 
-/** The part of its append-only file to which a server appends. */
+/** The part of a server's AOF that the server currently appends to. */
 record AppendOnlyFile(RedisServer server) {
     private static final String END_OF_NOTE = "' end)\r\n";
 
@@ -21,9 +21,10 @@ record AppendOnlyFile(RedisServer server) {
     }
 
     /**
-     * As a loss of power does with {@code appendfsync everysec}; the server does not run. A part without a note stays whole.
+     * Truncates the file after the last history marker, as a power loss can with {@code appendfsync everysec}. The
+     * server must be stopped. A file without a marker is left unchanged.
      *
-     * @param kept how many bytes stay of so many behind the last note
+     * @param kept maps the number of bytes after the last marker to the number of bytes to keep
      */
     void cutBehindLastNote(IntUnaryOperator kept) {
         try (FileChannel file = FileChannel.open(path(), StandardOpenOption.WRITE)) {
@@ -42,7 +43,7 @@ record AppendOnlyFile(RedisServer server) {
         return Files.readString(file, StandardCharsets.ISO_8859_1);
     }
 
-    /** Before Redis 7 the file has one part. */
+    /** Returns the newest incremental file. Before Redis 7 the AOF is a single file. */
     private Path path() throws IOException {
         try (Stream<Path> files = Files.walk(server.options().directory())) {
             return files.filter(

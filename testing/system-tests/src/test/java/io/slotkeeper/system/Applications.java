@@ -34,16 +34,22 @@ import redis.clients.jedis.DefaultJedisClientConfig;
 import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.RedisClusterClient;
 
-/** One application for each client library that has an adapter; each writes, and reads back what it wrote, on all shards. */
+/**
+ * Runs one application for each client library that has an adapter. Each application writes to all shards and reads its
+ * writes back.
+ */
 final class Applications implements AutoCloseable {
-    /** Writes go again when they may: the application's choice, without which it would hear of those that a crash cut off. */
+    /**
+     * Retries repeatable writes. An application has to opt in to this; otherwise it gets errors for writes that a crash
+     * interrupted.
+     */
     private static final RetryPolicy POLICY =
             RetryPolicy.DEFAULT.withPatience(Duration.ofSeconds(20)).withResend(Resend.REPEATABLE);
 
     private static final int THREADS = 3;
-    /** More than a pool has connections: 8 in Jedis, 6 in Vert.x. */
+    /** A thread count above the size of the connection pools: 8 in Jedis, 6 in Vert.x. */
     private static final int CROWD = 12;
-    /** Longer than any gap that a test allows: no thread is to be freed by a timeout. */
+    /** Longer than any outage that a test allows, so that a timeout never unblocks a thread. */
     private static final int JEDIS_TIMEOUT_MILLIS = 60_000;
 
     private static final int KEYS = 100;
@@ -53,7 +59,7 @@ final class Applications implements AutoCloseable {
     private final Map<String, OutageMeter> running = new LinkedHashMap<>();
     private final Deque<AutoCloseable> resources = new ArrayDeque<>();
 
-    /** How an application uses its client. */
+    /** The operations that an application runs on its client. */
     private interface Client {
         void set(String key, String value) throws Exception;
 
@@ -68,7 +74,9 @@ final class Applications implements AutoCloseable {
         return start(cluster, coordinatorOf(cluster));
     }
 
-    /** With so many threads that some wait for a connection when a node does not answer. */
+    /**
+     * Starts the applications with so many threads that some wait for a pooled connection when a node does not reply.
+     */
     static Applications crowded(SystemCluster cluster) {
         return start(cluster, coordinatorOf(cluster), CROWD);
     }
@@ -77,7 +85,10 @@ final class Applications implements AutoCloseable {
         return "http://127.0.0.1:" + cluster.httpPort();
     }
 
-    /** With a coordinator that may be no such thing. Returns when every application has had some hundred answers. */
+    /**
+     * Starts the applications with a coordinator address, which may be invalid. Returns when every application has
+     * received a few hundred replies.
+     */
     static Applications start(SystemCluster cluster, String coordinator) {
         return start(cluster, coordinator, THREADS);
     }
@@ -102,10 +113,10 @@ final class Applications implements AutoCloseable {
         run("Vert.x", vertx(follow(coordinators), "redis://" + first));
         run("Spring", spring(follow(coordinators), RedisURI.create(first.getHost(), first.getPort())));
         running.forEach((name, gaps) ->
-                Await.until(SystemCluster.SOON, () -> name + " at work: " + gaps.errors(), () -> gaps.answers() > 300));
+                Await.until(SystemCluster.SOON, () -> name + " to get replies; errors: " + gaps.errors(), () -> gaps.answers() > 300));
     }
 
-    /** Each is an application of its own. */
+    /** Opens a new subscription, because the applications share nothing. */
     private SlotMapSubscription follow(Coordinators coordinators) {
         return open(SlotMapSubscription.to(coordinators));
     }
@@ -147,7 +158,7 @@ final class Applications implements AutoCloseable {
         };
     }
 
-    /** As docs/clients.md has it. */
+    /** Configures Spring Data Redis as described in docs/clients.md. */
     private Client spring(SlotMapSubscription slots, RedisURI node) {
         LettuceConnectionFactory connections =
                 new LettuceConnectionFactory(
@@ -206,30 +217,30 @@ final class Applications implements AutoCloseable {
         running.put(name, open(OutageMeter.start(threads, PAUSE.multipliedBy(threads / THREADS), (thread, number) -> {
             String key = name + ":" + thread + ":" + number % KEYS;
             client.set(key, Long.toString(number));
-            // The last write before a crash can be lost: Redis answers before it replicates.
+            // The last write before a crash can be lost, because Redis replies before it replicates.
             String before = number < KEYS ? null : Long.toString(number - KEYS);
             assertThat(client.get(key)).as(key).isIn(Long.toString(number), before);
         })));
     }
 
-    /** Waits until every thread has had another answer. */
+    /** Waits until every thread has received another reply. */
     void awaitAnswers() {
         long now = System.nanoTime();
         running.forEach((name, gaps) -> Await.until(
                 SystemCluster.SOON,
-                () -> "a thread of " + name + " has no answer for " + gaps.longest() + "; " + gaps.errors(),
+                () -> "a thread of " + name + " has had no reply for " + gaps.longest() + "; " + gaps.errors(),
                 () -> gaps.haveAllAnswersSince(now)));
     }
 
-    /** Does damage, and looks at what each application noticed. */
+    /** Injects a fault, and checks that no application saw an error or an outage longer than the limit. */
     void judge(String fault, Duration longest, Runnable damage) {
         running.values().forEach(OutageMeter::reset);
         damage.run();
         running.forEach((name, gaps) -> {
             System.out.printf(
-                    "%s, %s: no answer for %d ms%n", fault, name, gaps.longest().toMillis());
+                    "%s, %s: no reply for %d ms%n", fault, name, gaps.longest().toMillis());
             assertThat(gaps.errors()).as("%s: errors of %s", fault, name).isEmpty();
-            assertThat(gaps.longest()).as("%s: gap of %s", fault, name).isLessThan(longest);
+            assertThat(gaps.longest()).as("%s: longest outage of %s", fault, name).isLessThan(longest);
         });
     }
 
@@ -239,7 +250,7 @@ final class Applications implements AutoCloseable {
             try {
                 resources.pop().close();
             } catch (Exception e) {
-                throw new IllegalStateException("a client does not close", e);
+                throw new IllegalStateException("cannot close a client", e);
             }
         }
     }

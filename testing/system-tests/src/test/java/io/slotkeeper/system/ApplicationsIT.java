@@ -32,12 +32,12 @@ import redis.clients.jedis.params.ClientKillParams;
 import redis.clients.jedis.params.ClientKillParams.SkipMe;
 
 /**
- * Applications with the adapters write and read while primaries are killed, frozen and replaced: none of them hears of it. All clients run
- * at once, against the same faults.
+ * Kills, freezes and replaces primaries while applications read and write through the adapters. No application may see
+ * an error. All clients run at the same time, against the same faults.
  */
 @OnSharedCluster
 class ApplicationsIT {
-    /** For a busy machine; docs/clients.md has what a quiet one does. */
+    /** The limit for a busy machine. See docs/clients.md for the times on an idle one. */
     private static final Duration LONGEST_GAP = Duration.ofSeconds(5);
 
     private static final Pattern READS_OR_WRITES = Pattern.compile("^id=(\\d+) .* cmd=(?:get|set) ");
@@ -56,11 +56,11 @@ class ApplicationsIT {
         }
     }
 
-    /** A firewall, a proxy or the node's {@code timeout} ends them in good health, unlike a crash with an orderly end. */
+    /** A firewall, a proxy or the node's {@code timeout} setting can close connections while the node is healthy. */
     @Test
     void noApplicationHearsOfConnectionsThatEnd(SystemCluster cluster) {
         try (Applications applications = Applications.start(cluster)) {
-            applications.judge("connections that end", LONGEST_GAP, () -> {
+            applications.judge("closed connections", LONGEST_GAP, () -> {
                 for (String shard : List.of("s1", "s2", "s3")) {
                     endConnections(cluster.server(cluster.primary(shard)).address());
                 }
@@ -68,13 +68,13 @@ class ApplicationsIT {
         }
     }
 
-    /** Those of the applications, which do nothing but read and write. */
+    /** Kills the applications' connections, which are those whose last command was GET or SET. */
     private static void endConnections(HostAndPort node) {
         AtomicLong ended = new AtomicLong();
         try (Jedis jedis = new Jedis(node)) {
             Await.until(
                     SystemCluster.SOON,
-                    () -> "only " + ended + " connections to end at " + node,
+                    () -> "20 killed connections, but only " + ended + " at " + node,
                     () -> ended.addAndGet(endThoseOfNow(jedis)) >= 20);
         }
     }
@@ -89,7 +89,7 @@ class ApplicationsIT {
                 .sum();
     }
 
-    /** Each thread that is refused has a connection of the pool, and needs one to try again. */
+    /** Each thread that gets TRYAGAIN holds a pooled connection, and needs one for its retry. */
     @Test
     void threadsThatAreRefusedDoNotWaitForEachOthersConnections(SystemCluster cluster) {
         int threads = 2 * ConnectionPoolConfig.DEFAULT_MAX_TOTAL;
@@ -123,7 +123,10 @@ class ApplicationsIT {
         }
     }
 
-    /** One is of another cluster, and one is a node of Redis: clients find the nodes as they do without an adapter. */
+    /**
+     * One address is the coordinator of another cluster, and the other is a Redis node. The clients then discover the
+     * nodes as they do without an adapter.
+     */
     @Test
     void applicationsWorkWithoutACoordinatorOfTheirCluster(SystemCluster cluster) {
         int nobody = FreePorts.reserve();
@@ -132,13 +135,13 @@ class ApplicationsIT {
                         cluster,
                         stranger.address() + ","
                                 + cluster.server(cluster.primary("s1")).address())) {
-            applications.judge("coordinators of others", LONGEST_GAP, () -> Promote.bySwitchover(cluster.rest(), "s3"));
+            applications.judge("coordinators of other clusters", LONGEST_GAP, () -> Promote.bySwitchover(cluster.rest(), "s3"));
         } finally {
             FreePorts.release(nobody);
         }
     }
 
-    /** The agent kills the frozen process, and until then every thread that asked it waits. */
+    /** Every thread with a command on the frozen primary blocks until the agent kills the process. */
     @Test
     void noApplicationHearsOfAPrimaryThatHangs(SystemCluster cluster) {
         try (Applications applications = Applications.start(cluster)) {
@@ -151,17 +154,20 @@ class ApplicationsIT {
         }
     }
 
-    /** As on a host that is cut off: no connection breaks, and new ones get no answer. */
+    /** Simulates a partitioned host: existing connections stay open, and new ones get no reply. */
     @Test
     void noThreadStaysWithAPrimaryThatWasReplacedInSilence(SystemCluster cluster) {
         String primary = cluster.primary("s1");
         try (Applications applications = Applications.crowded(cluster)) {
             applications.judge(
-                    "a silent primary", LONGEST_GAP.multipliedBy(4), () -> silence(cluster, primary, applications));
+                    "an unreachable primary", LONGEST_GAP.multipliedBy(4), () -> silence(cluster, primary, applications));
         }
     }
 
-    /** As when the host had a coordinator too. How long it takes is up to the start of that. */
+    /**
+     * Simulates the loss of a host that also ran a coordinator. The outage is not limited, because it depends on the
+     * coordinator's start time.
+     */
     @Test
     void noThreadStaysWithAPrimaryThatFellSilentWhileNoMapWasPushed(SystemCluster cluster) {
         String primary = cluster.primary("s1");
@@ -172,7 +178,7 @@ class ApplicationsIT {
         }
     }
 
-    /** Until it is replaced, and every thread has an answer. */
+    /** Freezes a primary and its agent until the primary is replaced and every thread has received a reply. */
     private static void silence(SystemCluster cluster, String primary, Applications applications) {
         cluster.agent(primary).freeze();
         cluster.server(primary).sigstop();
@@ -188,12 +194,12 @@ class ApplicationsIT {
         }
     }
 
-    /** When its slot moves, and when its node dies. */
+    /** Covers a slot migration and a crash of the slot's primary. */
     @Test
     void shardChannelsFollowTheirSlot(SystemCluster cluster) {
         try (RedisProbe node = cluster.probe(cluster.primary("s1"))) {
             assumeThat(node.info("redis_version"))
-                    .as("a Redis that knows SSUBSCRIBE")
+                    .as("Redis version; SSUBSCRIBE needs 7.0")
                     .doesNotStartWith("6.");
         }
         try (ShardChannel channel = ShardChannel.open(cluster, HashTags.forSlot(1))) {
@@ -229,7 +235,8 @@ class ApplicationsIT {
                         .isEqualTo(10);
             });
             cluster.server(replica).sigstop();
-            // Lettuce hands a reset of the connection to the first one, and keeps the others for the next connection.
+            // Lettuce fails the first command when the connection is reset, and keeps the others for the next
+            // connection.
             Future<String> first = readers.beginWithLettuce(key);
             Future<String> second = readers.beginWithLettuce(key);
             cluster.server(replica).kill9();
@@ -242,7 +249,7 @@ class ApplicationsIT {
         }
     }
 
-    /** How often a node has run GET. */
+    /** Returns how many GET commands a node has run. */
     private static long reads(SystemCluster cluster, String agent) {
         try (Jedis jedis = new Jedis(cluster.server(agent).address())) {
             Matcher calls = GETS.matcher(jedis.info("commandstats"));

@@ -17,12 +17,12 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Servers move whole slots by themselves ({@code --migrate-atomic}), whatever dies meanwhile. Needs a server that can, Valkey 9 or Redis 8.4:
- * name its binary by {@code -Dslotkeeper.redis.binary}.
+ * Tests the servers' atomic slot migration ({@code --migrate-atomic}) while processes are killed. Requires Valkey 9 or
+ * Redis 8.4; select the binary with {@code -Dslotkeeper.redis.binary}.
  */
 class AtomicMigrationIT {
     private static final int KEYS_PER_SLOT = 100;
-    /** A move of so many keys is over by then, mostly. */
+    /** The usual upper bound for the duration of this migration. */
     private static final int LASTS_MILLIS = 900;
 
     private static SystemCluster cluster;
@@ -30,7 +30,7 @@ class AtomicMigrationIT {
     @BeforeAll
     static void start() {
         assumeTrue(
-                RedisBinary.find().hasAtomicMigration(), "this server cannot move slots by itself; Valkey 9 and Redis 8.4 can");
+                RedisBinary.find().hasAtomicMigration(), "requires atomic slot migration (Valkey 9 or Redis 8.4)");
         cluster = SystemCluster.start(SystemOptions.of("atomic", 3, 1).withCoordinatorFlags("--migrate-atomic"));
     }
 

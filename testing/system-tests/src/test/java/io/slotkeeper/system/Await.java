@@ -13,14 +13,14 @@ import org.awaitility.core.ThrowingRunnable;
 import org.awaitility.pollinterval.PollInterval;
 import redis.clients.jedis.exceptions.JedisException;
 
-/** Waits for a condition and says what was there instead when it does not come. */
+/** Waits for conditions, and describes the actual state on a timeout. */
 final class Await {
-    /** More rarely the longer it takes: each question takes the processor from those who are waited for. */
+    /** Backs off over time, because each poll takes CPU from the processes under test. */
     private static final PollInterval POLL = (count, previous) -> Duration.ofMillis(Math.min(150, 10 + 10L * count));
 
     private Await() {}
 
-    /** Waits until it holds; the text is asked for only when it does not. */
+    /** Waits until the condition holds. The description is evaluated only on a timeout. */
     static void until(Duration timeout, Supplier<String> what, Callable<Boolean> condition) {
         try {
             Awaitility.await()
@@ -29,11 +29,11 @@ final class Await {
                     .atMost(timeout)
                     .until(condition);
         } catch (ConditionTimeoutException e) {
-            throw new AssertionError("Not within " + timeout + ": " + what.get(), e);
+            throw new AssertionError("Timed out after " + timeout + ": " + what.get(), e);
         }
     }
 
-    /** Waits until the value is there. */
+    /** Waits until the value is present, and returns it. */
     static <T> T value(Duration timeout, Supplier<String> what, Callable<Optional<T>> value) {
         AtomicReference<T> found = new AtomicReference<>();
         until(timeout, what, () -> {
@@ -43,7 +43,10 @@ final class Await {
         return found.get();
     }
 
-    /** Waits until the assertions hold; the last failure is the text. Servers may still refuse to answer meanwhile. */
+    /**
+     * Waits until the assertions pass, and reports the last failure on a timeout. Jedis and HTTP errors count as failed
+     * attempts.
+     */
     static void asserted(Duration timeout, ThrowingRunnable assertions) {
         Awaitility.await()
                 .pollDelay(Duration.ZERO)
@@ -53,7 +56,7 @@ final class Await {
                 .untilAsserted(assertions);
     }
 
-    /** Makes sure that the assertions hold all that time. */
+    /** Checks repeatedly that the assertions pass for the whole duration. */
     static void throughout(Duration time, Runnable assertions) {
         long end = System.nanoTime() + time.toNanos();
         Awaitility.await()
@@ -66,7 +69,7 @@ final class Await {
                 });
     }
 
-    /** Lets time pass since a moment of {@link System#nanoTime}: that is all that is wanted of it. */
+    /** Sleeps until the given time has elapsed since a {@link System#nanoTime} value. */
     static void pass(long sinceNanos, Duration time) {
         long end = sinceNanos + time.toNanos();
         for (long left = end - System.nanoTime(); left > 0; left = end - System.nanoTime()) {

@@ -28,13 +28,13 @@ import org.junit.jupiter.api.io.TempDir;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.RedisClusterClient;
 
-/** Everything of a cluster is saved while it works, and restored into one of another shape. */
+/** Backs up a cluster under load, and restores it into a cluster with a different number of shards. */
 @OnSharedCluster
 class BackupIT {
     private static final String LIBRARY =
             "#!lua name=backed_up\nredis.register_function{function_name='answer', callback=function() return 42 end,"
                     + " flags={'no-writes'}}";
-    /** More than what is on its way between two sockets. */
+    /** The number of 1 MiB keys. Together they exceed the socket buffers of a connection. */
     private static final int BIG_KEYS = 24;
 
     @TempDir
@@ -59,14 +59,14 @@ class BackupIT {
                         CompletableFuture.supplyAsync(() -> cluster.cli("backup", "--to=" + backup, "--throttle=6M"));
                 Await.until(
                         SystemCluster.SOON,
-                        () -> "a dump on its way",
+                        () -> "an RDB transfer in progress",
                         () -> saving.isDone()
                                 || (Files.exists(backup.resolve("s1.rdb"))
                                         && Files.size(backup.resolve("s1.rdb")) > 1_000_000));
                 killWithItsChild(cluster.server(cluster.replicas("s1").get(0)));
                 CommandResult saved = saving.join();
                 assertThat(saved.code()).as(saved.toString()).isZero();
-                assertThat(saved.err()).contains("Shard s1 begins again", "Saved 3 shards");
+                assertThat(saved.err()).contains("Restarting the backup of shard s1", "Saved 3 shards");
             }
             assertThat(Files.readString(backup.resolve("manifest.json"))).contains("\"primary\"", "\"replica\"");
             assertThat(cluster.cli("backup", "--to=" + backup).err()).contains("holds a backup already");
@@ -112,7 +112,7 @@ class BackupIT {
         String small = other.primary("s1");
         try (RedisProbe probe = other.probe(small)) {
             probe.command("CONFIG", "SET", "maxmemory", "10000000");
-            assertThat(other.cli("restore", backup.toString()).err()).contains("Nothing was restored: shard s1 gets");
+            assertThat(other.cli("restore", backup.toString()).err()).contains("Nothing was restored: shard s1 would receive");
             probe.command("CONFIG", "SET", "maxmemory", "0");
             assertThat(probe.dbSize()).isZero();
         }
@@ -154,7 +154,7 @@ class BackupIT {
         }
     }
 
-    /** A new primary that lacks the last writes holds the very values that were to be replaced. */
+    /** A new primary that missed the last writes still holds the values that the restore had replaced. */
     @Test
     void whatWasReplacedIsReplacedAgainAfterAnElection(SystemCluster cluster) {
         Path backup = temporary.resolve("backup");
@@ -273,12 +273,12 @@ class BackupIT {
                         .as("keys of round %s: %s", round, counted)
                         .isEqualTo(data.size());
             }
-            // Others who share the cluster find it as it was.
+            // Move the slots back for the other tests that share the cluster.
             assertThat(cluster.cli("move", "--slots=0-5000", "--to=s1").code()).isZero();
         }
     }
 
-    /** The child of Redis 8 sends the dump by itself, and would go on. */
+    /** Kills a server and its child processes. In Redis 8 the child sends the RDB itself, and would continue. */
     private static void killWithItsChild(RedisServer server) {
         List<ProcessHandle> children =
                 ProcessHandle.of(server.pid()).orElseThrow().children().toList();

@@ -7,9 +7,9 @@ import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
-/** A cluster is saved, emptied and restored, while slots move and hosts fail. */
+/** Backs up, empties and restores a cluster while slots migrate and hosts fail. */
 class BackupStormIT {
-    /** So many keys in each slot that moves take some seconds to restore. */
+    /** Enough keys per slot that restoring the migrating slots takes several seconds. */
     private static final int KEYS_IN_A_SLOT = 100;
 
     @Test
@@ -29,7 +29,7 @@ class BackupStormIT {
     private static void run(Storm storm, int round, String... words) {
         CompletableFuture<CommandResult> running =
                 CompletableFuture.supplyAsync(() -> storm.cluster().cli(words));
-        // A full node ends a restore, and neither command begins without a coordinator.
+        // A node without free memory aborts a restore, and neither command starts without a coordinator.
         storm.strikeBesideMove(round, "SHORTAGE_OF_MEMORY|.*LEADER");
         storm.cluster().heal();
         CommandResult result = running.join();

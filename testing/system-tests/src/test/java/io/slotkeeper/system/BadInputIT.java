@@ -25,7 +25,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A coordinator that wants one shard with one replica gets agents whose servers or names are not usable. */
+/** Connects agents with unusable servers or names to a coordinator that expects one shard with one replica. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @ExtendWith(PrintLogs.class)
@@ -67,7 +67,7 @@ class BadInputIT implements PrintLogs.Source {
         int alone = redis(options -> options.withLine("cluster-enabled no"));
         int full = redis(UnaryOperator.identity());
         try (RedisProbe probe = new RedisProbe(redis.get(1).address())) {
-            // A node refuses keys until it owns their slots, and keeps them when it gives the slots away.
+            // A node rejects keys until it owns their slot, and keeps the keys when it drops the slot.
             probe.command("CLUSTER", "ADDSLOTS", "12182");
             Await.asserted(SystemCluster.SOON, () -> assertThat(probe.command("SET", "foo", "bar"))
                     .isEqualTo("OK"));
@@ -89,8 +89,8 @@ class BadInputIT implements PrintLogs.Source {
                                 "locked",
                                 beside(locked)));
 
-        assertProblem("garbage", garbage, "NOT_REDIS", "point the agent's --redis at a redis-server's port");
-        assertProblem("closing", closing, "NOT_REDIS", "point the agent's --redis at a redis-server's port");
+        assertProblem("garbage", garbage, "NOT_REDIS", "point the agent's --redis at the port of a redis-server");
+        assertProblem("closing", closing, "NOT_REDIS", "point the agent's --redis at the port of a redis-server");
         assertProblem("alone", alone, "CLUSTER_DISABLED", "cluster-enabled yes");
         assertProblem("full", full, "DATA_WITHOUT_SLOTS", "FLUSHALL");
         assertProblem("locked", locked, "WRONG_PASSWORD", "--redis-password-file");
@@ -111,7 +111,7 @@ class BadInputIT implements PrintLogs.Source {
             JsonNode status = cluster.rest().get("/v1/status");
             assertThat(status.path("phase").asText()).isEqualTo("gathering");
             assertThat(status.path("text").asText())
-                    .contains("1 of 2 nodes are there; 1 more are needed to form 1 shards.");
+                    .contains("1 of 2 nodes are available; 1 more are needed to form 1 shards.");
         });
         Rest.Answer refused = cluster.rest().promoteNow("failover", "s1", "");
         assertThat(refused.code()).as(refused.toString()).isIn("CLUSTER_NOT_FORMED", "UNKNOWN_SHARD");
@@ -127,14 +127,14 @@ class BadInputIT implements PrintLogs.Source {
         assertThat(namesake.output())
                 .contains("AGENT_NAME_TAKEN")
                 .contains("'good1'")
-                .contains("names are unique")
-                .contains("another --name");
+                .contains("names must be unique")
+                .contains("a different --name");
         assertThat(second.awaitExit(START)).as(second.output()).isEqualTo(FAILED);
         assertThat(second.output())
                 .contains("NODE_ALREADY_GUARDED")
                 .contains("'good1'")
-                .contains("a node has one agent")
-                .contains("Point --redis");
+                .contains("a node can have only one agent")
+                .contains("Point this agent's --redis");
         assertThat(cluster.agent("good1").isAlive()).isTrue();
     }
 
@@ -161,7 +161,7 @@ class BadInputIT implements PrintLogs.Source {
         return port;
     }
 
-    /** Not remembered as the latest of the nodes. */
+    /** Starts a node without changing which node is last in the list. */
     private int freshRedis() {
         int port = redis(UnaryOperator.identity());
         redis.add(0, redis.remove(redis.size() - 1));
@@ -191,6 +191,6 @@ class BadInputIT implements PrintLogs.Source {
         }));
         Await.asserted(
                 SystemCluster.SOON, () -> assertThat(cluster.coordinator().output())
-                        .contains("127.0.0.1:" + port + " beside agent " + agent));
+                        .contains("127.0.0.1:" + port + " of agent " + agent));
     }
 }

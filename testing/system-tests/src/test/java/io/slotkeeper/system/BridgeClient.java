@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 
-/** The wire protocol of the TCP bridge by hand, as a program in another language would speak it. */
+/** A minimal client for the wire protocol of the TCP bridge, as a program in another language would implement it. */
 final class BridgeClient implements AutoCloseable {
     private static final int TIMEOUT_MILLIS = 20_000;
 
@@ -35,7 +35,7 @@ final class BridgeClient implements AutoCloseable {
         out.flush();
     }
 
-    /** All frames up to and with the one that is wanted. */
+    /** Reads frames up to and including the first one that matches. */
     List<JsonNode> readUntil(Predicate<JsonNode> wanted) throws IOException {
         DataInputStream in = new DataInputStream(socket.getInputStream());
         List<JsonNode> frames = new ArrayList<>();

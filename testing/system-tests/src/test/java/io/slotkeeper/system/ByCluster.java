@@ -6,7 +6,10 @@ import org.junit.jupiter.api.ClassOrderer;
 import org.junit.jupiter.api.ClassOrdererContext;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Puts test classes that share a cluster behind one another, by name else: idle clusters take the processors' time. */
+/**
+ * Orders test classes by their shared cluster, and then by name. Classes that share a cluster run consecutively,
+ * because idle clusters use CPU.
+ */
 public final class ByCluster implements ClassOrderer {
     @Override
     public void orderClasses(ClassOrdererContext context) {

@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import redis.clients.jedis.HostAndPort;
 
-/** What a resharding tool does between the primaries of two shards, behind Slotkeeper's back. */
+/** Migrates slots between the primaries of two shards like an external resharding tool, without Slotkeeper. */
 final class ByHand implements AutoCloseable {
     private static final int KEYS_AT_ONCE = 10;
 
@@ -21,7 +21,7 @@ final class ByHand implements AutoCloseable {
         this.to = cluster.server(cluster.primary(to)).address();
     }
 
-    /** Opens a slot, moves so many of its keys, and gives up. */
+    /** Sets the IMPORTING and MIGRATING states of a slot, migrates the given number of keys, and stops. */
     void begin(int slot, int keys) {
         String number = Integer.toString(slot);
         target.command("CLUSTER", "SETSLOT", number, "IMPORTING", source.nodeId());
@@ -29,14 +29,14 @@ final class ByHand implements AutoCloseable {
         migrate(keys(source, slot, keys));
     }
 
-    /** The same, and both nodes lose their marks at once. */
+    /** Does the same as {@link #begin}, and then clears the slot's state on both nodes. */
     void strand(int slot, int keys) {
         begin(slot, keys);
         source.command("CLUSTER", "SETSLOT", Integer.toString(slot), "STABLE");
         target.command("CLUSTER", "SETSLOT", Integer.toString(slot), "STABLE");
     }
 
-    /** Moves a slot with all of its keys. */
+    /** Migrates a slot with all of its keys. */
     void move(int slot) {
         begin(slot, KEYS_AT_ONCE);
         for (List<String> keys = keys(source, slot, KEYS_AT_ONCE);
@@ -58,7 +58,7 @@ final class ByHand implements AutoCloseable {
         assertThat(source.command(words.toArray(String[]::new))).isEqualTo("OK");
     }
 
-    /** Some keys that a node holds of a slot. */
+    /** Returns up to {@code limit} keys that a node holds in a slot. */
     static List<String> keys(RedisProbe node, int slot, int most) {
         List<?> keys =
                 (List<?>) node.command("CLUSTER", "GETKEYSINSLOT", Integer.toString(slot), Integer.toString(most));

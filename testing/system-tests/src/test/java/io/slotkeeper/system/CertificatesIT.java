@@ -20,7 +20,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Three coordinators and two agents that know each other by certificates. */
+/** Runs three coordinators and two agents that authenticate each other with certificates. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @ExtendWith(PrintLogs.class)
 class CertificatesIT implements PrintLogs.Source {
@@ -67,10 +67,13 @@ class CertificatesIT implements PrintLogs.Source {
         return cluster;
     }
 
-    /** An agent has a port for members and one for other agents. Its third is for Redis nodes, which have no such certificates, and takes keys only. */
+    /**
+     * An agent has one port for members and one for other agents. Its third port is the migration port, which accepts
+     * only keys and is used by Redis nodes that have no such certificates.
+     */
     @Test
     void everyPortAsksForTheRightCertificate() {
-        assumeTrue(OpenPorts.areTold(), "only Linux tells which ports a process has open");
+        assumeTrue(OpenPorts.areTold(), "requires Linux to list the open ports of a process");
         List<Integer> logs = new ArrayList<>();
         List<Integer> guarded = new ArrayList<>();
         for (String id : cluster.coordinatorIds()) {
@@ -90,19 +93,22 @@ class CertificatesIT implements PrintLogs.Source {
             assertThat(own).as(name).noneMatch(Visitor::isServedAt);
             guarded.addAll(secured);
         }
-        assertThat(Visitor.withNothing().letInAt(guarded)).as("without any").isEmpty();
+        assertThat(Visitor.withNothing().letInAt(guarded)).as("without a certificate").isEmpty();
         assertThat(Visitor.with(foreign, ClusterRole.COORDINATOR).letInAt(guarded))
-                .as("with another authority's")
+                .as("with a certificate of another CA")
                 .isEmpty();
         assertThat(Visitor.with(agent, ClusterRole.AGENT).letInAt(logs))
-                .as("with an agent's")
+                .as("with an agent's certificate")
                 .isEmpty();
         assertThat(Visitor.with(coordinator, ClusterRole.COORDINATOR).letInAt(guarded))
-                .as("with a coordinator's")
+                .as("with a coordinator's certificate")
                 .containsExactlyInAnyOrderElementsOf(guarded);
     }
 
-    /** First the agents ask each other whether the primary may go on, then the coordinators find each other again and give orders. */
+    /**
+     * First the agents keep the primary writable with peer leases. Then the coordinators reconnect and send commands
+     * again.
+     */
     @Test
     void servesWithoutCoordinatorsAndFailsOverWithThem() {
         try (WriteLoad load = cluster.load(2)) {

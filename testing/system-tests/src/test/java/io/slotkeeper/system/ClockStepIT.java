@@ -9,11 +9,11 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Somebody sets the clock of every node, by an hour, forwards and back. */
+/** Steps the wall clock of every node forwards and backwards by an hour. */
 @Tag("faults")
 class ClockStepIT {
     private static final Duration STEP = Duration.ofHours(1);
-    /** Longer than leases, detection and the time within which the processes notice. */
+    /** Longer than a lease, than failure detection, and than the time until the processes see the new clock. */
     private static final Duration LONG_ENOUGH = Duration.ofSeconds(5);
 
     @TempDir

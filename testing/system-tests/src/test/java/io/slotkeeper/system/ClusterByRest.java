@@ -5,14 +5,14 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What a cluster says of itself at its REST interface: its slot map and its history. */
+/** Reads the slot map and the history of a cluster through its REST API. */
 abstract class ClusterByRest {
-    /** Bound for everything that takes a moment, or the start of a process, on an idle machine. */
+    /** The timeout for steps that are quick on an idle machine, including the start of a process. */
     static final Duration SOON = Duration.ofSeconds(60);
 
     static final Duration START = Duration.ofMinutes(4);
 
-    /** The interfaces of all coordinators. */
+    /** Returns a REST client for all coordinators. */
     abstract Rest rest();
 
     long version() {
@@ -23,19 +23,19 @@ abstract class ClusterByRest {
         return rest().get("/v1/shards/" + id);
     }
 
-    /** Agent of the shard's primary, by the slot map. */
+    /** Returns the agent of the shard's primary according to the slot map. */
     String primary(String shard) {
         return agentOf(shard(shard).path("primary"));
     }
 
-    /** Agents of the shard's replicas, by the slot map. */
+    /** Returns the agents of the shard's replicas according to the slot map. */
     List<String> replicas(String shard) {
         List<String> names = new ArrayList<>();
         shard(shard).path("replicas").forEach(node -> names.add(agentOf(node)));
         return names;
     }
 
-    /** Node id of an agent's node. */
+    /** Returns the node ID of an agent's node. */
     String nodeId(String agent) {
         return rest().get("/v1/nodes/" + agent).path("id").asText();
     }
@@ -44,12 +44,12 @@ abstract class ClusterByRest {
         return rest().get("/v1/nodes/" + node.path("id").asText()).path("agent").asText();
     }
 
-    /** Whether a slot is of the shard. */
+    /** Returns whether the shard owns the slot. */
     boolean owns(String shard, int slot) {
         return inSlots(shard(shard), slot);
     }
 
-    /** Whether a slot is of the shard, as the slot map shows it. */
+    /** Returns whether a shard's entry in the slot map contains the slot. */
     static boolean inSlots(JsonNode shard, int slot) {
         for (JsonNode range : shard.path("slots")) {
             if (slot >= range.path(0).asInt() && slot <= range.path(1).asInt()) {
@@ -59,7 +59,7 @@ abstract class ClusterByRest {
         return false;
     }
 
-    /** Shards: {@code s1} … */
+    /** Returns the IDs of all shards, such as {@code s1}. */
     List<String> shards() {
         List<String> ids = new ArrayList<>();
         rest().get("/v1/shards")
@@ -68,7 +68,7 @@ abstract class ClusterByRest {
         return ids;
     }
 
-    /** The newest sequence of the history. */
+    /** Returns the sequence number of the newest history event. */
     long historyEnd() {
         List<JsonNode> entries = history(0);
         return entries.isEmpty()
@@ -76,10 +76,13 @@ abstract class ClusterByRest {
                 : entries.get(entries.size() - 1).path("sequence").asLong();
     }
 
-    /** Waits until nothing has been done for two seconds: on a busy machine a start leaves something to repair. */
+    /**
+     * Waits until the history has had no new event for two seconds. On a busy machine, repairs can follow the start of
+     * a cluster.
+     */
     void awaitCalm() {
         long[] last = {-1, 0};
-        Await.until(START, () -> "two calm seconds", () -> {
+        Await.until(START, () -> "two seconds without a history event", () -> {
             long end = historyEnd();
             if (end != last[0]) {
                 last[0] = end;
@@ -89,7 +92,7 @@ abstract class ClusterByRest {
         });
     }
 
-    /** Entries of the history above a sequence, oldest first. */
+    /** Returns the history events after a sequence number, oldest first. */
     List<JsonNode> history(long since) {
         List<JsonNode> entries = new ArrayList<>();
         JsonNode answer = rest().get("/v1/history?limit=1000&since=" + since);
@@ -97,7 +100,7 @@ abstract class ClusterByRest {
         return entries;
     }
 
-    /** Waits for an entry of the history. */
+    /** Waits for a history event, and returns it. */
     JsonNode awaitHistory(long since, String shard, String event, String code) {
         return Await.value(
                 SOON,

@@ -20,7 +20,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import redis.clients.jedis.HostAndPort;
 
-/** That a cluster has its shape and serves. */
+/** Assertions that a cluster has the expected topology and serves clients. */
 final class ClusterChecks {
     private ClusterChecks() {}
 
@@ -38,7 +38,10 @@ final class ClusterChecks {
         }
     }
 
-    /** Clients write during a disturbance; none of them gets an error, nothing is lost and nothing is decided. */
+    /**
+     * Runs a disturbance under write load, and checks that clients get no error, no write is lost and the topology does
+     * not change.
+     */
     static void assertUndisturbed(SystemCluster cluster, Runnable disturbance) {
         long version = agreedVersion(cluster);
         long history = cluster.historyEnd();
@@ -53,12 +56,12 @@ final class ClusterChecks {
         }
         assertThat(cluster.version()).isEqualTo(version);
         assertThat(cluster.history(history))
-                .as("decisions; on a slow machine leases get longer, and that nothing was decided may be noted")
+                .as("history events; a slow machine may lengthen leases and record decisions not to act")
                 .extracting(entry -> entry.path("event").asText())
                 .isSubsetOf("DECISION_NOTED", "LEASE_CHANGED");
     }
 
-    /** Of the leader, once all that are there have it: a follower may be a moment behind. */
+    /** Returns the leader's slot map version once all running coordinators have it. A follower can lag briefly. */
     private static long agreedVersion(SystemCluster cluster) {
         long version = version(cluster, cluster.leader());
         Await.until(
@@ -72,12 +75,12 @@ final class ClusterChecks {
         return cluster.rest(coordinator).get("/v1/slots").path("version").asLong();
     }
 
-    /** Nothing is lost but what asynchronous replication explains by these faults. */
+    /** Checks that every lost write is explained by asynchronous replication and one of the given faults. */
     static void assertExplained(History history, HistoryChecker.Report report, List<LossCheck.Deposed> deposed) {
         assertThat(report.unreadable()).as("unreadable: %s", report).isEmpty();
         assertThat(report.disputedSlots()).as("disputed: %s", report).isEmpty();
         assertThat(LossCheck.unexplained(history, report, deposed))
-                .as("lost, but not the last writes of a primary that lost its role")
+                .as("lost writes other than the last writes of a deposed primary")
                 .isEmpty();
     }
 
@@ -96,12 +99,12 @@ final class ClusterChecks {
         assertThat(cluster.rest().exchange("/health/ready").status()).isEqualTo(200);
     }
 
-    /** What Redis's own tool says, where it is installed. The password goes by the environment. */
+    /** Runs {@code redis-cli --cluster check} if redis-cli is installed. The password is passed in the environment. */
     static void assertCleanForRedisCli(SystemCluster cluster) {
         assertCleanForRedisCli(cluster, cluster.addresses().get(0));
     }
 
-    /** The same, in the eyes of one node. */
+    /** Runs {@code redis-cli --cluster check} against the given node. */
     static void assertCleanForRedisCli(SystemCluster cluster, HostAndPort node) {
         if (!redisCliInstalled()) {
             return;
@@ -117,7 +120,7 @@ final class ClusterChecks {
             cluster.password().ifPresent(secret -> builder.environment().put("REDISCLI_AUTH", secret));
             Process check = builder.start();
             String output = new String(check.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-            assertThat(check.waitFor(20, TimeUnit.SECONDS)).as("redis-cli ends").isTrue();
+            assertThat(check.waitFor(20, TimeUnit.SECONDS)).as("redis-cli exits").isTrue();
             assertThat(check.exitValue()).as(output).isZero();
             assertThat(output)
                     .contains("[OK] All nodes agree about slots configuration.")
@@ -125,7 +128,7 @@ final class ClusterChecks {
                     .doesNotContain("[ERR]")
                     .doesNotContain("[WARNING]");
         } catch (IOException e) {
-            throw new UncheckedIOException("redis-cli cannot be run", e);
+            throw new UncheckedIOException("cannot run redis-cli", e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IllegalStateException("interrupted while redis-cli runs", e);

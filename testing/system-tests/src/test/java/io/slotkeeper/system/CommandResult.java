@@ -10,11 +10,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** What a client command printed and returned. */
+/** The exit code and output of a client command. */
 record CommandResult(int code, String out, String err) {
     private static final long TIMEOUT_SECONDS = 60;
 
-    /** In this JVM. */
+    /** Runs a command in this JVM. */
     static CommandResult here(String coordinator, String... words) {
         List<String> all = new ArrayList<>(List.of(words));
         all.add("--coordinator=" + coordinator);
@@ -22,7 +22,7 @@ record CommandResult(int code, String out, String err) {
         return new CommandResult(run.code(), run.out(), run.err());
     }
 
-    /** In a JVM of its own. */
+    /** Runs a command in a new JVM. */
     static CommandResult run(Path log, String coordinator, String... words) {
         List<String> command = SlotkeeperJvm.command(List.of());
         command.addAll(List.of(words));
@@ -40,10 +40,10 @@ record CommandResult(int code, String out, String err) {
             }
             return new CommandResult(process.exitValue(), Files.readString(out), Files.readString(err));
         } catch (IOException e) {
-            throw new UncheckedIOException("the command cannot be run", e);
+            throw new UncheckedIOException("cannot run the command", e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new IllegalStateException("interrupted while a command runs", e);
+            throw new IllegalStateException("interrupted while waiting for a command", e);
         }
     }
 

@@ -17,21 +17,25 @@ import redis.clients.jedis.exceptions.JedisException;
 import redis.clients.jedis.exceptions.JedisRedirectionException;
 
 /**
- * Makes, changes and deletes keys while slots move and hosts fail. Only what all replicas have confirmed counts, so no failover excuses a difference. A
- * write right after a change of owner is what tells a target that has lost keys from one that never had any.
+ * Creates, changes and deletes keys while slots migrate and hosts fail. Only writes that all replicas have confirmed
+ * are checked, so a failover cannot explain a difference.
+ *
+ * <p>A write right after a change of owner distinguishes a target that has lost keys from one that never had any.
  */
 final class ConfirmedWrites {
     private static final int TIMEOUT_MILLIS = 400;
     private static final int WAIT_MILLIS = 50;
     private static final long PACE_NANOS = 2_000_000;
     private static final int REDIRECTIONS = 3;
-    /** Beyond so many keys the oldest is deleted. */
+    /** The oldest key is deleted when there are more keys than this. */
     private static final int KEPT = 600;
 
     private final Random random = StormSeed.random("writes");
     private final Map<HostAndPort, Jedis> connections = new HashMap<>();
     private final List<String> present = new ArrayList<>();
-    /** Confirmed elements of each present list. A push that comes late makes none shorter, and brings none back. */
+    /**
+     * The confirmed length of each existing list. A delayed RPUSHX neither shortens a list nor recreates a deleted one.
+     */
     private final Map<String, Long> lengths = new HashMap<>();
 
     private final List<String> deleted = new ArrayList<>();
@@ -58,18 +62,18 @@ final class ConfirmedWrites {
         writer.start();
     }
 
-    /** Also when it is not running. */
+    /** Stops the writer. Does nothing if the writer is not running. */
     void stop() {
         writing = false;
-        Await.until(SystemCluster.SOON, () -> "the writer's end", () -> writer == null || !writer.isAlive());
+        Await.until(SystemCluster.SOON, () -> "the writer to stop", () -> writer == null || !writer.isAlive());
     }
 
-    /** Until the next start. */
+    /** Allows deleted keys to reappear, until the next {@link #start}. */
     void letDeletedKeysComeBack() {
         mayComeBack = true;
     }
 
-    /** Once it has stopped. */
+    /** Returns the differences between the confirmed writes and the cluster. The writer must be stopped. */
     List<String> differencesAt(List<HostAndPort> members) {
         List<String> differences = new ArrayList<>();
         try (RedisClusterClient cluster = RedisClusterClient.create(Set.copyOf(members))) {
@@ -81,7 +85,7 @@ final class ConfirmedWrites {
             }
             deleted.stream()
                     .filter(key -> !mayComeBack && cluster.exists(key))
-                    .forEach(key -> differences.add(key + " is back"));
+                    .forEach(key -> differences.add(key + " has reappeared"));
         }
         return differences;
     }
@@ -113,7 +117,10 @@ final class ConfirmedWrites {
         }
     }
 
-    /** Begins at any node, so that those are asked too that have yet to hear of a change. */
+    /**
+     * Runs a write, and returns whether all replicas confirmed it. Starts at a random node, so that nodes with an
+     * outdated view get commands too.
+     */
     private boolean isConfirmed(Consumer<Jedis> command) {
         HostAndPort at = nodes.get(random.nextInt(nodes.size()));
         boolean asking = false;
@@ -144,7 +151,7 @@ final class ConfirmedWrites {
                 node.close();
             }
         } catch (JedisException broken) {
-            // It is closed all the same.
+            // The connection is closed despite the error.
         }
     }
 

@@ -32,15 +32,16 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 
 /**
- * Three coordinators: any of them may die or be restarted, alone or together with a primary, again and again, or all at once.
- * {@code -Dslotkeeper.kills=30 -Dslotkeeper.outage=PT1M} makes it five minutes with a kill every ten seconds, and a minute without any
- * coordinator.
+ * Kills and restarts the coordinators of a group of three: alone, together with a primary, repeatedly, and all at once.
+ *
+ * <p>{@code -Dslotkeeper.kills=30 -Dslotkeeper.outage=PT1M} runs five minutes with a kill every ten seconds, and one
+ * minute without any coordinator.
  */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class CoordinatorGroupIT {
     private static final int KILLS = Integer.getInteger("slotkeeper.kills", 2);
     private static final Duration BETWEEN_KILLS = Duration.ofSeconds(10);
-    /** Several leases long. */
+    /** The time without any coordinator, which spans several leases. */
     private static final Duration OUTAGE = Duration.parse(System.getProperty("slotkeeper.outage", "PT6S"));
 
     private static SystemCluster cluster;
@@ -83,7 +84,7 @@ class CoordinatorGroupIT {
         }
     }
 
-    /** To the one that is left, others that are frozen look like others that have gone on without it. */
+    /** The remaining coordinator cannot distinguish frozen peers from peers that have continued without it. */
     @Test
     void theMapOfACoordinatorWithoutItsGroupIsNotLive() {
         String left = cluster.followers().get(0);
@@ -115,7 +116,7 @@ class CoordinatorGroupIT {
                     () -> browser.all(".coordinators a").size() == 2);
             browser.run("sessionStorage.setItem('slotkeeper-token', 'brought-along/+==')");
             cluster.coordinator(lost).terminateForcibly();
-            // A question to a page that is being left fails.
+            // A browser query fails while the page navigates away.
             Awaitility.await().atMost(SystemCluster.SOON).ignoreExceptions().untilAsserted(() -> {
                 assertThat(browser.run("return location.origin"))
                         .isNotEqualTo(cluster.rest(lost).base());
@@ -145,11 +146,11 @@ class CoordinatorGroupIT {
                 cluster.coordinator(id).awaitExit(SystemCluster.SOON);
                 if (id.equals(leader)) {
                     assertThat(cluster.coordinator(id).output())
-                            .contains("has handed the leadership to " + cluster.leader());
+                            .contains("transferred the leadership to " + cluster.leader());
                 }
                 cluster.coordinator(id).start();
                 cluster.awaitCoordinator(id);
-                // Whether or not it leads: a follower forwards.
+                // This works on any coordinator, because a follower forwards the request.
                 Promote.bySwitchover(cluster.rest(id), "s2");
             }
             cluster.awaitHealthy();
@@ -163,18 +164,18 @@ class CoordinatorGroupIT {
         stopped.set(true);
         reader.join();
         assertThat(seen)
-                .as("versions seen by a client that moved on")
+                .as("versions seen by a client that switched coordinators")
                 .containsExactlyElementsOf(
                         LongStream.rangeClosed(version + 1, last).boxed().toList());
         assertThat(cluster.history(history))
                 .extracting(entry -> entry.path("code").asText())
                 .as(
-                        "a new primary may be told to feed its replicas, and on a slow machine leases get longer and a switchover is undone")
+                        "a new primary may get full syncs enabled; a slow machine may lengthen leases and time out a switchover")
                 .isSubsetOf(
                         "SWITCHOVER_REQUESTED", "SWITCHOVER_TIMED_OUT", "SYNC_HELD", "LEASE_LONGER", "LEASE_SHORTER");
     }
 
-    /** The leader's answer can be there before the record that it tells of. */
+    /** The leader's reply can reach the follower before the log record that it refers to. */
     @Test
     void aFollowerShowsAtOnceWhatWasDoneThroughIt() {
         throughAFollower(follower -> {
@@ -191,7 +192,7 @@ class CoordinatorGroupIT {
     @Test
     void aFollowerKnowsTheOperationThatWasBegunThroughIt() {
         throughAFollower(follower -> {
-            // An attempt before may have begun one.
+            // An earlier attempt may have started an operation.
             Await.until(
                     SystemCluster.SOON,
                     () -> "the end of " + follower.get("/v1/operations"),
@@ -213,8 +214,8 @@ class CoordinatorGroupIT {
     }
 
     /**
-     * For what holds while the leader stays. One that a busy machine does not run for 300 ms is voted out, and the outcome of a request
-     * is rightly unknown then: only in that case there is a second attempt.
+     * Runs requests that assume a stable leader. A leader that a busy machine starves for 300 ms loses its leadership,
+     * and the outcome of a request is then rightly unknown. Only that case gets a second attempt.
      */
     private static void throughAFollower(Consumer<Rest> requests) {
         long before = endsOfLeaderships();
@@ -225,7 +226,7 @@ class CoordinatorGroupIT {
             if (endsOfLeaderships() == before) {
                 throw e;
             }
-            System.out.println("An election came between: " + e.getMessage());
+            System.out.println("Retrying after a leader election: " + e.getMessage());
             requests.accept(cluster.rest(cluster.followers().get(0)));
         }
     }
@@ -237,7 +238,7 @@ class CoordinatorGroupIT {
                 .count();
     }
 
-    /** Last, so that the two which it ends need not start again. */
+    /** Runs last, so that the two coordinators that it stops need no restart. */
     @Test
     @Order(Integer.MAX_VALUE)
     void aLostDiskIsReplacedByCommandOnly() throws IOException {
@@ -250,15 +251,15 @@ class CoordinatorGroupIT {
         assertThat(cluster.coordinator(lost).output()).contains("the data directory is empty", "--replace");
         try (JavaProcess replacement = cluster.coordinators().start(lost, List.of("--replace"))) {
             replacement.awaitOutput("coordinator " + lost + " runs", SystemCluster.SOON);
-            assertThat(replacement.output()).contains("has replaced the lost one and votes");
+            assertThat(replacement.output()).contains("has replaced the lost coordinator and is now a voter");
             assertThat(cluster.rest(lost).get("/v1/slots").path("version").asLong())
                     .isEqualTo(version);
             String leader = Await.value(SystemCluster.SOON, () -> "a leader", () -> leaderSeenBy(lost));
-            // The new one may have been elected meanwhile, which shows its vote as well.
+            // The replacement may have been elected meanwhile, which also proves that it votes.
             if (!leader.equals(lost)) {
                 cluster.coordinator(leader).kill9();
                 Await.until(
-                        SystemCluster.SOON, () -> "a leader elected with the new one's vote", () -> leaderSeenBy(lost)
+                        SystemCluster.SOON, () -> "a leader elected with the replacement's vote", () -> leaderSeenBy(lost)
                                 .filter(next -> !next.equals(leader))
                                 .isPresent());
             }
@@ -272,7 +273,7 @@ class CoordinatorGroupIT {
                 cluster.rest(id).get("/v1/status").path("leader").textValue());
     }
 
-    /** As in Kubernetes, where every start has the same arguments. */
+    /** Simulates Kubernetes, where every start has the same arguments. */
     @Test
     void aLostDiskIsReplacedByItselfWhereThatIsSaid() throws IOException {
         String lost = cluster.followers().get(0);
@@ -282,7 +283,7 @@ class CoordinatorGroupIT {
         for (boolean replaces : List.of(true, false)) {
             try (JavaProcess coordinator = cluster.coordinators().start(lost, flag)) {
                 coordinator.awaitOutput("coordinator " + lost + " runs", SystemCluster.SOON);
-                assertThat(coordinator.output().contains("has replaced the lost one and votes"))
+                assertThat(coordinator.output().contains("has replaced the lost coordinator and is now a voter"))
                         .isEqualTo(replaces);
                 coordinator.terminate();
                 coordinator.awaitExit(SystemCluster.SOON);
@@ -307,7 +308,7 @@ class CoordinatorGroupIT {
                 "--http-port=" + FreePorts.reserve(),
                 "--cluster-port=" + FreePorts.reserve(),
                 "--bridge-port=0");
-        assertRefused(cluster.coordinators().start(id, elsewhere), "another coordinator with the id " + id + " runs");
+        assertRefused(cluster.coordinators().start(id, elsewhere), "another coordinator with the id " + id + " is running");
     }
 
     private static void assertRefused(JavaProcess misfit, String reason) {
@@ -330,7 +331,7 @@ class CoordinatorGroupIT {
                 long begin = System.nanoTime();
                 String leader = cluster.leader();
                 cluster.coordinator(leader).kill9();
-                Await.until(SystemCluster.SOON, () -> "another leader than " + leader, () -> !cluster.leader()
+                Await.until(SystemCluster.SOON, () -> "a leader other than " + leader, () -> !cluster.leader()
                         .equals(leader));
                 System.out.printf("%s was replaced after %.0f ms%n", leader, (System.nanoTime() - begin) / 1e6);
                 cluster.coordinator(leader).start();
@@ -341,14 +342,14 @@ class CoordinatorGroupIT {
                 }
             }
         });
-        // Of the answer: a coordinator that has just started may be asked, and be behind.
+        // Take the version from the reply, because a coordinator that has just started may still lag.
         long last = Promote.bySwitchover(cluster.rest(), "s1").path("version").asLong();
         Await.until(SystemCluster.SOON, () -> "version " + last + " in " + seen, () -> seen.contains(last));
         stopped.set(true);
         reader.join();
-        // The reader may be ahead of the coordinator that was asked for its version.
+        // The reader may be ahead of the coordinator that returned the version.
         assertThat(seen)
-                .as("versions seen by a reader that moved on")
+                .as("versions seen by a reader that switched coordinators")
                 .containsExactlyElementsOf(LongStream.rangeClosed(version + 1, version + seen.size())
                         .boxed()
                         .toList());
@@ -362,7 +363,7 @@ class CoordinatorGroupIT {
             Await.pass(begin, OUTAGE);
             cluster.coordinatorIds().forEach(id -> cluster.coordinator(id).start());
             cluster.awaitHealthy();
-            System.out.printf("All is well again after %.0f ms%n", (System.nanoTime() - begin) / 1e6);
+            System.out.printf("Healthy again after %.0f ms%n", (System.nanoTime() - begin) / 1e6);
         });
     }
 }

@@ -13,7 +13,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import redis.clients.jedis.HostAndPort;
 
-/** The coordinators of a {@link SystemCluster}, {@code c1} and on: a JVM for each, and where it listens. */
+/**
+ * Runs the coordinators of a {@link SystemCluster} ({@code c1}, {@code c2} and so on), and tracks their JVMs and ports.
+ */
 final class CoordinatorJvms implements AutoCloseable {
     private static final int LINES_OFFSET = 10_000;
     private static final List<String> HEAP = List.of("-Xmx256m", "-Xmn32m");
@@ -23,12 +25,12 @@ final class CoordinatorJvms implements AutoCloseable {
     private final Path data;
     private final Map<String, Ports> ports = new TreeMap<>();
     private final Map<String, JavaProcess> jvms = new TreeMap<>();
-    /** By their base addresses; each has threads and connections of its own. */
+    /** Caches one REST client per base URL, because each client has its own threads and connections. */
     private final Map<String, Rest> alone = new ConcurrentHashMap<>();
 
     private Rest rest;
 
-    /** Where one coordinator listens. */
+    /** The host and ports of one coordinator. */
     private record Ports(String host, int http, int cluster, int raft, int bridge, int topology) {
         static Ports reserve(String host) {
             return new Ports(
@@ -59,9 +61,9 @@ final class CoordinatorJvms implements AutoCloseable {
     }
 
     /**
-     * Starts none yet.
+     * Reserves the ports without starting any coordinator.
      *
-     * @param data below which each has its directory
+     * @param data the parent of the coordinators' data directories
      */
     CoordinatorJvms(SystemOptions options, Path logs, Path data) {
         this.options = options;
@@ -81,12 +83,12 @@ final class CoordinatorJvms implements AutoCloseable {
         return new Rest(bases());
     }
 
-    /** Starts all. */
+    /** Starts all coordinators. */
     void start() {
         ports.keySet().forEach(id -> jvms.put(id, start(id, List.of())));
     }
 
-    /** Starts all in one JVM, beside the agents of these words. */
+    /** Starts all coordinators in one JVM, together with the agents that the arguments describe. */
     JavaProcess startBeside(List<String> agents) {
         List<String> all = new ArrayList<>(agents);
         ports.keySet().forEach(id -> all.addAll(words(id)));
@@ -95,7 +97,10 @@ final class CoordinatorJvms implements AutoCloseable {
         return together;
     }
 
-    /** Starts a coordinator of the group with more words than usual; the later ones count. Its end is the test's business. */
+    /**
+     * Starts a coordinator of the group with additional arguments, which override the usual ones. The caller must stop
+     * the process.
+     */
     JavaProcess start(String id, List<String> more) {
         List<String> words = new ArrayList<>(words(id));
         for (String word : more) {
@@ -107,7 +112,10 @@ final class CoordinatorJvms implements AutoCloseable {
                 options.release(), options.places().enter(id), logs.resolve(id + ".log"), HEAP, words);
     }
 
-    /** Starts more coordinators, which know each other and the former ones; the former ones do not know them. */
+    /**
+     * Starts additional coordinators. They list each other and the existing coordinators as peers, but the existing
+     * ones do not list them.
+     */
     void startMore(String... ids) {
         List.of(ids).forEach(this::reserve);
         List.of(ids).forEach(id -> jvms.put(id, start(id, List.of())));
@@ -118,7 +126,7 @@ final class CoordinatorJvms implements AutoCloseable {
         jvms.values().stream().filter(each -> !each.isAlive()).forEach(JavaProcess::start);
     }
 
-    /** Ends a coordinator and starts it at another address, with its directory. */
+    /** Stops a coordinator, and restarts it with the same data directory on another Raft port. */
     void move(String id) {
         get(id).terminate();
         get(id).awaitExit(SystemCluster.SOON);
@@ -126,24 +134,24 @@ final class CoordinatorJvms implements AutoCloseable {
         jvms.put(id, start(id, List.of()));
     }
 
-    /** Starts one that has ended again, with the group's present addresses and more words. */
+    /** Restarts a stopped coordinator with the group's current addresses and additional arguments. */
     void startAnew(String id, String... more) {
         jvms.put(id, start(id, List.of(more)));
     }
 
-    /** One that has ended is not missed from now on. */
+    /** Removes a coordinator from the fixture, so that it is neither restarted nor checked. */
     void forget(String id) {
         jvms.remove(id).close();
         ports.remove(id).release();
         rest = everybody();
     }
 
-    /** Restarts one as another release, with more words than it had at first. */
+    /** Restarts a coordinator with another release, and with arguments in addition to its original ones. */
     void replace(String id, Release release, List<String> more) {
         get(id).replaceBy(release, HEAP, more);
     }
 
-    /** The command line of a coordinator of this group. */
+    /** Returns the command line of a coordinator of this group. */
     List<String> words(String id) {
         Ports own = ports.get(id);
         List<String> words = new ArrayList<>(List.of(
@@ -166,7 +174,10 @@ final class CoordinatorJvms implements AutoCloseable {
         return words;
     }
 
-    /** An even number is refused; a group that has one for the moment is found by fewer too. */
+    /**
+     * Returns the value of {@code --peers}. An even number of peers is refused, so one is left out; the others suffice
+     * to find the group.
+     */
     private String peersOf(String id) {
         List<String> listed = new ArrayList<>(ports.keySet());
         if (listed.size() % 2 == 0) {
@@ -175,14 +186,14 @@ final class CoordinatorJvms implements AutoCloseable {
         return listed.stream().map(this::peer).collect(Collectors.joining(","));
     }
 
-    /** Where agents and coordinators look for others, as {@code --seeds} names it. */
+    /** Returns the value of {@code --seeds}, where agents and coordinators look for other members. */
     String seeds() {
         return ports.values().stream()
                 .map(each -> each.host() + ":" + each.cluster())
                 .collect(Collectors.joining(","));
     }
 
-    /** A coordinator as {@code --peers} names it. */
+    /** Returns a coordinator's entry for {@code --peers}. */
     String peer(String id) {
         Ports own = ports.get(id);
         return id + "=" + own.host() + ":" + own.raft();
@@ -196,12 +207,12 @@ final class CoordinatorJvms implements AutoCloseable {
         return jvms.get(id);
     }
 
-    /** Of those that were started and not forgotten. */
+    /** Returns the IDs of the coordinators that were started and not removed. */
     Set<String> ids() {
         return jvms.keySet();
     }
 
-    /** The coordinator that leads, in the eyes of one that runs. */
+    /** Returns the leader according to a running coordinator. */
     String leader() {
         return Await.value(SystemCluster.SOON, () -> "a leader in " + rest.get("/v1/status"), () -> Optional.of(
                         rest.get("/v1/status").path("leader").asText())
@@ -209,22 +220,22 @@ final class CoordinatorJvms implements AutoCloseable {
                 .filter(id -> get(id).isAlive()));
     }
 
-    /** Waits until a coordinator says, since its last start, that it runs. */
+    /** Waits until a coordinator has logged that it is running, since its last start. */
     void await(String id, Duration timeout) {
         get(id).awaitOutput("coordinator " + id + " runs", timeout);
     }
 
-    /** The REST interfaces of all. */
+    /** Returns a REST client for all coordinators. */
     Rest rest() {
         return rest;
     }
 
-    /** One coordinator alone. */
+    /** Returns a REST client for one coordinator. */
     Rest rest(String id) {
         return alone.computeIfAbsent(ports.get(id).base(), base -> new Rest(List.of(base)));
     }
 
-    /** Base addresses of their REST interfaces. */
+    /** Returns the base URLs of the coordinators' REST APIs. */
     List<String> bases() {
         return ports.values().stream().map(Ports::base).toList();
     }
@@ -241,19 +252,19 @@ final class CoordinatorJvms implements AutoCloseable {
         return ports.get(id).bridge();
     }
 
-    /** Where a coordinator serves people and programs. */
+    /** Returns the ports on which a coordinator serves operators and applications. */
     Set<Integer> openPorts(String id) {
         Ports own = ports.get(id);
         return Set.of(own.http(), own.bridge(), own.topology());
     }
 
-    /** Where a coordinator listens to agents and other coordinators; the port of its log comes last. */
+    /** Returns the ports on which a coordinator accepts agents and other coordinators. The Raft port is last. */
     List<Integer> guardedPorts(String id) {
         Ports own = ports.get(id);
         return List.of(own.cluster(), own.lines(), own.raft());
     }
 
-    /** Where clients of Redis Cluster and of Sentinel find the nodes. */
+    /** Returns the address of the topology port, where Redis Cluster and Sentinel clients discover the nodes. */
     HostAndPort topology(String id) {
         Ports own = ports.get(id);
         return new HostAndPort(own.host(), own.topology());

@@ -13,10 +13,13 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** The only coordinator dies: clients notice nothing, and it goes on from its log. */
+/** Kills the only coordinator. Clients are not affected, and the coordinator recovers from its log. */
 @OnSharedCluster
 class CoordinatorLossIT {
-    /** It takes half a second on an idle machine; agents on a saturated one took 8 s to find the third coordinator in 25 s. */
+    /**
+     * Recovery takes half a second on an idle machine. On a saturated one, agents took 8 s to reconnect after the third
+     * restart within 25 s.
+     */
     private static final Duration BOUND = Duration.ofSeconds(15);
 
     @Test
@@ -53,7 +56,10 @@ class CoordinatorLossIT {
         assertThat(cluster.version()).isEqualTo(version);
     }
 
-    /** Ends in a switchover, whose last figure comes a moment after it. */
+    /**
+     * Returns a history that ends with a switchover. Waits for the switchover's last timing, which is recorded slightly
+     * later.
+     */
     private static List<JsonNode> historyWithAPromotion(SystemCluster cluster) {
         long before = cluster.historyEnd();
         Promote.bySwitchover(cluster.rest(), "s1");

@@ -9,9 +9,9 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
-/** A cluster is handed back and adopted again, and a setting is declared in between, each while a process fails. */
+/** Changes a managed setting, releases the cluster and adopts it again, each time while a process fails. */
 class CustodyStormIT {
-    /** What Redis Cluster bears by itself without a loss. */
+    /** The faults that Redis Cluster tolerates on its own without data loss. */
     private static final List<StormFault> BEARABLE = List.of(
             StormFault.REBOOT_OF_REPLICA,
             StormFault.HANG_OF_REPLICA,
@@ -26,7 +26,7 @@ class CustodyStormIT {
             StormFault.PAUSE_BY_HAND,
             StormFault.LONG_SCRIPT);
 
-    /** About as long as each command takes. */
+    /** The approximate duration of each command. */
     private static final int LASTS_MILLIS = 400;
 
     private static final String SETTING = "slowlog-max-len";
@@ -36,7 +36,7 @@ class CustodyStormIT {
 
     @Test
     void nodesAreInTheHandsThatWereAskedFor() throws IOException {
-        try (Storm started = new Storm("custody-storm", MigrationIT.slots())) {
+        try (Storm started = new Storm("management-storm", MigrationIT.slots())) {
             storm = started;
             cluster = storm.cluster();
             storm.blow(this::round);
@@ -46,7 +46,8 @@ class CustodyStormIT {
     private void round(int round) {
         storm.age(storm.any(cluster.shards()), round);
         String value = Integer.toString(1000 + round);
-        // A dump from before the release would leave the choice to people: a limit in docs/design/data.md.
+        // A restart from an RDB written before the release would need an operator's decision. See the limits in
+        // docs/design/data.md.
         despite(storm.anyFaultBut(".*FORGOTTEN|RESTART.*|REBOOT"), "settings", "set", SETTING, value);
         cluster.heal();
         awaitEverywhere(SETTING, value);
@@ -63,12 +64,12 @@ class CustodyStormIT {
         storm.assertAllThere();
     }
 
-    /** The command is repeated until it has done what it is for. */
+    /** Runs a command during a fault, and repeats the command until it succeeds. */
     private void despite(StormFault fault, String... words) {
         List<String> shards = storm.shuffled(cluster.shards());
         Storm.Hosts hosts = storm.hosts(shards.get(0));
         Storm.Hosts other = storm.hosts(shards.get(1));
-        System.out.println(Instant.now() + " " + fault + " of " + hosts + " while somebody says " + words[0]);
+        System.out.println(Instant.now() + " " + fault + " of " + hosts + " during " + words[0]);
         CompletableFuture<CommandResult> first = CompletableFuture.supplyAsync(
                 () -> {
                     storm.passUpTo(LASTS_MILLIS);
@@ -108,7 +109,10 @@ class CustodyStormIT {
         });
     }
 
-    /** An agent that still guards its primary fences it when the replicas' agents are silent. */
+    /**
+     * Checks that the agents have stopped guarding. An agent that still guards its primary fences it when the replicas'
+     * agents are silent.
+     */
     private void assertUnguarded() {
         List<String> replicas = cluster.shards().stream()
                 .flatMap(shard -> cluster.replicas(shard).stream())

@@ -17,7 +17,10 @@ import redis.clients.jedis.exceptions.JedisAccessControlException;
 import redis.clients.jedis.exceptions.JedisConnectionException;
 import redis.clients.jedis.exceptions.JedisException;
 
-/** ACL users and settings are the same on every node, whatever happens to nodes. */
+/**
+ * Checks that managed ACL users, settings and functions stay the same on every node through restarts and manual
+ * changes.
+ */
 @OnSharedCluster
 class DeclarationsIT {
     @TempDir
@@ -62,7 +65,7 @@ class DeclarationsIT {
                 "#!lua name=declared\nredis.register_function{function_name='declared_answer', callback=function() return 42"
                         + " end, flags={'no-writes'}}\n");
         CommandRun set = run(cluster, "functions", "set", library.toString());
-        assertThat(set.out()).as(set.err()).contains("is the same on 6 nodes");
+        assertThat(set.out()).as(set.err()).contains("is applied on 6 nodes");
         assertThat(cluster.shards()).allSatisfy(shard -> assertThat(answers(cluster, cluster.primary(shard)))
                 .as(shard)
                 .isTrue());
@@ -84,7 +87,7 @@ class DeclarationsIT {
 
         Files.writeString(file, users);
         assertThat(run(cluster, "users", "import", file.toString(), "--dry-run").out())
-                .contains("Would declare 1 user: app");
+                .contains("Would import 1 user: app");
         assertThat(logsIn(cluster, agent, "three")).isFalse();
 
         CommandRun imported = run(cluster, "users", "import", file.toString());
@@ -103,14 +106,14 @@ class DeclarationsIT {
             agents.add(cluster.primary(shard));
             agents.addAll(cluster.replicas(shard));
         });
-        // Agents tell once a second that they can keep it.
+        // Agents report their support for managed users only once per second.
         Await.until(
                 SystemCluster.SOON,
-                () -> "a user that is declared",
+                () -> "`users set` to succeed",
                 () -> run(cluster, "users", "set", "app", "--rules=~app:* +@all", "--password-file=" + first)
                                 .code()
                         == 0);
-        assertThat(run(cluster, "settings", "set", "maxclients", "4000").out()).contains("is the same on 6 nodes");
+        assertThat(run(cluster, "settings", "set", "maxclients", "4000").out()).contains("is applied on 6 nodes");
         assertThat(agents).hasSize(6).allSatisfy(agent -> {
             assertThat(logsIn(cluster, agent, "one")).as(agent).isTrue();
             assertThat(setting(cluster, agent)).as(agent).isEqualTo("4000");
@@ -156,6 +159,6 @@ class DeclarationsIT {
         assertThat(logsIn(cluster, heir, "three")).isFalse();
         run(cluster, "settings", "set", "maxclients", "10000");
         assertThat(run(cluster, "settings", "reset", "maxclients").code()).isZero();
-        assertThat(run(cluster, "settings", "list").out()).contains("No setting is declared");
+        assertThat(run(cluster, "settings", "list").out()).contains("There are no managed settings");
     }
 }

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import redis.clients.jedis.HostAndPort;
 
-/** Drills of a quickstart with real processes. */
+/** Runs drills against a quickstart cluster with real processes. */
 class DrillIT {
     private final Ports ports = Ports.forNodes(2);
 
@@ -62,12 +62,12 @@ class DrillIT {
     private void nothingHappensWithoutConsent() {
         CommandRun plan = drill("crash-primary", "hang-replica", "--dry-run");
         assertThat(plan.code()).as(plan.err()).isZero();
-        assertThat(plan.out()).contains("Would be done", "crash-primary", "s1 a", "hang-replica", "slotkeeper:drill:*");
+        assertThat(plan.out()).contains("Would inject these faults", "crash-primary", "s1 a", "hang-replica", "slotkeeper:drill:*");
         assertThat(Json.parse(drill("switchover", "--dry-run", "-ojson").out()).path("plan"))
                 .hasSize(1);
         CommandRun unasked = drill("crash-primary");
         assertThat(unasked.code()).isEqualTo(2);
-        assertThat(unasked.err()).contains("no terminal to ask at", "--yes");
+        assertThat(unasked.err()).contains("no terminal to confirm on", "--yes");
         CommandRun impossible = drill("switchover", "kill-agent", "hand-over-leader", "--yes");
         assertThat(impossible.code()).isEqualTo(1);
         assertThat(impossible.err())
@@ -84,7 +84,7 @@ class DrillIT {
     private void aBrokenBoundStopsTheDrill() {
         CommandRun run = drill("hang-primary", "switchover", "--hang-for=3s", "--bound=20ms", "--yes");
         assertThat(run.code()).as(run.err()).isEqualTo(5);
-        assertThat(run.err()).contains("hang-primary: writes were held up", "bound of 20 ms");
+        assertThat(run.err()).contains("hang-primary: writes were unavailable", "bound of 20 ms");
         assertThat(noted()).isEqualTo(4);
     }
 

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** A primary is killed and at once restarted without its data, or with old data: its replicas' data must survive. */
+/** Kills a primary and restarts it immediately, empty or with old data. The data of its replicas must survive. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @ExtendWith(PrintLogs.class)
 class EmptyRestartIT implements PrintLogs.Source {
@@ -65,7 +65,10 @@ class EmptyRestartIT implements PrintLogs.Source {
         ClusterChecks.assertServes(cluster, 2, 1);
     }
 
-    /** Without its backlog a primary has another history than a replica that is cut off, as after a restart. */
+    /**
+     * A primary that drops its backlog starts a new replication history, so to a disconnected replica it looks
+     * restarted.
+     */
     @Test
     void noPrimaryDropsItsBacklog() {
         try (RedisProbe primary = cluster.probe(cluster.primary("s1"))) {
@@ -114,14 +117,17 @@ class EmptyRestartIT implements PrintLogs.Source {
         String replica = cluster.replicas("s2").get(0);
         restartUnguarded(primary, replica, UnaryOperator.identity());
         assertReplaced("s2", replica, history);
-        // And with replication that does not wait for more replicas, as Redis 6.2 has it by default.
+        // Repeat with disk-based replication, the default of Redis 6.2, which does not delay a full sync.
         restartUnguarded(replica, primary, options -> options.withLine("repl-diskless-sync no"));
         assertReplaced("s2", primary, history);
         cluster.server(replica).close();
         cluster.agents().restartEmpty(replica, options -> RedisServerOptions.in(options.directory(), options.port()));
     }
 
-    /** Nothing protects a replica that is back before the primary's agent is: a wrong password keeps it away for so long. */
+    /**
+     * Restarts a primary empty and without the sync guard. Nothing protects a replica that reconnects before the
+     * primary's agent does, so a wrong password keeps the replica away until then.
+     */
     private void restartUnguarded(String primary, String replica, UnaryOperator<RedisServerOptions> change) {
         try (RedisProbe follower = cluster.probe(replica)) {
             follower.command("CONFIG", "SET", "masterauth", "not yet");
@@ -131,7 +137,7 @@ class EmptyRestartIT implements PrintLogs.Source {
                     boolean held = restarted.config("repl-diskless-sync").equals("yes")
                             && !restarted.config("repl-diskless-sync-delay").equals(DEFAULT_DELAY);
                     assertThat(held || !restarted.role().primary())
-                            .as("holds copies back, or was replaced before its agent saw it")
+                            .as("the node blocks full syncs, or was replaced before its agent saw it")
                             .isTrue();
                 }
             });
@@ -139,7 +145,9 @@ class EmptyRestartIT implements PrintLogs.Source {
         }
     }
 
-    /** Nor does a restore count on the primary meanwhile: what that takes goes with it. */
+    /**
+     * A restore must not trust the restarted primary either, because keys written to it are lost when it is replaced.
+     */
     @Test
     void whileTheCoordinatorIsDown() throws Exception {
         History history = write();
@@ -168,7 +176,7 @@ class EmptyRestartIT implements PrintLogs.Source {
         return new KeyLossDetector(new RestoreTarget(client, new NodeAccess(RedisAccess.none(), Optional.empty(), false)));
     }
 
-    /** By default Redis writes a dump now and then, and comes back with the last one. */
+    /** By default Redis saves an RDB periodically, and restarts from the last one. */
     @Test
     void fromAnOldDumpWhileTheCoordinatorIsDown() {
         String primary = cluster.primary("s1");
@@ -184,7 +192,7 @@ class EmptyRestartIT implements PrintLogs.Source {
         cluster.server(primary).restart().awaitAnswering(SystemCluster.SOON);
         assertThat(keys(primary)).isPositive().isLessThan(keys);
         try (RedisProbe probe = cluster.probe(primary)) {
-            // A node that has just started refuses writes by itself for a while.
+            // A node that has just started rejects writes with another error for a while.
             Await.asserted(SystemCluster.SOON, () -> assertThatThrownBy(() -> probe.command("DEL", HashTags.forSlot(0)))
                     .hasMessageContaining("NOREPLICAS"));
         }
@@ -220,10 +228,10 @@ class EmptyRestartIT implements PrintLogs.Source {
         cluster.heal();
     }
 
-    /** It may hold more keys than there are by now: what was written since it died counts. */
+    /** The old RDB may hold more keys than the shard does by now. The writes since the failover must still win. */
     @Test
     void aFormerPrimaryWithAnOldDumpTakesNothingBack() {
-        assumeTrue(RedisBinary.find().hasFunctions(), "on Redis 6.2 nothing says that the dump is older");
+        assumeTrue(RedisBinary.find().hasFunctions(), "Redis 6.2 gives no way to detect that the RDB is older");
         String former = cluster.primary("s2");
         String heir = cluster.replicas("s2").get(0);
         write(600);

@@ -7,15 +7,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Durations measured by fault tests, and their goals; every measurement prints the distribution so far. Thread-safe. */
+/**
+ * Collects the durations that fault tests measure. Each measurement prints the distribution so far and its goal.
+ * Thread-safe.
+ */
 final class FaultFigures {
     private static final Map<String, List<Duration>> ALL = new TreeMap<>();
 
     private FaultFigures() {}
 
     /**
-     * Prints a measurement beside its goal. It is not judged here: the processes of a whole cluster, its clients and perhaps a
-     * build share few cores. Whether the goal is met shows in the distribution of many rounds on a quiet machine.
+     * Prints a measurement and its goal. The goal is not asserted, because a whole cluster, its clients and perhaps a
+     * build share a few cores. Use the distribution of many rounds on an idle machine to check a goal.
      */
     static synchronized void add(String what, Duration time, Duration goal) {
         List<Duration> times = ALL.computeIfAbsent(what, key -> new ArrayList<>());

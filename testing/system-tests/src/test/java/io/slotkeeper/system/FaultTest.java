@@ -12,13 +12,13 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.TestTemplateInvocationContext;
 import org.junit.jupiter.api.extension.TestTemplateInvocationContextProvider;
 
-/** A test that runs once, or {@code -Dslotkeeper.faults.rounds} times to gather {@link FaultFigures}. */
+/** Marks a test that runs once, or {@code -Dslotkeeper.faults.rounds} times to collect {@link FaultFigures}. */
 @Target(ElementType.METHOD)
 @Retention(RetentionPolicy.RUNTIME)
 @TestTemplate
 @ExtendWith(FaultTest.Rounds.class)
 @interface FaultTest {
-    /** Gives the invocations. */
+    /** Provides one invocation per round. */
     final class Rounds implements TestTemplateInvocationContextProvider {
         private static final int COUNT = Integer.getInteger("slotkeeper.faults.rounds", 1);
 

@@ -21,9 +21,14 @@ import java.util.Optional;
 import redis.clients.jedis.HostAndPort;
 
 /**
- * Writes to a cluster on hosts from several sides while faults happen, and judges in the end what was acknowledged: clients
- * outside that follow redirections, one outside client per shard that stays with its replica, and clients on the hosts of
- * primaries that stay with those. Each writes keys of its own. Not thread-safe.
+ * Writes to a cluster on separate hosts during faults, and finally verifies the acknowledged writes. Each client writes
+ * its own keys. Not thread-safe. There are three kinds of client:
+ *
+ * <ul>
+ *   <li>external clients that follow redirections;
+ *   <li>one external client per shard that writes only to the shard's replica;
+ *   <li>clients on the hosts of primaries that write only to those primaries.
+ * </ul>
  */
 final class FaultWatch implements AutoCloseable {
     private static final Duration TIMEOUT = Duration.ofMillis(250);
@@ -51,24 +56,24 @@ final class FaultWatch implements AutoCloseable {
                 WriteLoadOptions.to(cluster.addresses()).withTimeout(TIMEOUT).withPacing(PACE));
     }
 
-    /** Starts to write, to all shards, from outside; waits until that works. */
+    /** Starts external writers for all shards, and waits until their writes succeed. */
     static FaultWatch start(SystemCluster cluster) {
         FaultWatch watch = new FaultWatch(cluster);
         watch.load.awaitMore(200, SystemCluster.SOON);
         return watch;
     }
 
-    /** Takes the present primaries for those before the fault. */
+    /** Records the current primaries as the primaries before the fault. */
     void rememberPrimaries() {
         cluster.shards().forEach(shard -> primaries.put(shard, cluster.primary(shard)));
     }
 
-    /** The agent of the shard's primary before the fault. */
+    /** Returns the agent of the shard's primary before the fault. */
     String primary(String shard) {
         return primaries.get(shard);
     }
 
-    /** From now on that many more clients write to the shard from outside, and wait long for their answers. */
+    /** Adds external clients with a long timeout that write to the shard. */
     void manyAt(String shard, int clients) {
         WriteLoad queue = WriteLoad.start(WriteLoadOptions.to(cluster.addresses())
                 .withSlot(slot(shard))
@@ -79,14 +84,14 @@ final class FaultWatch implements AutoCloseable {
         queue.awaitMore(clients * 2L, SystemCluster.SOON);
     }
 
-    /** From now on a client asks the shard's replica until that accepts its writes. */
+    /** Adds a client that keeps writing to the shard's replica, to detect when the replica accepts writes. */
     FaultWatch atHeir(String shard) {
         HostAndPort heir = cluster.server(cluster.replicas(shard).get(0)).address();
         atHeirs.put(shard, WriteLoad.start(only(heir, shard)));
         return this;
     }
 
-    /** From now on a client on the host of the shard's primary writes to that; waits until that works. */
+    /** Adds a client on the host of the shard's primary that writes to this primary. Waits until its writes succeed. */
     FaultWatch inside(String shard) {
         String primary = primary(shard);
         WriteLoadOptions options = only(cluster.server(primary).address(), shard);
@@ -107,13 +112,19 @@ final class FaultWatch implements AutoCloseable {
         return cluster.shard(shard).path("slots").path(0).path(0).asInt();
     }
 
-    /** Waits until the shard's replica of the start accepts a write sent after a fault; returns how long it took. */
+    /**
+     * Waits until the shard's original replica accepts a write sent after the fault, and returns the time since the
+     * fault.
+     */
     Duration awaitHeirWritable(String shard, long fault) {
         Ack first = atHeirs.get(shard).awaitAckSentAfter(fault, slot -> true, SystemCluster.SOON);
         return Duration.ofNanos(first.times().acked() - fault);
     }
 
-    /** Stops the inside client; returns how long after a fault its last write was acknowledged, negative if before. */
+    /**
+     * Stops the client on the primary's host. Returns the time from the fault to its last acknowledged write, which is
+     * negative if the write came first.
+     */
     Duration lastInside(String shard, long fault) {
         History history = inside.remove(shard).stop();
         stopped.add(history);
@@ -121,7 +132,7 @@ final class FaultWatch implements AutoCloseable {
         return Duration.ofNanos(last - fault);
     }
 
-    /** The primary of the start may have lost writes from a fault on, until another took its place. */
+    /** Allows the original primary to lose the writes between the fault and its replacement. */
     void lossAllowed(String shard, long fault) {
         HostAndPort former = cluster.server(primary(shard)).address();
         long end = firstOfAnother(shard, former, fault).orElse(fault);
@@ -129,8 +140,8 @@ final class FaultWatch implements AutoCloseable {
     }
 
     /**
-     * For a fault with nobody left to fence: the primary of the start may have accepted writes beside another one, and lost
-     * them, until a moment; from then on everything holds as ever.
+     * Allows split-brain for a limited time, for faults that leave no agent to fence the primary. Until then the
+     * original primary may accept writes beside its successor and lose them. All checks apply afterwards.
      */
     void secondPrimaryAllowed(String shard, long fault, Duration until) {
         long end = fault + until.toNanos() + 1;
@@ -154,14 +165,14 @@ final class FaultWatch implements AutoCloseable {
                 .findFirst();
     }
 
-    /** Goes on for a while in which the clients outside must not be held up for long. */
+    /** Keeps writing for the given time, and fails if the external clients stall. */
     void writeFor(Duration time) {
         for (long end = System.nanoTime() + time.toNanos(); System.nanoTime() - end < 0; ) {
             load.awaitMore(20, SystemCluster.SOON);
         }
     }
 
-    /** Elections of the shard since the start. */
+    /** Returns the shard's elections since the start. */
     List<JsonNode> elections(String shard) {
         return cluster.history(historyStart).stream()
                 .filter(entry -> entry.path("event").asText().equals(ELECTED)
@@ -169,13 +180,13 @@ final class FaultWatch implements AutoCloseable {
                 .toList();
     }
 
-    /** Heals the cluster, stops all clients, and judges everything that was acknowledged. */
+    /** Heals the cluster, stops all clients, and verifies all acknowledged writes. */
     HistoryChecker.Report judge() {
         cluster.heal();
         load.awaitMore(100, SystemCluster.SOON);
         History history = stop();
         HistoryChecker.Report report = new HistoryChecker(cluster.addresses()).check(history);
-        System.out.println("Judged: " + report + ", errors " + history.errors());
+        System.out.println("Verified: " + report + ", errors " + history.errors());
         ClusterChecks.assertExplained(history, report, deposed);
         for (String shard : cluster.shards()) {
             assertOnePrimaryAtATime(shard, history);
@@ -202,7 +213,7 @@ final class FaultWatch implements AutoCloseable {
                 .toList());
         assertThat(changes.count())
                 .as(
-                        "changes of who accepts writes of %s, by %s, with the elections %s",
+                        "changes of the writable node of %s; evidence: %s; elections: %s",
                         shard, changes.witnesses(), elections(shard))
                 .isLessThanOrEqualTo(elections(shard).size());
     }

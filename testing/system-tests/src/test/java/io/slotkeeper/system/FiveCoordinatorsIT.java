@@ -5,7 +5,10 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Five coordinators go on deciding without two of them, and without three no shard suffers. */
+/**
+ * Checks that five coordinators keep their quorum after losing two, and that shards keep serving after the loss of a
+ * third.
+ */
 @ExtendWith(PrintLogs.class)
 class FiveCoordinatorsIT implements PrintLogs.Source {
     private static final Duration SEVERAL_LEASES = Duration.ofSeconds(4);

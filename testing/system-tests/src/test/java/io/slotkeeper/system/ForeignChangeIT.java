@@ -16,7 +16,10 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** Slots that somebody moves or opens by hand go where the slot map has them, with their keys. */
+/**
+ * Checks that slots which were migrated manually, fully or in part, return with their keys to their owner in the slot
+ * map.
+ */
 @OnSharedCluster
 class ForeignChangeIT {
     private static final Duration WITHIN = Duration.ofSeconds(40);
@@ -41,7 +44,7 @@ class ForeignChangeIT {
         assertThat(cluster.awaitHistory(entries, "", "CUSTODY_CHANGED", "FOREIGN_CHANGE")
                         .path("text")
                         .asText())
-                .contains("to shard s2", "they are moved back");
+                .contains("to shard s2", "Slotkeeper is moving them back");
         ClusterChecks.assertServes(cluster, 3, 1);
     }
 
@@ -64,7 +67,10 @@ class ForeignChangeIT {
         ClusterChecks.assertServes(cluster, 3, 1);
     }
 
-    /** A replica of Redis has no marks: with both primaries gone, nobody would know where the moved keys are. */
+    /**
+     * Redis replicas have no IMPORTING or MIGRATING state. After both primaries are replaced, no node records where the
+     * migrated keys are.
+     */
     @Test
     void aSlotWhoseMoveWasBegunByHandOutlivesBothPrimaries(SystemCluster cluster) {
         int slot = cluster.shard("s1").path("slots").path(0).path(0).asInt();
@@ -84,7 +90,7 @@ class ForeignChangeIT {
         assertThat(cluster.owns("s1", slot)).isTrue();
     }
 
-    /** Nodes drop their marks when they forget each other, or are replaced by hand. */
+    /** Nodes drop their IMPORTING and MIGRATING states when they forget each other, or are replaced manually. */
     @Test
     void keysThatRedis8HidesComeBackWhenBothEndsHaveLostTheirMarks() {
         try (SystemCluster cluster = hidingKeys("hidden");
@@ -105,7 +111,9 @@ class ForeignChangeIT {
         }
     }
 
-    /** Marks are read once a second; a failover can take them from both ends sooner. */
+    /**
+     * Agents read the IMPORTING and MIGRATING states once per second. A failover can clear them on both nodes sooner.
+     */
     @Test
     void aMoveKeepsKeysThatRedis8HidesThoughNoMarkWasEverSeen() {
         try (SystemCluster cluster = hidingKeys("unseen");
@@ -121,7 +129,7 @@ class ForeignChangeIT {
 
     private static SystemCluster hidingKeys(String name) {
         Optional<RedisBinary> hiding = RedisBinary.find(binary -> binary.hasAtomicMigration() && !binary.isValkey());
-        assumeTrue(hiding.isPresent(), "no Redis 8.4 or later here; name one in " + RedisBinary.EXTRA_SERVERS_VARIABLE);
+        assumeTrue(hiding.isPresent(), "requires Redis 8.4 or later; add its path to " + RedisBinary.EXTRA_SERVERS_VARIABLE);
         return SystemCluster.start(
                 SystemOptions.of(name, 2, 0).withBinary(hiding.orElseThrow()).inOneJvm());
     }

@@ -13,12 +13,15 @@ import java.nio.file.Files;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** From Redis 7.2 on all nodes forget a primary for a minute, and its slots are nobody's to them. */
+/**
+ * From Redis 7.2 on, {@code CLUSTER FORGET} makes all nodes forget a primary for a minute, and they treat its slots as
+ * unassigned.
+ */
 class ForgottenOwnerIT {
     @Test
     void aSourceThatStartsFromAnOldDumpCostsTheOwnerNoKey() {
         Optional<RedisBinary> server = RedisBinary.find(binary -> binary.isValkey() || binary.major() >= 8);
-        assumeTrue(server.isPresent(), "no Valkey and no Redis 8 here; name one in " + RedisBinary.EXTRA_SERVERS_VARIABLE);
+        assumeTrue(server.isPresent(), "requires Valkey or Redis 8; add its path to " + RedisBinary.EXTRA_SERVERS_VARIABLE);
         SystemOptions options = SystemOptions.of("forgotten", 3, 0)
                 .withBinary(server.orElseThrow())
                 .inOneJvm();
@@ -35,7 +38,7 @@ class ForgottenOwnerIT {
             cluster.server(source).start().awaitAnswering(SystemCluster.SOON);
             assertThat(read(cluster.server(source), "redis.log")).contains("Taking responsibility");
             try (RedisProbe restarted = cluster.probe(source)) {
-                Await.until(SystemCluster.SOON, () -> "the end of its claim", () -> !restarted
+                Await.until(SystemCluster.SOON, () -> "the source to drop its claim", () -> !restarted
                         .myself()
                         .slots()
                         .contains(MigrationIT.slots().get(0)));
@@ -44,7 +47,10 @@ class ForgottenOwnerIT {
         }
     }
 
-    /** Returns the source's config epoch, which is the highest, as after a failover of its shard. */
+    /**
+     * Saves an RDB on the source, and then migrates the slots. Returns the source's config epoch, which is made the
+     * highest, as after a failover of its shard.
+     */
     private static long moveAfterDump(SystemCluster cluster, String name) {
         try (RedisProbe source = cluster.probe(name);
                 RedisProbe target = cluster.probe(cluster.primary("s2"))) {
@@ -64,7 +70,10 @@ class ForgottenOwnerIT {
         return Long.parseLong(node.clusterInfo("cluster_my_epoch"));
     }
 
-    /** The leader introduces the two again and again. */
+    /**
+     * Kills the server at a moment when its nodes.conf lacks the other node. The leader keeps reintroducing the two
+     * nodes.
+     */
     private static void killWhileItLacks(RedisServer server, String other) {
         Await.until(SystemCluster.SOON, () -> "a moment in which the owner is forgotten", () -> {
             server.sigstop();

@@ -12,7 +12,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Predicate;
 
-/** One WebSocket connection to the stream of changes, and all it brought. Thread-safe. */
+/** Records all frames of one WebSocket connection to the slot map stream. Thread-safe. */
 final class FrameRecorder implements WebSocket.Listener, AutoCloseable {
     private static final HttpClient HTTP = HttpClient.newHttpClient();
 
@@ -23,12 +23,12 @@ final class FrameRecorder implements WebSocket.Listener, AutoCloseable {
 
     private FrameRecorder() {}
 
-    /** Connects without {@code since}: the first frame is a snapshot. */
+    /** Connects without {@code since}, so the first frame is a snapshot. */
     static FrameRecorder connect(int port) {
         return connect(port, "");
     }
 
-    /** Connects for the changes after this version. */
+    /** Connects and requests the changes after the given version. */
     static FrameRecorder since(int port, long version) {
         return connect(port, "?since=" + version);
     }
@@ -64,30 +64,30 @@ final class FrameRecorder implements WebSocket.Listener, AutoCloseable {
         ended = true;
     }
 
-    /** Whether the other side has closed the connection, or it broke. */
+    /** Returns whether the server closed the connection, or the connection broke. */
     boolean ended() {
         return ended;
     }
 
-    /** All frames until now. */
+    /** Returns all frames received so far. */
     List<JsonNode> frames() {
         return List.copyOf(frames);
     }
 
-    /** The version of the newest frame, or the given one while there is none. */
+    /** Returns the version of the newest frame, or the given version if there is no frame yet. */
     long version(long before) {
         List<JsonNode> all = frames();
         return all.isEmpty() ? before : versionOf(all.get(all.size() - 1));
     }
 
-    /** Waits for a frame like this. */
+    /** Waits for a matching frame, and returns it. */
     JsonNode await(String what, Duration timeout, Predicate<JsonNode> wanted) {
         return Await.value(timeout, () -> "a frame with " + what + " among " + frames(), () -> frames().stream()
                 .filter(wanted)
                 .findFirst());
     }
 
-    /** Waits for the change that made an agent's node the primary of a shard after a version. */
+    /** Waits for a change after the given version that makes the node the shard's active primary. */
     JsonNode awaitPrimary(String shard, String nodeId, long after, Duration timeout) {
         return await("the primary " + nodeId + " of " + shard + " after version " + after, timeout, frame -> {
             JsonNode changed = shardOf(frame, shard);
@@ -97,7 +97,7 @@ final class FrameRecorder implements WebSocket.Listener, AutoCloseable {
         });
     }
 
-    /** Every version after the first frame is there once and in order. */
+    /** Checks that every version after the first frame arrived exactly once and in order. */
     void assertGapFree() {
         assertGapFree(frames());
     }

@@ -12,10 +12,10 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** A group of coordinators grows, moves and shrinks under load, one coordinator at a time. */
+/** Adds, moves and removes coordinators under load, one at a time. */
 @ExtendWith(PrintLogs.class)
 class GroupChangeIT implements PrintLogs.Source {
-    /** Several processes begin at once. */
+    /** The timeout for several processes that start at the same time. */
     private static final Duration START = Duration.ofMinutes(4);
 
     private final List<LossCheck.Deposed> kills = new ArrayList<>();
@@ -68,15 +68,15 @@ class GroupChangeIT implements PrintLogs.Source {
         for (String id : ids) {
             String command = "coordinator add " + cluster.coordinators().peer(id);
             cluster.coordinator(id).awaitOutput("`slotkeeper " + command + "`", START);
-            done(cluster.cli(command.split(" ")), id + " votes now");
+            done(cluster.cli(command.split(" ")), id + " is now a voter");
             cluster.awaitCoordinator(id);
         }
     }
 
     private void move(String id) {
         cluster.coordinators().move(id);
-        cluster.coordinator(id).awaitOutput("its group knows it at", START);
-        done(cluster.cli("coordinator", "add", cluster.coordinators().peer(id)), id + " votes now");
+        cluster.coordinator(id).awaitOutput("its group has it registered at", START);
+        done(cluster.cli("coordinator", "add", cluster.coordinators().peer(id)), id + " is now a voter");
         cluster.awaitCoordinator(id);
         assertThat(cluster.cli("coordinator", "list").out())
                 .contains(cluster.coordinators().peer(id).substring(id.length() + 1));
@@ -84,23 +84,23 @@ class GroupChangeIT implements PrintLogs.Source {
 
     private void remove(String id) {
         CommandResult removed = cluster.cli("coordinator", "remove", id);
-        // On a busy machine an election may take longer than a leader waits for it.
-        if (removed.err().contains("no other coordinator took that over; try again")) {
+        // On a busy machine the election can take longer than the old leader waits for it.
+        if (removed.err().contains("no other coordinator took over; try again")) {
             cluster.awaitHealthy();
             removed = cluster.cli("coordinator", "remove", id);
         }
-        done(removed, id + " has no vote any more, and ends");
+        done(removed, id + " was removed from the group and is shutting down");
         assertThat(cluster.coordinator(id).awaitExit(SystemCluster.SOON))
                 .as(cluster.coordinator(id).output())
                 .isZero();
         cluster.coordinators().forget(id);
     }
 
-    /** The first one is started again as it was when it was alone. */
+    /** Kills the leader and restarts it. The first coordinator still has the arguments of a group of one. */
     private void loseTheLeader() {
         String leader = cluster.leader();
         cluster.coordinator(leader).kill9();
-        Await.until(SystemCluster.SOON, () -> "another leader than " + leader, () -> !cluster.leader()
+        Await.until(SystemCluster.SOON, () -> "a leader other than " + leader, () -> !cluster.leader()
                 .equals(leader));
         cluster.coordinator(leader).start();
         cluster.awaitHealthy();

@@ -11,11 +11,13 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
-/** Coordinators come, go, move and lose their disks, again and again, and one of them fails in the middle of each change. */
+/**
+ * Repeatedly adds, removes and moves coordinators, and deletes their disks. One coordinator fails during each change.
+ */
 class GroupStormIT {
     private static final int LEAST = 3;
     private static final int MOST = 5;
-    /** About as long as a change takes. */
+    /** The approximate duration of a change. */
     private static final int LASTS_MILLIS = 1200;
 
     private static final List<Integer> DOWN_MILLIS = List.of(0, 2000, 5000, 14_000);
@@ -76,7 +78,7 @@ class GroupStormIT {
 
     private void move(String id) {
         cluster.coordinators().move(id);
-        cluster.coordinator(id).awaitOutput("its group knows it at", SystemCluster.START);
+        cluster.coordinator(id).awaitOutput("its group has it registered at", SystemCluster.START);
         include(id);
     }
 
@@ -86,7 +88,7 @@ class GroupStormIT {
         Await.asserted(SystemCluster.START, () -> {
             cluster.startMissing();
             CommandResult result = cluster.cli(words);
-            if (result.err().contains("start it again, then add it")) {
+            if (result.err().contains("restart it, then add it")) {
                 cluster.coordinator(id).kill9();
             }
             assertThat(result.code()).as(result.toString()).isZero();
@@ -98,7 +100,7 @@ class GroupStormIT {
         Await.asserted(SystemCluster.START, () -> {
             cluster.startMissing();
             CommandResult result = cluster.cli("coordinator", "remove", id);
-            assertThat(result.out() + result.err()).containsAnyOf("has no vote any more", "there is no coordinator");
+            assertThat(result.out() + result.err()).containsAnyOf("was removed from the group", "there is no coordinator");
         });
         cluster.coordinators().forget(id);
     }
@@ -111,11 +113,11 @@ class GroupStormIT {
             throw new UncheckedIOException(e);
         }
         cluster.coordinators().startAnew(id, "--replace-when-empty");
-        cluster.coordinator(id).awaitOutput("belongs to the group", SystemCluster.START);
+        cluster.coordinator(id).awaitOutput("belongs to group", SystemCluster.START);
         strikeBeside(id, () -> {});
     }
 
-    /** The leader, the coordinator that changes, or any other. */
+    /** Runs a change, and meanwhile injects a fault into the leader, the affected coordinator or a random one. */
     private void strikeBeside(String changing, Runnable change) {
         String id = storm.any(List.of(leader(), changing, storm.any(cluster.coordinatorIds())));
         CompletableFuture<Void> changed = CompletableFuture.runAsync(change, task -> new Thread(task).start());
@@ -127,7 +129,7 @@ class GroupStormIT {
         changed.join();
     }
 
-    /** One that waits to be added knows of none. */
+    /** Returns the leader. Asks all coordinators, because one that waits to be added knows no leader. */
     private String leader() {
         return Await.value(SystemCluster.SOON, () -> "a leader", () -> cluster.coordinatorIds().stream()
                 .map(id -> cluster.rest(id)

@@ -29,8 +29,9 @@ import redis.clients.jedis.exceptions.JedisException;
 import redis.clients.jedis.util.SafeEncoder;
 
 /**
- * The source has given a slot away, and the target has not taken it. No signal meets the moment between their two {@code EXEC}, so the
- * target is made to refuse its own, and every other way to take the slot.
+ * Tests a half-finished cutover: the source has given up a slot, and the target has not taken it. A signal cannot hit
+ * the moment between their two {@code EXEC} commands, so an ACL denies {@code EXEC} on the target, and every other way
+ * to take the slot.
  */
 @ExtendWith(PrintLogs.class)
 class HalfSwitchIT implements PrintLogs.Source {
@@ -41,7 +42,7 @@ class HalfSwitchIT implements PrintLogs.Source {
 
     private SystemCluster cluster;
 
-    /** What becomes of the target then. */
+    /** The fault that hits the target during the half-finished cutover. */
     enum Fate {
         RESTARTS_FROM_A_DUMP,
         RESTARTS_EMPTY_BESIDE_A_REPLICAS_DUMP,
@@ -49,7 +50,7 @@ class HalfSwitchIT implements PrintLogs.Source {
     }
 
     private void start(RedisBinary server, int replicas) {
-        cluster = SystemCluster.start(SystemOptions.of("half-switch", 2, replicas)
+        cluster = SystemCluster.start(SystemOptions.of("partial-cutover", 2, replicas)
                 .withBinary(server)
                 .withCoordinatorFlags("--migrate-atomic")
                 .inOneJvm());
@@ -90,12 +91,15 @@ class HalfSwitchIT implements PrintLogs.Source {
         assertEndsWithAllKeys(operation);
     }
 
-    /** A replica of Redis 8.4 remembers the last slots that its primary gave away by itself. Its takeover deletes their keys, unless it owns them. */
+    /**
+     * A Redis 8.4 replica remembers the last slots that its primary gave up in an atomic migration. On a takeover the
+     * replica deletes their keys, unless it owns the slots.
+     */
     @ParameterizedTest(name = "the source has given it away: {0}")
     @ValueSource(booleans = {true, false})
     void aSlotComesBackWithAllKeysToAShardThatGaveItAwayAtomically(boolean given) {
         Optional<RedisBinary> server = RedisBinary.find(binary -> binary.hasAtomicMigration() && !binary.isValkey());
-        assumeTrue(server.isPresent(), "no Redis 8.4 or later here; name one in " + RedisBinary.EXTRA_SERVERS_VARIABLE);
+        assumeTrue(server.isPresent(), "requires Redis 8.4 or later; add its path to " + RedisBinary.EXTRA_SERVERS_VARIABLE);
         start(server.orElseThrow(), 1);
         for (String shard : List.of("s2", "s1")) {
             CommandResult moved = cluster.cli("move", "--slots", Integer.toString(SLOT), "--to", shard);
@@ -117,7 +121,9 @@ class HalfSwitchIT implements PrintLogs.Source {
         assertEndsWithAllKeys(operation);
     }
 
-    /** On Redis 8 where there is one: that ends when it loses slots by gossip while its writes are paused. */
+    /**
+     * Uses Redis 8 if available, because that server exits when it loses slots by gossip while its writes are paused.
+     */
     @Test
     void aSourceWithoutReplicasSurvivesASlowReadThatOutlastsItsPause() {
         RedisBinary server = RedisBinary.find(binary -> binary.hasAtomicMigration() && !binary.isValkey())
@@ -132,7 +138,7 @@ class HalfSwitchIT implements PrintLogs.Source {
                         DefaultJedisClientConfig.builder().timeoutMillis(60_000).build())) {
             String operation = beginToMove(to);
             to.command("ACL", "SETUSER", "default", "-cluster|bumpepoch", "-cluster|setslot");
-            assumeFalse(cluster.owns("s2", SLOT), "too busy to come before the switch");
+            assumeFalse(cluster.owns("s2", SLOT), "the machine was too slow to deny the cutover in time");
             Await.until(SystemCluster.SOON, () -> "the handover", () -> cluster.owns("s2", SLOT));
 
             Future<?> slow = CompletableFuture.runAsync(
@@ -177,12 +183,12 @@ class HalfSwitchIT implements PrintLogs.Source {
                 .toList();
     }
 
-    /** Each key holds its name. */
+    /** Writes the keys, each with its name as the value. */
     private void fill(String agent, List<String> keys, long replicas) {
         try (RedisProbe node = cluster.probe(agent)) {
             Stream<String> pairs = keys.stream().flatMap(key -> Stream.of(key, key));
             String[] words = Stream.concat(Stream.of("MSET"), pairs).toArray(String[]::new);
-            // On a busy machine a lease may come late.
+            // On a busy machine the lease can be renewed late.
             Awaitility.await()
                     .atMost(SystemCluster.SOON)
                     .ignoreExceptionsMatching(refusal -> refusal.getMessage().contains("NOREPLICAS"))
@@ -201,14 +207,17 @@ class HalfSwitchIT implements PrintLogs.Source {
         try (RedisProbe node = cluster.probe(saved)) {
             node.command("SAVE");
         }
-        // Or the one that dies last would be promoted.
+        // Freeze the node first; otherwise the node that is killed last would be promoted.
         cluster.server(saved).sigstop();
         kill(other, saved);
         cluster.server(other).restart();
         cluster.server(saved).restart();
     }
 
-    /** An owner without any key of the slot would get all from the source anyway. */
+    /**
+     * Writes a key to the slot as early as possible. An owner without any key in the slot would get all keys from the
+     * source anyway.
+     */
     private void writeAsSoonAsPossible(String... agents) {
         Awaitility.await()
                 .pollInSameThread()
@@ -225,13 +234,13 @@ class HalfSwitchIT implements PrintLogs.Source {
         }
     }
 
-    /** Returns the path of the operation, when each of the two sends clients to the other. */
+    /** Starts a migration, and returns the operation's path once source and target redirect clients to each other. */
     private String switchByHalf(String source, String target) {
         try (RedisProbe from = cluster.probe(source);
                 RedisProbe to = cluster.probe(target)) {
             String operation = beginToMove(to);
             refuseToSwitch(to);
-            assumeFalse(cluster.owns("s2", SLOT), "too busy to come before the switch");
+            assumeFalse(cluster.owns("s2", SLOT), "the machine was too slow to deny the cutover in time");
             Await.asserted(SystemCluster.SOON, () -> assertThatThrownBy(() -> from.command("GET", KEY))
                     .hasMessageContaining("MOVED"));
             assertThatThrownBy(() -> to.command("GET", KEY)).hasMessageContaining("MOVED");
@@ -239,19 +248,22 @@ class HalfSwitchIT implements PrintLogs.Source {
         }
     }
 
-    /** The same when only the log has changed the owner. */
+    /**
+     * Starts a migration, and returns the operation's path once the owner has changed in the Raft log but on neither
+     * node.
+     */
     private String handOverUnswitched(String source, String target) {
         try (RedisProbe from = cluster.probe(source);
                 RedisProbe to = cluster.probe(target)) {
             String operation = beginToMove(to);
             Stream.of(from, to).forEach(HalfSwitchIT::refuseToSwitch);
-            assumeFalse(cluster.owns("s2", SLOT), "too busy to come before the switch");
+            assumeFalse(cluster.owns("s2", SLOT), "the machine was too slow to deny the cutover in time");
             Await.until(SystemCluster.SOON, () -> "the handover", () -> cluster.owns("s2", SLOT));
             return operation;
         }
     }
 
-    /** Returns the path of the operation, when the first copies are at the target. */
+    /** Starts a migration, and returns the operation's path once the first keys have reached the target. */
     private String beginToMove(RedisProbe target) {
         Rest.Answer begun = cluster.rest()
                 .post(

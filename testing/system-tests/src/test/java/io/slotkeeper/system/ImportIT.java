@@ -32,10 +32,10 @@ import redis.clients.jedis.RedisClusterClient;
 import redis.clients.jedis.exceptions.JedisDataException;
 import redis.clients.jedis.params.SetParams;
 
-/** The data of a server elsewhere are taken over while it is written to. */
+/** Imports the data of an external server while clients write to it. */
 @OnSharedCluster
 class ImportIT {
-    static final String ALL_HERE = "All that the source held is here";
+    static final String ALL_HERE = "The initial copy is complete";
 
     @TempDir
     Path temporary;
@@ -52,7 +52,7 @@ class ImportIT {
         });
     }
 
-    /** In no cluster. */
+    /** Starts a standalone source with additional configuration lines. */
     private void start(String... lines) {
         start(RedisBinary.find(), lines);
     }
@@ -78,7 +78,10 @@ class ImportIT {
         empty(cluster);
     }
 
-    /** Writes until the server refuses it, in ways that are followed in different ones. Slowly at first, while JVMs start. */
+    /**
+     * Writes until the source is fenced, with commands that the import follows in different ways. Writes slowly at
+     * first, while JVMs start.
+     */
     private static Map<String, String> write(HostAndPort server, AtomicBoolean fullSpeed) {
         Map<String, String> acknowledged = new ConcurrentHashMap<>();
         try (Jedis redis = new Jedis(server)) {
@@ -113,7 +116,7 @@ class ImportIT {
                 first.awaitOutput(ALL_HERE, SystemCluster.SOON);
             }
             assertThat(cluster.cli("import", address, "--cut-over").err())
-                    .contains("has ended in the middle", "--resume");
+                    .contains("is unfinished", "--resume");
 
             List<String> again = List.of(
                     "import",
@@ -124,12 +127,12 @@ class ImportIT {
                 second.awaitOutput(ALL_HERE, SystemCluster.SOON);
                 fullSpeed.set(true);
                 cluster.server(cluster.primary("s1")).kill9();
-                second.awaitOutput("are copied again", SystemCluster.SOON);
+                second.awaitOutput("replaced or restarted. Copying slots", SystemCluster.SOON);
                 second.enter();
                 assertThat(second.awaitExit(SystemCluster.SOON))
                         .as(second.output())
                         .isZero();
-                assertThat(second.output()).contains("Cut over: all is here");
+                assertThat(second.output()).contains("Cut over: all keys are imported");
             }
             Map<String, String> acknowledged = writer.join();
             try (RedisClusterClient client = RedisClusterClient.create(Set.copyOf(cluster.addresses()))) {
@@ -145,7 +148,7 @@ class ImportIT {
         }
     }
 
-    /** Its replication backlog is gone, so only a new copy brings what it has been written since. */
+    /** The restart drops the replication backlog, so the import needs a new full sync to get the later writes. */
     @Test
     void aSourceThatRestartsWithAllItsDataIsFollowedAsBefore(SystemCluster cluster) {
         assumeTrue(RedisBinary.find().major() >= 7, "older primaries forget their replication history at a restart");
@@ -204,7 +207,7 @@ class ImportIT {
         try (NativeCluster other = NativeCluster.start(RedisBinary.find(), 1, 1, Duration.ofSeconds(15));
                 RedisProbe heir = new RedisProbe(other.addresses().get(1))) {
             RedisServer named = other.servers().get(0);
-            // It lists no replica that has yet to take a write.
+            // CLUSTER SLOTS omits a replica that has not replicated a write yet.
             try (RedisProbe primary = new RedisProbe(named.address())) {
                 primary.command("SET", "early", "v");
                 Await.asserted(SystemCluster.SOON, () -> assertThat(
@@ -219,7 +222,7 @@ class ImportIT {
                     RedisClusterClient client = RedisClusterClient.create(Set.copyOf(cluster.addresses()))) {
                 importing.awaitOutput(ALL_HERE, SystemCluster.SOON);
 
-                // The replica must have all that the import has seen.
+                // The replica must have every write that the import has seen.
                 try (RedisProbe primary = new RedisProbe(named.address())) {
                     primary.command("SET", "early", "v");
                     primary.command("WAIT", "1", "0");
@@ -238,7 +241,7 @@ class ImportIT {
         }
     }
 
-    /** Each attempt has the source fork. */
+    /** The attempts are limited because each one makes the source fork. */
     @Test
     void aSourceWhoseDumpsAlwaysBreakOffEndsTheImport(SystemCluster cluster) {
         start("repl-diskless-sync yes", "rdb-key-save-delay 60000000");
@@ -251,7 +254,7 @@ class ImportIT {
             return importing.isDone();
         });
 
-        assertThat(importing.join().err()).contains("has broken off 5 dumps in a row");
+        assertThat(importing.join().err()).contains("has aborted 5 full syncs in a row");
     }
 
     @Test
@@ -286,7 +289,7 @@ class ImportIT {
         }
     }
 
-    /** Its primary would go on taking writes that nobody brings over. */
+    /** The source's new primary would keep accepting writes that are never imported. */
     @Test
     void thereIsNoCutOverFromAServerThatHasBecomeAReplica(SystemCluster cluster) {
         start();
@@ -295,14 +298,14 @@ class ImportIT {
         try (JavaProcess importing = JavaProcess.slotkeeper(temporary.resolve("import.log"), List.of(), words);
                 RedisProbe probe = new RedisProbe(source.address())) {
             importing.awaitOutput(ALL_HERE, SystemCluster.SOON);
-            // Nobody listens at this port of the test's: the replica keeps its data, and the import its stream.
+            // Nothing listens on this reserved port, so the replica keeps its data and the import keeps its stream.
             int primary = FreePorts.reserve();
             probe.command("REPLICAOF", "127.0.0.1", Integer.toString(primary));
             importing.enter();
             assertThat(importing.awaitExit(SystemCluster.SOON))
                     .as(importing.output())
                     .isEqualTo(1);
-            assertThat(importing.output()).contains("has become a replica: name its primary, 127.0.0.1:" + primary);
+            assertThat(importing.output()).contains("has become a replica: import from its primary, 127.0.0.1:" + primary);
             assertThat(probe.config("min-replicas-to-write")).isEqualTo("0");
             FreePorts.release(primary);
         }
@@ -314,7 +317,7 @@ class ImportIT {
             stuck.startMigration();
             assertThat(cluster.cli("import", "redis://" + stuck.owner(), "--cut-over")
                             .err())
-                    .contains("Nothing was imported: the slots 77 of", "half moved");
+                    .contains("Nothing was imported: the slots 77 of", "half migrated");
         }
     }
 
@@ -347,7 +350,7 @@ class ImportIT {
             CommandResult result = importing.join();
             assertThat(result.code()).as(result.toString()).isZero();
             assertThat(result.err())
-                    .contains("its notifications say what changes")
+                    .contains("Falling back to SCAN and keyspace notifications")
                     .doesNotContain("secret");
             assertThat(result.json().path("pauseMillis").asDouble()).isPositive();
             try (RedisClusterClient client = RedisClusterClient.create(Set.copyOf(cluster.addresses()))) {

@@ -135,7 +135,7 @@ class ImportSafetyIT extends SourceAndCluster {
             target.zrem("same-zset", LARGE);
 
             assertThat(running.cutOver())
-                    .contains("Failed: No cut-over: 9 keys differ", "'missing': missing in the cluster")
+                    .contains("Failed: The cutover was not performed: 9 keys differ", "'missing': missing in the cluster")
                     .contains("'surplus': not in the source", "'ttl': the TTL differs", "'type': the type differs")
                     .doesNotContain("'same-");
         }
@@ -157,7 +157,7 @@ class ImportSafetyIT extends SourceAndCluster {
                     redis.del("lock");
                 }
             } catch (JedisException e) {
-                // The cut-over ends the writes.
+                // The cutover fences the source, which stops this writer.
                 return;
             }
         });
@@ -177,7 +177,7 @@ class ImportSafetyIT extends SourceAndCluster {
                             cluster.cli("status", "-ojson").out())
                     .contains("IMPORT_RUNNING", "An import from " + address()));
             target.del("key");
-            assertThat(running.cutOver()).contains("All keys are copied again", "Succeeded");
+            assertThat(running.cutOver()).contains("Copying all keys again", "Succeeded");
         }
         assertThat(target.keys("*")).containsExactly("key");
     }

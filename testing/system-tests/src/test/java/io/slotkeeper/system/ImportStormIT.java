@@ -22,13 +22,16 @@ import redis.clients.jedis.Jedis;
 import redis.clients.jedis.RedisClusterClient;
 import redis.clients.jedis.exceptions.JedisDataException;
 
-/** A server that is written to is imported while slots move and hosts of the cluster fail. After the cut-over both hold the same. */
+/**
+ * Imports a server under write load while slots migrate and hosts of the cluster fail. After the cutover, source and
+ * cluster must hold the same data.
+ */
 class ImportStormIT {
     private static final List<Integer> SLOTS = MigrationIT.slots();
     private static final int KEYS_OF_A_KIND = 2000;
     private static final int LARGE_LISTS = 12;
 
-    /** Commands to a value of this size are passed on, and must not be carried out twice. */
+    /** Commands on a value of this size are replayed instead of copying the key, and must not run twice. */
     private static final String LARGE = "x".repeat(100_000);
 
     @Test
@@ -52,8 +55,8 @@ class ImportStormIT {
         storm.empty();
         CompletableFuture<Void> writer = CompletableFuture.runAsync(() -> writeUntilRefused(source));
         try (JavaProcess importing = importOf(cluster, source, round)) {
-            importing.awaitOutput(round % 2 == 0 ? "All that the source held" : "Press Enter", SystemCluster.START);
-            // A full node ends an import.
+            importing.awaitOutput(round % 2 == 0 ? ImportIT.ALL_HERE : "Press Enter", SystemCluster.START);
+            // A node without free memory aborts an import.
             storm.strikeBesideMove(round, "SHORTAGE_OF_MEMORY");
             importing.enter();
             cluster.heal();
@@ -111,7 +114,7 @@ class ImportStormIT {
                         .map(key -> key + " has " + after.llen(key) + " of " + before.llen(key) + " elements");
                 assertThat(Stream.concat(lists, strings)).isEmpty();
                 assertThat(after.exists("slotkeeper:import"))
-                        .as("the mark of an import")
+                        .as("the import marker")
                         .isFalse();
             }
         });

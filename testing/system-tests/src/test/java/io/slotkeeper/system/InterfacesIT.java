@@ -18,7 +18,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/** Failover and switchover by every public way. REST itself is used by all other tests. */
+/** Requests failovers and switchovers through every public interface. All other tests cover the REST API. */
 @OnSharedCluster
 class InterfacesIT {
     private static final Path PROTOCOL = Path.of("..", "..", "docs", "protocol.md");
@@ -97,7 +97,7 @@ class InterfacesIT {
         assertThat(cluster.shard("s1").path("primary").path("id").asText()).isEqualTo(heir);
     }
 
-    /** The page's program with this cluster's ports. */
+    /** Returns the example program from docs/protocol.md, with the ports of this cluster. */
     private static String example(SystemCluster cluster) throws IOException {
         Matcher block = Pattern.compile("```java\\n(.*?public class SwitchOver .*?)```", Pattern.DOTALL)
                 .matcher(Files.readString(PROTOCOL));

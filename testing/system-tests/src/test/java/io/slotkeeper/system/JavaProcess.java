@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
-/** One {@code slotkeeper} command in a JVM of its own; its output, of all its starts, is in one file. */
+/** Runs one {@code slotkeeper} command in its own JVM. The output of all its starts goes to one file. */
 final class JavaProcess implements AutoCloseable {
     private final List<String> before;
     private final List<String> words;
@@ -21,7 +21,7 @@ final class JavaProcess implements AutoCloseable {
     private volatile Process process;
     private volatile long logStart;
 
-    /** What runs the words: Java with its options, or the launcher of an earlier release. */
+    /** The command that precedes the arguments: Java with its options, or the launcher of an earlier release. */
     private volatile List<String> runner;
 
     private volatile List<String> more = List.of();
@@ -33,15 +33,15 @@ final class JavaProcess implements AutoCloseable {
         this.log = log;
     }
 
-    /** Starts {@code slotkeeper words…} with these options for its heap. */
+    /** Starts {@code slotkeeper} with the given heap options and arguments. */
     static JavaProcess slotkeeper(Path log, List<String> heap, List<String> words) {
         return slotkeeper(Release.THIS, List.of(), log, heap, words);
     }
 
-    /** As above, of any release, with what comes before the command. */
+    /** Starts {@code slotkeeper} of any release. {@code hostPrefix} is a command prefix, which can select a test host. */
     static JavaProcess slotkeeper(
-            Release release, List<String> enter, Path log, List<String> heap, List<String> words) {
-        return started(new JavaProcess(enter, release.command(withStack(heap)), words, log));
+            Release release, List<String> hostPrefix, Path log, List<String> heap, List<String> words) {
+        return started(new JavaProcess(hostPrefix, release.command(withStack(heap)), words, log));
     }
 
     private static List<String> withStack(List<String> heap) {
@@ -50,7 +50,10 @@ final class JavaProcess implements AutoCloseable {
         return options;
     }
 
-    /** Ends it as a service manager does, and starts it as another release, with more words than it had at first. */
+    /**
+     * Stops the process with SIGTERM, and restarts it with another release and with arguments in addition to its
+     * original ones.
+     */
     void replaceBy(Release release, List<String> heap, List<String> additional) {
         terminate();
         awaitExit(Duration.ofSeconds(60));
@@ -66,7 +69,7 @@ final class JavaProcess implements AutoCloseable {
         return started(new JavaProcess(List.of(), command, words, log));
     }
 
-    /** Starts {@code java} with the tests' class path and these arguments. */
+    /** Starts {@code java} with the test class path and the given arguments. */
     static JavaProcess java(Path log, List<String> arguments) {
         return started(new JavaProcess(List.of(), SlotkeeperJvm.ofTests(withStack(List.of())), arguments, log));
     }
@@ -76,7 +79,7 @@ final class JavaProcess implements AutoCloseable {
         return started;
     }
 
-    /** Starts it (again). */
+    /** Starts or restarts the process. */
     void start() {
         try {
             logStart = Files.exists(log) ? Files.size(log) : 0;
@@ -90,20 +93,20 @@ final class JavaProcess implements AutoCloseable {
             forgetSettings(builder.environment());
             process = ProcessReaper.start(builder);
         } catch (IOException e) {
-            throw new UncheckedIOException("java cannot be run", e);
+            throw new UncheckedIOException("cannot run java", e);
         }
     }
 
-    /** Settings of whoever runs the tests do not reach the processes under test. */
+    /** Removes the {@code SLOTKEEPER_} variables of the user who runs the tests. */
     private static void forgetSettings(Map<String, String> environment) {
         environment.keySet().removeIf(name -> name.startsWith("SLOTKEEPER_"));
     }
 
-    /** Waits until the output of the latest start has this text. */
+    /** Waits until the output since the latest start contains the text. */
     JavaProcess awaitOutput(String text, Duration timeout) {
         Await.until(timeout, () -> "'" + text + "' in the output of " + log.getFileName() + ":\n" + output(), () -> {
             if (!output().contains(text) && !process.isAlive()) {
-                throw new AssertionError(log.getFileName() + " ended with " + process.exitValue() + " before it said '"
+                throw new AssertionError(log.getFileName() + " exited with code " + process.exitValue() + " before it printed '"
                         + text + "':\n" + output());
             }
             return output().contains(text);
@@ -111,7 +114,7 @@ final class JavaProcess implements AutoCloseable {
         return this;
     }
 
-    /** What the latest start has written until now. */
+    /** Returns the output since the latest start. */
     String output() {
         try {
             byte[] all = Files.readAllBytes(log);
@@ -134,7 +137,7 @@ final class JavaProcess implements AutoCloseable {
         return process.isAlive();
     }
 
-    /** Waits for its end and returns the exit code. */
+    /** Waits until the process exits, and returns the exit code. */
     int awaitExit(Duration timeout) {
         try {
             if (!process.waitFor(timeout.toMillis(), TimeUnit.MILLISECONDS)) {
@@ -143,42 +146,42 @@ final class JavaProcess implements AutoCloseable {
             return process.exitValue();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new IllegalStateException("interrupted while waiting for a process to end", e);
+            throw new IllegalStateException("interrupted while waiting for a process to exit", e);
         }
     }
 
-    /** Presses Enter. */
+    /** Sends a newline to the standard input, like pressing Enter. */
     void enter() {
         try {
             process.getOutputStream().write('\n');
             process.getOutputStream().flush();
         } catch (IOException e) {
-            throw new UncheckedIOException(log.getFileName() + " reads nothing any more", e);
+            throw new UncheckedIOException(log.getFileName() + " has closed its standard input", e);
         }
     }
 
-    /** SIGKILL. */
+    /** Sends SIGKILL. */
     void terminateForcibly() {
         process.destroyForcibly();
     }
 
-    /** SIGKILL, and waits until it is gone. */
+    /** Sends SIGKILL, and waits until the process has exited. */
     void kill9() {
         terminateForcibly();
         awaitExit(Duration.ofSeconds(10));
     }
 
-    /** SIGTERM. */
+    /** Sends SIGTERM. */
     void terminate() {
         process.destroy();
     }
 
-    /** SIGSTOP: its sockets stay open and nothing answers. */
+    /** Sends SIGSTOP. The sockets of the process stay open, but it does not reply. */
     void freeze() {
         signal("STOP");
     }
 
-    /** SIGCONT. */
+    /** Sends SIGCONT. */
     void thaw() {
         signal("CONT");
     }

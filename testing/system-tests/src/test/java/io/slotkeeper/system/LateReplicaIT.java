@@ -9,11 +9,14 @@ import io.slotkeeper.testkit.RedisProbe;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** A whole shard loses power. Each node has a dump of another age, and the one with the newest starts last. */
+/**
+ * Simulates a power loss of a whole shard. The nodes have RDBs of different ages, and the node with the newest RDB
+ * starts last.
+ */
 class LateReplicaIT {
     @Test
     void theNewestDataCounts() {
-        assumeTrue(RedisBinary.find().hasFunctions(), "on Redis 6.2 nothing says which dump is older");
+        assumeTrue(RedisBinary.find().hasFunctions(), "Redis 6.2 gives no way to detect which RDB is older");
         try (SystemCluster cluster = SystemCluster.start(SystemOptions.of("late", 1, 2))) {
             String primary = cluster.primary("s1");
             String early = cluster.replicas("s1").get(0);

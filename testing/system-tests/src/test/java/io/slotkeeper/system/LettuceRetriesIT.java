@@ -27,7 +27,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import redis.clients.jedis.HostAndPort;
 
-/** What the adapter for Lettuce sends again, and what it keeps Lettuce from sending again. */
+/** Tests which commands the Lettuce adapter retries, and which it keeps Lettuce from resending. */
 class LettuceRetriesIT extends AdaptersAtAShard {
     private FollowingClusterClient client;
     private StatefulRedisClusterConnection<String, String> connection;
@@ -68,7 +68,7 @@ class LettuceRetriesIT extends AdaptersAtAShard {
         assertThat(job).succeedsWithin(SOON).isEqualTo(KeyValue.just("jobs", "one"));
     }
 
-    /** As after a crash, for an application that had no connection to that primary yet. */
+    /** Simulates a crash of a primary that the application has not connected to yet. */
     @Test
     void aWriteWaitsWhileItsPrimaryRefusesConnections() {
         int nobody = FreePorts.reserve();
@@ -88,7 +88,7 @@ class LettuceRetriesIT extends AdaptersAtAShard {
         }
     }
 
-    /** It would block the connection once more. */
+    /** A resent BLPOP would block the connection again. */
     @Test
     void aCommandOfUnknownOutcomeIsNotSentOverTheNextConnection() {
         Future<?> job = connection.async().blpop(0, "jobs");
@@ -107,7 +107,7 @@ class LettuceRetriesIT extends AdaptersAtAShard {
         connection.setTimeout(Duration.ofMillis(300));
         assertThatThrownBy(() -> connection.sync().set("k", "old")).isInstanceOf(RedisCommandTimeoutException.class);
         connection.setTimeout(SOON);
-        // Behind an attempt that may be on its way.
+        // This read is queued behind any attempt that is still in flight.
         connection.async().get("k").toCompletableFuture().join();
 
         fence(false);
@@ -127,7 +127,7 @@ class LettuceRetriesIT extends AdaptersAtAShard {
             node.command("CONFIG", "SET", "maxclients", "1");
             try {
                 node.command("CLIENT", "KILL", "TYPE", "normal");
-                Await.until(SOON, () -> "the end of the connection", () -> !link.isOpen());
+                Await.until(SOON, () -> "the connection to close", () -> !link.isOpen());
                 connection.async().set("k", "old").cancel(false);
             } finally {
                 node.command("CONFIG", "SET", "maxclients", "1000");
@@ -148,7 +148,10 @@ class LettuceRetriesIT extends AdaptersAtAShard {
         assertThat(count).failsWithin(SOON).withThrowableThat().withMessageContaining("NOREPLICAS");
     }
 
-    /** The second answer would be added to the half of the first. It is larger than the buffers of a socket. */
+    /**
+     * A retry would append its reply to the first half of the original reply. The reply is larger than the socket
+     * buffers.
+     */
     @Test
     void aReadWhoseAnswerIsCutOffIsNotSentAgain() {
         for (int i = 0; i < 400; i++) {

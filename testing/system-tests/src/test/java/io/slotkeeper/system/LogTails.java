@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Shows what the processes wrote last. */
+/** Prints the last lines of the process logs. */
 final class LogTails {
     private static final int LINES = 60;
     private static final int DECISIONS = 12;
@@ -16,7 +16,10 @@ final class LogTails {
 
     private LogTails() {}
 
-    /** Prints them, and returns the failure with what the coordinators noted last: often nothing else of a test run's output is kept. */
+    /**
+     * Prints the end of every log, and returns the failure with the coordinators' last decisions added to its message.
+     * Often only that message is kept of a test run's output.
+     */
     static Throwable explain(Path directory, Throwable failure) {
         print(directory);
         if (!(failure instanceof AssertionError)) {

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** All coordinators' disks are lost; the nodes and their agents go on. */
+/** Deletes the disks of all coordinators while the nodes and their agents keep running. */
 @ExtendWith(PrintLogs.class)
 class LostDisksIT implements PrintLogs.Source {
     private SystemCluster cluster;
@@ -40,7 +40,7 @@ class LostDisksIT implements PrintLogs.Source {
 
             loseTheDisk();
             cluster.restartCoordinator();
-            takeOver("waiting", "which hold a cluster with its data");
+            takeOver("waiting", "which already form a cluster with data");
             failOver();
 
             loseTheDisk();
@@ -48,11 +48,11 @@ class LostDisksIT implements PrintLogs.Source {
             words.addAll(List.of("restore", backup.toString()));
             CommandRun restored = CommandRun.of(words.toArray(String[]::new));
             assertThat(restored.code()).as(restored.toString()).isZero();
-            assertThat(CommandRun.of(words.toArray(String[]::new)).err()).contains("it holds the log of a coordinator");
+            assertThat(CommandRun.of(words.toArray(String[]::new)).err()).contains("it already contains a coordinator's Raft log");
             cluster.restartCoordinator();
             takeOver("observing", "Slotkeeper is observing");
             assertThat(cluster.history(0))
-                    .as("of the time before")
+                    .as("the history from before the backup")
                     .anySatisfy(entry -> assertThat(entry.path("code").asText()).isEqualTo("SHARD_FORMED"));
             failOver();
 
@@ -61,7 +61,7 @@ class LostDisksIT implements PrintLogs.Source {
         }
     }
 
-    /** Agents have obeyed every leader of the time before. */
+    /** Raises the term that the agents have seen above the first term of a new group. */
     private void restartForAHigherTerm() {
         for (int i = 0; i < 2; i++) {
             cluster.coordinator().terminate();
@@ -101,7 +101,7 @@ class LostDisksIT implements PrintLogs.Source {
         cluster.heal();
     }
 
-    /** The replica has what is acknowledged. */
+    /** Writes keys, and waits until the replica has all of them. */
     private History write() {
         try (WriteLoad load = cluster.load(2)) {
             load.awaitMore(300, SystemCluster.SOON);

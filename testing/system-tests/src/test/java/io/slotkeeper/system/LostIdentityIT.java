@@ -11,14 +11,17 @@ import java.io.IOException;
 import java.nio.file.Files;
 import org.junit.jupiter.api.Test;
 
-/** A primary whose nodes.conf is lost comes back as another node at the same address, and no coordinator saw it gone. */
+/**
+ * Restarts a primary without its nodes.conf while the coordinator is down. The primary returns at the same address with
+ * a new node ID.
+ */
 class LostIdentityIT {
     @Test
     void itsReplicaTakesOver() throws IOException {
         assertTakesOver(RedisBinary.find());
     }
 
-    /** Its replica cannot be told to follow the same primary anew. */
+    /** On Valkey, the replica cannot be told to replicate the same primary again. */
     @Test
     void alsoOnValkey() throws IOException {
         assertTakesOver(ValkeyIT.valkeyOrSkip());
@@ -40,7 +43,7 @@ class LostIdentityIT {
             cluster.awaitCoordinator();
             cluster.awaitHistory(since, "s1", "PRIMARY_ACTIVATED", "PRIMARY_CRASHED");
             assertThat(cluster.primary("s1")).isEqualTo(replica);
-            // Valkey takes a node without an address for failed, and a primary that was in a minority waits for half a
+            // Valkey treats a node without an address as failed, and a primary that was in a minority waits for half a
             // second.
             try (var probe = cluster.probe(replica)) {
                 Await.asserted(SystemCluster.SOON, () -> assertThat(probe.clusterInfo("cluster_state"))
@@ -51,7 +54,7 @@ class LostIdentityIT {
         }
     }
 
-    /** What it acknowledges, the replica has. */
+    /** Writes keys, and waits until the replica has all of them. */
     private static History write(SystemCluster cluster) {
         try (WriteLoad load = cluster.load(2)) {
             load.awaitMore(300, SystemCluster.SOON);

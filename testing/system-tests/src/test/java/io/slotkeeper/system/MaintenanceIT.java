@@ -11,7 +11,7 @@ import io.slotkeeper.testkit.WriteLoad;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
-/** Somebody works on the cluster: pauses, and planned restarts of single nodes. */
+/** Tests maintenance pauses and planned restarts of single nodes. */
 @OnSharedCluster
 class MaintenanceIT {
     private static final Duration QUIET = Duration.ofSeconds(2);
@@ -49,7 +49,7 @@ class MaintenanceIT {
         try (RedisProbe replica = cluster.probe(heir)) {
 
             cluster.server(cluster.primary("s3")).kill9();
-            Await.until(BOUND, () -> "the end of the link", () -> replica.info("master_link_status")
+            Await.until(BOUND, () -> "the replication link to go down", () -> replica.info("master_link_status")
                     .equals("down"));
             replica.command("CLUSTER", "FAILOVER", "TAKEOVER");
 
@@ -61,7 +61,10 @@ class MaintenanceIT {
         }
     }
 
-    /** Else its takeover may end with the config epoch of its primary. */
+    /**
+     * Waits until the replica's current epoch is above its primary's config epoch. Otherwise a takeover could end up
+     * with the primary's config epoch.
+     */
     private static void awaitEpochAbovePrimary(SystemCluster cluster, String shard, String heir) {
         try (RedisProbe primary = cluster.probe(cluster.primary(shard));
                 RedisProbe replica = cluster.probe(heir)) {
@@ -79,7 +82,7 @@ class MaintenanceIT {
             load.awaitMore(200, SystemCluster.SOON);
             assertThat(cluster.cli("drain", drained).out()).contains("is safe to stop");
             assertThat(node(cluster, drained).path("drained").asBoolean()).isTrue();
-            // Each writer learns by a redirection who has its slots now.
+            // Each writer learns the new owner of its slots from a redirection.
             load.awaitMore(200, SystemCluster.SOON);
             cluster.server(drained).kill9();
             load.awaitMore(200, SystemCluster.SOON);

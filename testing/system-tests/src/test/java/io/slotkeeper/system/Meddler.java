@@ -3,9 +3,12 @@ package io.slotkeeper.system;
 import io.slotkeeper.testkit.RedisProbe;
 import redis.clients.jedis.exceptions.JedisException;
 
-/** What people send to nodes with {@code redis-cli}, without telling Slotkeeper. A node may refuse: an earlier fault has ended or promoted it. */
+/**
+ * Sends commands directly to nodes, like an operator who uses {@code redis-cli} and bypasses Slotkeeper. A command may
+ * fail because an earlier fault has stopped or promoted the node.
+ */
 final class Meddler {
-    /** Spins for as many milliseconds as its argument says. */
+    /** A Lua script that spins for the number of milliseconds in its argument. */
     static final String BUSY_SCRIPT = """
             local function now() local t = redis.call('TIME') return t[1] * 1e3 + t[2] / 1e3 end
             local ends = now() + ARGV[1]
@@ -19,12 +22,12 @@ final class Meddler {
         this.cluster = cluster;
     }
 
-    /** And gives the nodes time to hear of it. */
+    /** Sends a command, and waits for its effect to spread through the cluster. */
     void send(String node, String... command) {
         try (RedisProbe probe = cluster.probe(node)) {
             probe.command(command);
         } catch (JedisException refused) {
-            System.out.println(node + " has not carried " + command[0] + " out: " + refused.getMessage());
+            System.out.println(node + " did not run " + command[0] + ": " + refused.getMessage());
         }
         Strikes.pass(SETTLES_MILLIS);
     }

@@ -22,11 +22,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Slots move with their keys while a client reads and writes them, whatever dies meanwhile. */
+/** Migrates slots while a client reads and writes their keys, and while processes are killed. */
 @OnSharedCluster
 class MigrationIT {
     private static final Duration WITHIN = Duration.ofSeconds(40);
-    /** Of clients that run while JVMs start again; those of an undisturbed move ask as fast as they can. */
+    /**
+     * The pause between requests for clients that run while JVMs restart. In a migration without faults, clients do not
+     * pause.
+     */
     private static final Duration PACE = Duration.ofNanos(500_000);
 
     private static final int SLOTS = 300;
@@ -35,7 +38,7 @@ class MigrationIT {
     private static final int KEYS_PER_SECOND = 500;
     private static final int LASTS_MILLIS = SLOTS * KEYS_PER_SLOT * 1000 / KEYS_PER_SECOND;
 
-    /** What is killed in the middle. */
+    /** The process that is killed during the migration. */
     enum Victim {
         SOURCE,
         TARGET,
@@ -54,7 +57,7 @@ class MigrationIT {
         }
     }
 
-    /** Two shards. */
+    /** The source and target shards of a migration. */
     record Pair(String from, String to) {}
 
     static List<Integer> slots() {
@@ -65,14 +68,14 @@ class MigrationIT {
         return FIRST + "-" + (FIRST + SLOTS - 1);
     }
 
-    /** Where the slots are now, and the next shard. */
+    /** Returns the current owner of the slots, and another shard as the target. */
     static Pair pair(SystemCluster cluster) {
         for (String shard : cluster.shards()) {
             if (cluster.owns(shard, FIRST)) {
                 return new Pair(shard, shard.equals("s1") ? "s2" : "s1");
             }
         }
-        throw new AssertionError("nobody owns slot " + FIRST);
+        throw new AssertionError("no shard owns slot " + FIRST);
     }
 
     @Test
@@ -103,7 +106,7 @@ class MigrationIT {
         ClusterChecks.assertServes(cluster, 3, 1);
     }
 
-    /** Every victim once, or {@code -Dslotkeeper.migration.rounds} times, each at a moment of its own. */
+    /** Returns every victim once, or {@code -Dslotkeeper.migration.rounds} times. Each run kills at a random moment. */
     static Stream<Victim> deaths() {
         return IntStream.range(0, Integer.getInteger("slotkeeper.migration.rounds", 1))
                 .boxed()
@@ -128,7 +131,7 @@ class MigrationIT {
                     WITHIN,
                     () -> operation(cluster, id).toString(),
                     () -> System.nanoTime() - moment >= 0 || !isRunning(cluster, id));
-            assertThat(isRunning(cluster, id)).as("too fast to be disturbed").isTrue();
+            assertThat(isRunning(cluster, id)).as("the migration is still running at the time of the kill").isTrue();
             victim.kill(cluster, pair);
             if (victim == Victim.LEADER) {
                 cluster.restartCoordinator();
@@ -136,7 +139,7 @@ class MigrationIT {
             } else if (victim == Victim.SOURCE_AGENT || victim == Victim.TARGET_AGENT) {
                 cluster.heal();
             } else if (victim == Victim.TARGET && RedisBinary.find().isValkey()) {
-                // The move waits for it: see ValkeyIT.
+                // The migration waits for the killed target to return. See ValkeyIT.
                 cluster.heal();
             }
             awaitDone(cluster, id);
@@ -150,14 +153,17 @@ class MigrationIT {
             assertThat(StrayKeys.count(cluster.addresses())).isZero();
             assertClosed(cluster);
         }
-        // A node that has just come back hears of the new owner by gossip.
+        // A node that has just restarted learns the new owner by gossip.
         Await.asserted(SystemCluster.SOON, () -> ClusterChecks.assertServes(cluster, 3, 1));
     }
 
-    /** Nobody remembers the copy then but the log. The source is not allowed to delete its copies until both are gone. */
+    /**
+     * After both kills, only the Raft log records the copy. An ACL keeps the source from deleting its leftover keys
+     * until then.
+     */
     @Test
     void aDeletedKeyStaysSoWhenLeaderAndSourcesAgentDieAfterTheSwitch(SystemCluster cluster) {
-        assumeFalse(RedisBinary.find().isValkey(), "Valkey deletes its copies with the switch");
+        assumeFalse(RedisBinary.find().isValkey(), "Valkey deletes the source's keys at the cutover");
         Pair pair = pair(cluster);
         String tag = "{" + HashTags.forSlot(FIRST) + "}";
         try (RedisProbe source = cluster.probe(cluster.primary(pair.from()));
@@ -191,7 +197,7 @@ class MigrationIT {
         assertClosed(cluster);
     }
 
-    /** What earlier rounds have left would make this one last longer and longer. */
+    /** Deletes the keys of a shard. The keys of earlier rounds would make each round longer. */
     static void empty(SystemCluster cluster, String shard) {
         try (RedisProbe primary = cluster.probe(cluster.primary(shard))) {
             primary.command("FLUSHALL");
@@ -248,7 +254,7 @@ class MigrationIT {
                 () -> operation(cluster, id).path("state").asText().equals("done"));
     }
 
-    /** No node holds a mark of an open slot, and the map shows none. */
+    /** Checks that no node has a slot in IMPORTING or MIGRATING state, and that the slot map lists no migration. */
     static void assertClosed(SystemCluster cluster) {
         assertThat(cluster.rest().get("/v1/slots").path("migrations").size()).isZero();
         for (String shard : cluster.shards()) {

@@ -20,8 +20,11 @@ import redis.clients.jedis.exceptions.JedisDataException;
 import redis.clients.jedis.exceptions.JedisMovedDataException;
 
 /**
- * Gives random commands to a cluster and to a single server: both must answer alike. Keys are given up after a write that got no answer, or that no
- * replica has confirmed, since a failover may undo it. Not thread-safe.
+ * Sends the same random commands to a cluster and to a standalone server, and checks that the replies are equal. Not
+ * thread-safe.
+ *
+ * <p>The client abandons a slot's keys after a write that got no reply or that no replica confirmed, because a failover
+ * may undo that write.
  */
 final class MirroredClient implements AutoCloseable {
     private static final JedisClientConfig PATIENT = DefaultJedisClientConfig.builder()
@@ -37,12 +40,14 @@ final class MirroredClient implements AutoCloseable {
     private final Random random;
     private final Map<HostAndPort, Jedis> connections = new HashMap<>();
     private final Map<Integer, HostAndPort> owners = new HashMap<>();
-    /** By slot: how often its keys were given up. */
+    /** Counts per slot how often its keys were abandoned. */
     private final Map<Integer, Integer> generations = new HashMap<>();
 
     private long compared;
 
-    /** @param name tells its keys from those of other clients */
+    /**
+     * @param name distinguishes this client's keys from those of other clients
+     */
     MirroredClient(String name, List<HostAndPort> nodes, HostAndPort single) {
         this.name = name;
         this.random = StormSeed.random(name);
@@ -50,12 +55,12 @@ final class MirroredClient implements AutoCloseable {
         this.mirror = new Jedis(single, PATIENT);
     }
 
-    /** Answers that were alike. */
+    /** Returns the number of replies that were compared and equal. */
     long compared() {
         return compared;
     }
 
-    /** One command, unless the node refuses it. */
+    /** Sends one command and compares the replies, unless the node rejects the command. */
     void ask(int slot) {
         HostAndPort node = owners.computeIfAbsent(slot, unknown -> nodes.get(random.nextInt(nodes.size())));
         try {
@@ -74,7 +79,7 @@ final class MirroredClient implements AutoCloseable {
         String key = "{" + HashTags.forSlot(slot) + "}" + name + ":" + generations.getOrDefault(slot, 0);
         Function<Jedis, Object> command = command(key);
         assertThat(command.apply(redis))
-                .as(() -> "answer of " + owners.get(slot) + " in slot " + slot + " at " + Instant.now())
+                .as(() -> "reply of " + owners.get(slot) + " in slot " + slot + " at " + Instant.now())
                 .isEqualTo(command.apply(mirror));
         compared++;
         if (!isConfirmed(redis)) {
@@ -82,7 +87,7 @@ final class MirroredClient implements AutoCloseable {
         }
     }
 
-    /** Each answers with something of what its key held. */
+    /** Returns a random command. The reply of each command depends on the previous value of its key. */
     private Function<Jedis, Object> command(String key) {
         String value = Long.toString(compared);
         return switch (random.nextInt(6)) {
@@ -124,7 +129,7 @@ final class MirroredClient implements AutoCloseable {
         try {
             redis.close();
         } catch (JedisConnectionException broken) {
-            // It is closed all the same.
+            // The connection is closed despite the error.
         }
     }
 

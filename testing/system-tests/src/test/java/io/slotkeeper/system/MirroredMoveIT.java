@@ -32,19 +32,21 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Slots move round and round while shards are switched over and processes fail, one at a time. Clients give every command to a single server too,
- * and both must answer alike. Unlike a comparison at the end that also finds keys that come back, and those that are missing for a moment.
+ * Migrates slots from shard to shard during switchovers, while one process fails at a time. Clients send every command
+ * to a standalone server too, and both replies must be equal.
+ *
+ * <p>Unlike a comparison at the end, this also detects keys that reappear or are missing briefly.
  */
 class MirroredMoveIT {
     private static final String TIME = "slotkeeper.mirror.time";
     private static final String FAULTS = "slotkeeper.mirror.faults";
     private static final String MOVE = "{\"kind\":\"move\",\"slots\":\"0-%d\",\"shard\":\"%s\"}";
-    /** More than one window. */
+    /** More slots than fit into one slot batch. */
     private static final int SLOTS = 1500;
 
     private static final int SHARDS = 3;
     private static final int CLIENTS = 3;
-    /** Beyond a lease, and beyond the pause of writes at a handover. */
+    /** Longer than a lease, and longer than the write pause of a cutover. */
     private static final int LONGEST_FAULT_MILLIS = 4500;
 
     private enum Fault {
@@ -61,7 +63,7 @@ class MirroredMoveIT {
     }
 
     private final Random random = StormSeed.random("faults");
-    /** Moves that were asked for, and those that are done. */
+    /** The numbers of requested and of completed migrations. */
     private final AtomicInteger rounds = new AtomicInteger();
 
     private final AtomicInteger moves = new AtomicInteger();
@@ -70,7 +72,7 @@ class MirroredMoveIT {
     @Test
     void theClusterAnswersAsASingleServerDoes(@TempDir Path directory) throws Exception {
         Duration time = Duration.parse(System.getProperty(TIME, "PT0S"));
-        assumeTrue(!time.isZero(), "it needs minutes to find anything; ask for some with -D" + TIME);
+        assumeTrue(!time.isZero(), "this test needs several minutes; enable it with -D" + TIME);
         RedisServerOptions alone =
                 RedisServerOptions.in(directory, FreePorts.reserve()).withLine("cluster-enabled no");
         SystemOptions options =
@@ -78,7 +80,7 @@ class MirroredMoveIT {
         try (SystemCluster cluster = SystemCluster.start(options);
                 RedisServer single =
                         new RedisServer(RedisBinary.find(), alone).start().awaitAnswering(SystemCluster.SOON)) {
-            // So it gets its first slots, and gives its last ones away, in every round.
+            // With s3 empty, a shard receives its first slots and gives up its last ones in every cycle.
             assertThat(cluster.cli("drain-shard", "s3").code()).isZero();
             Map<String, Callable<Number>> tasks = new TreeMap<>();
             tasks.put("moves", () -> move(cluster));
@@ -86,7 +88,7 @@ class MirroredMoveIT {
             tasks.put("faults", () -> strike(cluster, time));
             for (int i = 1; i <= CLIENTS; i++) {
                 String name = "client" + i;
-                tasks.put("answers to " + name, () -> compare(name, cluster, single));
+                tasks.put("replies to " + name, () -> compare(name, cluster, single));
             }
             try {
                 runTogether(tasks);
@@ -98,7 +100,7 @@ class MirroredMoveIT {
         }
     }
 
-    /** Until one ends; each must have done something by then. */
+    /** Runs the tasks until one of them ends. Each task must have made progress by then. */
     private void runTogether(Map<String, Callable<Number>> tasks) throws InterruptedException {
         ExecutorService threads = Executors.newCachedThreadPool();
         Map<String, Future<Number>> counts = new TreeMap<>();
@@ -125,7 +127,7 @@ class MirroredMoveIT {
     private long compare(String name, SystemCluster cluster, RedisServer single) {
         try (MirroredClient client = new MirroredClient(name, cluster.addresses(), single.address())) {
             while (goesOn) {
-                // Every second one stays where it is.
+                // Half of the commands go to slots spread over the whole range, most of which do not migrate.
                 client.ask(random.nextBoolean() ? 10 * random.nextInt(SLOTS / 10) : 1000 * random.nextInt(17));
                 Await.pass(System.nanoTime(), Duration.ofMillis(1));
             }
@@ -133,7 +135,7 @@ class MirroredMoveIT {
         }
     }
 
-    /** After each fault slots have to move again without anybody's help. */
+    /** Injects faults for the given time. After each fault, migrations must continue without intervention. */
     private int strike(SystemCluster cluster, Duration time) {
         List<Fault> faults = Stream.of(Fault.values())
                 .filter(fault -> fault.name().matches(System.getProperty(FAULTS, ".*")))
@@ -160,7 +162,10 @@ class MirroredMoveIT {
         return "a" + (1 + random.nextInt(2 * SHARDS));
     }
 
-    /** It takes milliseconds, and follows when the copy leaves the source's replicas. Returns the agent of source or target. */
+    /**
+     * Waits for a cutover, and returns the agent of the source or the target. The cutover takes milliseconds, and
+     * follows when the copy disappears from the source's replica list.
+     */
     private String awaitHandover(SystemCluster cluster) {
         int next = rounds.get();
         String source = cluster.primary(targetOf(next - 1));
@@ -206,7 +211,7 @@ class MirroredMoveIT {
             case HOST_KILLED -> {
                 jvm.terminateForcibly();
                 node.kill9();
-                // A primary that is back before it was replaced serves its old data until it has an agent (safety.md,
+                // A primary that restarts before it is replaced serves its old data until its agent is back (safety.md,
                 // A5).
                 Await.asserted(
                         SystemCluster.SOON,
@@ -216,7 +221,7 @@ class MirroredMoveIT {
         }
     }
 
-    /** Its agent may kill it meanwhile. */
+    /** Freezes a node for a random time. The node's agent may kill it meanwhile. */
     private void stop(RedisServer node) {
         node.sigstop();
         passUpTo(LONGEST_FAULT_MILLIS);
@@ -266,7 +271,10 @@ class MirroredMoveIT {
         return done;
     }
 
-    /** Requests are refused now and then, as in the moment of a handover, or meet a coordinator that is down. */
+    /**
+     * Returns the body of a successful response. A request can be refused, for example during a cutover, or reach a
+     * coordinator that is down.
+     */
     private static Optional<JsonNode> granted(Supplier<Rest.Answer> request) {
         try {
             return Optional.of(request.get())
@@ -277,7 +285,7 @@ class MirroredMoveIT {
         }
     }
 
-    /** When a fault comes, and how long it lasts, is part of it. */
+    /** Sleeps for a random time, which varies the start and the duration of faults. */
     private void passUpTo(int millis) {
         Await.pass(System.nanoTime(), Duration.ofMillis(random.nextInt(millis)));
     }

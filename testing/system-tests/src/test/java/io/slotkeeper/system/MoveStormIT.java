@@ -14,8 +14,9 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /**
- * Slots move back and forth between real servers while their hosts fail, at one end or both and without a rest in between; all keys are compared
- * after each. It finds what a server does by itself, of which the simulator knows nothing.
+ * Migrates slots back and forth between real servers while the source host, the target host or both fail, with no pause
+ * between rounds. All keys are compared after each round. This finds server behaviour that the simulator does not
+ * model.
  */
 class MoveStormIT {
     private static final Duration AGREED_FOR = Duration.ofSeconds(2);
@@ -24,15 +25,15 @@ class MoveStormIT {
             .filter(start -> start.name().matches(System.getProperty("slotkeeper.storm.starts", ".*")))
             .toList();
 
-    /** How the move begins that a fault meets. */
+    /** The state of the migration when the fault hits. */
     private enum Start {
         ORDERED,
-        /** It is ordered, and paused right before the fault. */
+        /** The migration is requested, and paused right before the fault. */
         PAUSED,
         ABORTED,
-        /** A tool has given up in the middle of some slots, and the move is ordered to finish them. */
+        /** An external tool has left some slots half migrated, and a migration is requested to finish them. */
         AFTER_A_TOOL,
-        /** The same, but the fault comes before the order. */
+        /** Like {@link #AFTER_A_TOOL}, but the fault comes before the request. */
         BY_A_TOOL;
 
         boolean isHalfDone() {
@@ -44,7 +45,7 @@ class MoveStormIT {
 
     @Test
     void noKeyIsLost() throws IOException {
-        assumeTrue(ClusterChecks.redisCliInstalled(), "no redis-cli here");
+        assumeTrue(ClusterChecks.redisCliInstalled(), "requires redis-cli");
         try (Storm storm = new Storm("storm", MigrationIT.slots())) {
             storm.blow(round -> play(storm, round));
         }
@@ -60,7 +61,8 @@ class MoveStormIT {
         OptionalLong ordered = begin(storm, start, pair);
 
         if (start == Start.BY_A_TOOL && strikes.get(0).fault == StormFault.CUT_WITH_OTHER_END) {
-            // Marks that both ends take with them before they were read are beyond the limits in docs/design/slots.md.
+            // Losing the slot state on both nodes before an agent has read it is outside the limits in
+            // docs/design/slots.md.
             Await.asserted(SystemCluster.SOON, () -> assertThat(
                             cluster.rest().get("/v1/status").toString())
                     .contains("OPEN_SLOT"));
@@ -78,7 +80,7 @@ class MoveStormIT {
             });
         }
         ordered.ifPresent(id -> awaitState(cluster, id, start == Start.ABORTED ? "aborted|done" : "done"));
-        // Before any further order, which would find keys that are stranded at its target.
+        // Check before the next migration, which would recover keys that are stranded on its target.
         storm.assertAllThere();
         JsonNode target = cluster.shard(pair.to());
         if (!MigrationIT.slots().stream().allMatch(slot -> ClusterByRest.inSlots(target, slot))) {
@@ -88,7 +90,7 @@ class MoveStormIT {
         storm.assertNoCopiesLeft();
     }
 
-    /** It is refused when the operation has ended. */
+    /** Pauses, resumes or aborts an operation. The command is refused if the operation has ended. */
     private static void steer(SystemCluster cluster, long id, String flag) {
         cluster.cli("operations", Long.toString(id), flag);
     }
@@ -106,22 +108,23 @@ class MoveStormIT {
     }
 
     private static List<Strike> strikes(Storm storm, Pair pair, Start start) {
-        // The replacement of a lost node would wait behind the paused move.
+        // The replacement of a lost node would wait behind the paused migration.
         String unfit = start == Start.PAUSED ? "LOSS_OF_DISK.*" : "";
         List<Strike> both = storm.shuffled(List.of(pair.from(), pair.to())).stream()
                 .map(shard -> new Strike(storm.anyFaultBut(unfit), shard))
                 .toList();
-        // A second fault while a half-moved slot cannot be marked is beyond the limits in docs/design/slots.md.
+        // A second fault while the state of a half-migrated slot cannot be set is outside the limits in
+        // docs/design/slots.md.
         boolean unmarked = start.isHalfDone()
                 && both.stream().anyMatch(strike -> strike.fault == StormFault.CRASH_BESIDE_FORGOTTEN);
         return both.subList(0, unmarked ? 1 : storm.any(List.of(1, 1, 2)));
     }
 
-    /** Returns the operation, if there is one yet. */
+    /** Starts the migration, and returns the operation's ID unless only the external tool has run. */
     private static OptionalLong begin(Storm storm, Start start, Pair pair) {
         SystemCluster cluster = storm.cluster();
         if (start.isHalfDone()) {
-            // A tool begins only where all nodes agree, and not just for the moment after an introduction.
+            // A tool starts only when all nodes agree, and the agreement must outlast the moment after a CLUSTER MEET.
             storm.outlastBans();
             Await.asserted(
                     SystemCluster.START,
@@ -129,12 +132,12 @@ class MoveStormIT {
             try (ByHand tool = new ByHand(cluster, pair.from(), pair.to())) {
                 MigrationIT.slots().stream().filter(slot -> slot % 50 == 1).forEach(slot -> tool.begin(slot, 2));
             }
-            // What a tool has moved is lost with a target whose replica has not heard of it.
+            // Keys that the tool has migrated are lost if the target fails before its replica has them.
             cluster.awaitReplicated(pair.from());
             cluster.awaitReplicated(pair.to());
         }
         if (!start.isHalfDone()) {
-            // Slots that move key by key do not promise as much: deleted keys may come back.
+            // Key-by-key migration gives a weaker guarantee: deleted keys may reappear.
             storm.write();
         }
         OptionalLong ordered = start == Start.BY_A_TOOL ? OptionalLong.empty() : OptionalLong.of(order(cluster, pair));
@@ -145,7 +148,9 @@ class MoveStormIT {
         return ordered;
     }
 
-    /** It is refused while the leader finishes a slot by itself. */
+    /**
+     * Requests the migration. Retries, because the request is refused while the leader finishes a half-migrated slot.
+     */
     private static long order(SystemCluster cluster, Pair pair) {
         AtomicLong id = new AtomicLong();
         Await.asserted(SystemCluster.START, () -> {

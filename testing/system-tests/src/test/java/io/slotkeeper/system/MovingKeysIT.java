@@ -20,12 +20,15 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Keys that a move meets trouble with: copies, no memory, keys that end on the way, keys that are too big. */
+/**
+ * Tests migrations of difficult keys: duplicates on the target, a target without memory, keys that expire, and big
+ * keys.
+ */
 @OnSharedCluster
 class MovingKeysIT {
     private static final Duration WITHIN = Duration.ofSeconds(40);
     private static final int SLOT = 700;
-    /** Of the hash that is moved; 300 for the long form. */
+    /** The size of the migrated hash. Use 300 for a long run. */
     private static final int HASH_MEGABYTES = Integer.getInteger("slotkeeper.migration.hash-mb", 20);
 
     private static String key(String name) {
@@ -142,7 +145,7 @@ class MovingKeysIT {
         }
     }
 
-    /** More names than would fit into an agent's memory one by one. */
+    /** The slot has more key names than an agent could hold in memory as separate objects. */
     @Test
     void aSlotWithVeryManyKeysMoves(SystemCluster cluster) {
         String from = owner(cluster);
@@ -163,8 +166,11 @@ class MovingKeysIT {
         }
     }
 
-    /** Together they are more than an agent's heap, and short ones are listed first; nothing here would start an agent again that has ended. */
-    @ParameterizedTest(name = "begun by a tool: {0}")
+    /**
+     * The names together exceed an agent's heap, and the short ones are listed first. Nothing in this test would
+     * restart an agent that has exited.
+     */
+    @ParameterizedTest(name = "started by an external tool: {0}")
     @ValueSource(booleans = {false, true})
     void keysWithVeryLongNamesMove(boolean begun, SystemCluster cluster) {
         String to = other(cluster);
@@ -191,7 +197,7 @@ class MovingKeysIT {
                 .allMatch(name -> cluster.agent(name).isAlive());
     }
 
-    /** In steps, each of which a busy machine ends within the time that a probe waits. */
+    /** Runs a script in steps, each small enough to finish within the probe's timeout on a busy machine. */
     private static void forMany(RedisProbe node, String script, int many, int step) {
         for (int i = 0; i < many; i += step) {
             node.command("EVAL", script, "1", key(""), Integer.toString(i), Integer.toString(i + step - 1));
@@ -235,11 +241,11 @@ class MovingKeysIT {
             assertThat(target.command("HLEN", key("hash"))).isEqualTo(1024L * HASH_MEGABYTES);
             target.command("DEL", key("hash"));
         }
-        assertThat(cluster.primary(from)).as("nobody was taken for hung").isEqualTo(primary);
+        assertThat(cluster.primary(from)).as("the source was not failed over as hung").isEqualTo(primary);
         ClusterChecks.assertServes(cluster, 3, 1);
     }
 
-    /** Fields of 1 KiB. Keys are weighed on a replica, so that has to have them. */
+    /** Fills a hash with fields of 1 KiB. Waits for the replica, because key sizes are measured there. */
     private static void fillHash(SystemCluster cluster, String shard) {
         try (RedisProbe source = primary(cluster, shard)) {
             String value = "x".repeat(1000);
@@ -255,7 +261,10 @@ class MovingKeysIT {
         cluster.awaitReplicated(shard);
     }
 
-    /** For good: not even a start of the source from an older dump brings back what was deleted since. */
+    /**
+     * The migration is permanent: a restart of the source from an older RDB does not bring back a key that was deleted
+     * since.
+     */
     @Test
     void redis62NodesWithAPasswordGiveAndTakeKeys() {
         SystemOptions options = SystemOptions.of("move62", 2, 0)

@@ -11,11 +11,11 @@ import java.util.List;
 import java.util.function.BiFunction;
 import org.junit.jupiter.api.Tag;
 
-/** Hosts that are cut off, in every direction, and what their clients and all others see of it. */
+/** Partitions hosts in each direction, and checks what clients on both sides of the partition see. */
 @Tag("faults")
 @OnSharedHosts
 class NetworkCutIT {
-    /** The lease and the time to fence, at the defaults. */
+    /** The default lease plus the time to fence. */
     private static final Duration FENCED = Duration.ofMillis(1_250);
 
     private static final int LOST_PERCENT = 5;
@@ -72,7 +72,7 @@ class NetworkCutIT {
         }
     }
 
-    /** It still has its followers, so nobody would vote it out. */
+    /** The leader still reaches its followers, so Raft alone would not replace it. */
     @FaultTest
     void aLeaderThatHearsNoAgentGivesWayToOneThatDoes(SystemCluster cluster) {
         try (FaultWatch watch = FaultWatch.start(cluster).atHeir("s1")) {
@@ -96,7 +96,7 @@ class NetworkCutIT {
         assertThat(cluster.primary("s1")).isEqualTo(watch.primary("s1"));
     }
 
-    /** Connections stall for some hundred milliseconds again and again, all over the cluster. */
+    /** Packet loss repeatedly stalls connections throughout the cluster for a few hundred milliseconds. */
     @FaultTest
     void linksThatLosePacketsCostNoAcknowledgedWrite(SystemCluster cluster) {
         assumeThat(NetworkSupport.nftablesMissing()).as("nftables").isEmpty();
@@ -115,7 +115,7 @@ class NetworkCutIT {
         }
     }
 
-    /** The hosts of the zone still reach each other; a coordinator is among them, but no majority. */
+    /** The hosts of the zone still reach each other. They include one coordinator, which has no quorum. */
     @FaultTest
     void aZoneThatIsCutOffIsFencedThenReplaced(SystemCluster cluster) {
         try (FaultWatch watch = FaultWatch.start(cluster)) {
@@ -130,7 +130,7 @@ class NetworkCutIT {
             for (String shard : cluster.shards()) {
                 FaultFigures.add("zone cut off: refused inside", watch.lastInside(shard, fault), FENCED);
             }
-            // Before anything is asked of the coordinators: one that is cut off costs some seconds each time.
+            // Heal before querying the coordinators, because each request to a partitioned one costs several seconds.
             cluster.network().heal();
             cluster.shards().forEach(shard -> watch.lossAllowed(shard, fault));
             watch.judge();

@@ -17,11 +17,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Redis 6.2, as the embedded-redis library ships it: the oldest that is supported. */
+/** Tests Redis 6.2, the oldest supported version, with the binary from the embedded-redis library. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @ExtendWith(PrintLogs.class)
 class OldRedisIT implements PrintLogs.Source {
-    /** Of a line in nodes.conf: id, address, flags, primary, ping, pong, config epoch, … */
+    /** The index of the config epoch in a line of nodes.conf: ID, address, flags, primary, ping, pong, config epoch. */
     private static final int EPOCH = 6;
 
     private SystemCluster cluster;
@@ -58,7 +58,7 @@ class OldRedisIT implements PrintLogs.Source {
             load.awaitMore(100, SystemCluster.SOON);
             long killed = cluster.server(former).kill9();
             load.awaitAckSentAfter(killed, slot -> true, SystemCluster.SOON);
-            // The write is accepted a commit earlier than the slot map says so.
+            // The new primary accepts writes one commit before the slot map shows it.
             Await.asserted(
                     SystemCluster.SOON, () -> assertThat(cluster.primary("s1")).isEqualTo(heir));
         }
@@ -80,8 +80,8 @@ class OldRedisIT implements PrintLogs.Source {
     }
 
     /**
-     * It has heard the former owner, which has taken a higher config epoch since, before the present one; by its own account it never
-     * believes that one then.
+     * The node sees the former owner, whose config epoch has risen since, before it sees the current owner. Without a
+     * repair the node would never accept the current owner.
      */
     @Test
     void aNodeThatWasDownWhileSlotsMovedHearsWhoOwnsThem() throws IOException {

@@ -7,7 +7,7 @@ import java.lang.annotation.Target;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** The tests of the class get the cluster of {@link SharedHosts}. */
+/** Gives the tests of a class the cluster of {@link SharedHosts}. */
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)
 @Tag(AllOnSharedClustersIT.TAG)

@@ -11,14 +11,14 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** At which TCP ports a process listens, as Linux tells it in {@code /proc}. */
+/** Reads the TCP ports that a process listens on from Linux's {@code /proc}. */
 public final class OpenPorts {
     private static final Pattern LISTENING = Pattern.compile(
             " *\\d+: [0-9A-F]+:([0-9A-F]{4}) [0-9A-F]+:[0-9A-F]{4} 0A \\S+ \\S+ \\S+ +\\d+ +\\d+ (\\d+) .*");
 
     private OpenPorts() {}
 
-    /** Whether this system tells. */
+    /** Returns whether this system has {@code /proc}. */
     public static boolean areTold() {
         return Files.isDirectory(Path.of("/proc/self/fd"));
     }
@@ -38,11 +38,14 @@ public final class OpenPorts {
             }
             return ports;
         } catch (IOException e) {
-            throw new UncheckedIOException("no ports of process " + pid, e);
+            throw new UncheckedIOException("cannot list the ports of process " + pid, e);
         }
     }
 
-    /** A file that was closed since it was listed is none. */
+    /**
+     * Returns the target of a file descriptor link, or an empty string if the descriptor was closed after it was
+     * listed.
+     */
     private static String target(Path file) {
         try {
             return Files.readSymbolicLink(file).toString();

@@ -5,14 +5,17 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
-/** Several agents and coordinators in one process, for tests in which none of them dies alone: most of what they cost is their JVMs. */
+/**
+ * Runs several agents and coordinators in one JVM, because the JVMs are most of their cost. Suits tests that never kill
+ * one of them alone.
+ */
 public final class PartsMain {
-    /** The words of each part begin with one of these. */
+    /** The arguments of each server start with one of these commands. */
     private static final Set<String> COMMANDS = Set.of("agent", "coordinator");
 
     private PartsMain() {}
 
-    /** Runs them until one of them ends. */
+    /** Runs the servers until one of them exits. */
     public static void main(String[] args) {
         List<List<String>> parts = new ArrayList<>();
         for (String word : args) {

@@ -6,10 +6,10 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Where the parts of a {@link SystemCluster} run: all on the loopback address, or every coordinator and every agent with its
- * node on a host of its own that has its name.
+ * Describes where the processes of a {@link SystemCluster} run. Either all use the loopback address, or each
+ * coordinator and each agent with its node has a test host of the same name.
  *
- * @param network the hosts; empty for the loopback address
+ * @param network the test hosts; empty for the loopback address
  */
 record Places(Optional<TestNetwork> network) {
     static final Places LOOPBACK = new Places(Optional.empty());
@@ -22,7 +22,7 @@ record Places(Optional<TestNetwork> network) {
         return network.map(hosts -> hosts.host(part).address()).orElse("127.0.0.1");
     }
 
-    /** What to put before a command so that it runs there. */
+    /** Returns the prefix that runs a command on the host of a coordinator or agent. */
     List<String> enter(String part) {
         return network.map(hosts -> hosts.host(part).enter()).orElse(List.of());
     }

@@ -16,7 +16,7 @@ import java.util.stream.StreamSupport;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** kill -9 of primaries under write load. */
+/** Kills primaries with SIGKILL under write load. */
 @OnSharedCluster
 @Tag("quick")
 class PrimaryCrashIT {

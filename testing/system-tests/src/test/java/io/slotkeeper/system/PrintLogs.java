@@ -5,7 +5,7 @@ import org.junit.jupiter.api.extension.TestExecutionExceptionHandler;
 
 /** Prints the logs of a class's cluster when one of its tests fails. */
 final class PrintLogs implements TestExecutionExceptionHandler {
-    /** A test class with a cluster of its own. */
+    /** A test class that has its own cluster. */
     interface Source {
         SystemCluster cluster();
     }
@@ -13,7 +13,7 @@ final class PrintLogs implements TestExecutionExceptionHandler {
     @Override
     public void handleTestExecutionException(ExtensionContext context, Throwable throwable) throws Throwable {
         SystemCluster cluster = ((Source) context.getRequiredTestInstance()).cluster();
-        // One that did not start has printed them itself.
+        // A cluster that failed to start has already printed its logs.
         throw cluster == null ? throwable : LogTails.explain(cluster.logs(), throwable);
     }
 }

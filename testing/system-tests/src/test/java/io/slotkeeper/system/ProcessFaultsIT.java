@@ -8,7 +8,7 @@ import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Tag;
 
-/** Processes that are killed or frozen, several at once. */
+/** Kills or freezes processes, including several at once. */
 @Tag("faults")
 @OnSharedHosts
 class ProcessFaultsIT {
@@ -29,7 +29,10 @@ class ProcessFaultsIT {
         }
     }
 
-    /** Half of all nodes and a coordinator lose their power: nobody is left there to fence anything, and nothing is to be. */
+    /**
+     * Simulates a power loss of half of the nodes and one coordinator. No agent is left in the zone to fence, and no
+     * node is left that needs fencing.
+     */
     @FaultTest
     void aZoneIsKilled(SystemCluster cluster) {
         try (FaultWatch watch = FaultWatch.start(cluster)) {
@@ -46,7 +49,7 @@ class ProcessFaultsIT {
         }
     }
 
-    /** The agent kills the frozen primary before a replica takes its place, so that SIGCONT finds nothing to wake. */
+    /** The agent kills the frozen primary before a replica is promoted, so SIGCONT cannot wake it. */
     @FaultTest
     void aPrimaryIsFrozenWhileWritesOfManyClientsAreQueued(SystemCluster cluster) {
         try (FaultWatch watch = FaultWatch.start(cluster).atHeir("s1")) {
@@ -66,19 +69,20 @@ class ProcessFaultsIT {
         try {
             server.sigcont();
         } catch (RedisProcessException e) {
-            // Killed as it should be, perhaps just now; anything else that kept the signal away is a failure.
+            // The agent has killed the node as expected, perhaps just now. Any other reason for the failed signal fails
+            // the test.
             assertThat(server.isAlive()).as("%s", e.getMessage()).isFalse();
         }
     }
 
-    /** What its clients wrote meanwhile is answered late, and kept. */
+    /** The writes sent during the freeze are acknowledged late, and are kept. */
     @FaultTest
     void aPrimaryIsFrozenForLessThanHangAfter(SystemCluster cluster) {
         try (FaultWatch watch = FaultWatch.start(cluster)) {
             watch.manyAt("s1", CLIENTS);
             RedisServer primary = cluster.server(watch.primary("s1"));
             primary.sigstop();
-            // How long it is frozen is what the test is about.
+            // The length of the freeze is the subject of this test, so a fixed sleep is right.
             LockSupport.parkNanos(SHORT_FREEZE.toNanos());
             primary.sigcont();
             watch.judge();

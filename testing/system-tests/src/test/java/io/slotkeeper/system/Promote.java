@@ -8,9 +8,11 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Has a replica promoted as an operator would: asks again after an answer which says that nothing has changed. A busy machine brings such
- * answers about at any time: an agent was not heard lately, a leader was voted out, or a step has outlasted the two seconds of a switchover.
- * Where no heir is named it also asks once more after an unknown outcome, so the shard may be promoted twice.
+ * Promotes a replica as an operator would, and retries after a response that guarantees that nothing changed. A busy
+ * machine can cause such a response at any time: a heartbeat was late, the leader changed, or a step exceeded the
+ * switchover timeout of two seconds.
+ *
+ * <p>If no target is named, an unknown outcome is also retried once, so the shard may be promoted twice.
  */
 final class Promote {
     private static final Set<String> NOT_YET = Set.of(
@@ -21,17 +23,17 @@ final class Promote {
             "OPERATION_IN_PROGRESS",
             "NOT_LEADER");
 
-    /** More in a row are no chance. */
+    /** More timeouts or unknown outcomes in a row indicate a real failure. */
     private static final int MOST_MISHAPS = 1;
 
     private Promote() {}
 
-    /** To whichever replica; returns the body of the answer. */
+    /** Switches over to any replica, and returns the response body. */
     static JsonNode bySwitchover(Rest rest, String shard) {
         return by("switchover", rest, shard, "");
     }
 
-    /** To the node of an agent. */
+    /** Switches over to the node of the given agent. */
     static JsonNode bySwitchover(Rest rest, String shard, String heir) {
         return by("switchover", rest, shard, "{\"to\":\"" + heir + "\"}");
     }
@@ -40,7 +42,7 @@ final class Promote {
         return by("failover", rest, shard, "");
     }
 
-    /** By a command that promotes; returns how it ended once it was not put off. */
+    /** Runs a command that promotes a replica, and returns its first result that is not a temporary refusal. */
     static CommandResult byCommand(SystemCluster cluster, String... words) {
         return Await.value(SystemCluster.SOON, () -> String.join(" ", words), () -> Optional.of(cluster.cli(words))
                 .filter(result -> result.code() == 0 || NOT_YET.stream().noneMatch(result.toString()::contains)));
@@ -53,11 +55,11 @@ final class Promote {
             if (answer.status() == 200) {
                 return Optional.of(answer.body());
             }
-            // Where any replica will do, so does a second promotion.
+            // If any replica is acceptable, a second promotion is acceptable too.
             boolean mishap =
                     isUndone(answer) || (body.isEmpty() && answer.code().equals("OUTCOME_UNKNOWN"));
             if (mishap && mishaps.incrementAndGet() <= MOST_MISHAPS) {
-                System.out.println("Asking once more after " + answer);
+                System.out.println("Retrying once after " + answer);
             } else {
                 assertThat(answer.code()).as(answer.toString()).isIn(NOT_YET);
             }
@@ -65,9 +67,12 @@ final class Promote {
         });
     }
 
-    /** The other end with this code, that of a replica which was cut off, may lose writes. */
+    /**
+     * Returns whether a switchover timed out and was rolled back. The same code is also used for a partitioned replica,
+     * and that case may lose writes.
+     */
     private static boolean isUndone(Rest.Answer answer) {
         return answer.code().equals("TIMED_OUT")
-                && answer.body().path("detail").asText().contains("was undone");
+                && answer.body().path("detail").asText().contains("was rolled back");
     }
 }

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.RedisClusterClient;
 
-/** The quickstart as its users have it: a process with real redis-server children. */
+/** Tests the quickstart as users run it: as a process with real redis-server children. */
 class QuickstartIT {
     private static final Duration SOON = Duration.ofSeconds(30);
 
@@ -54,12 +54,15 @@ class QuickstartIT {
             assertThat(quickstart.awaitExit()).isEqualTo(130);
             assertThat(quickstart.output())
                     .contains("Stopped: no process is left and the temporary data is removed.")
-                    .doesNotContain("cannot go on");
+                    .doesNotContain("cannot continue");
             assertNothingIsLeft(quickstart, ports, children);
         }
     }
 
-    /** Its redis-servers only: the search for a terminal, after READY, starts short-lived processes. */
+    /**
+     * Waits until only the redis-server children are left. After READY, the terminal detection starts short-lived
+     * processes.
+     */
     private static List<ProcessHandle> awaitChildren(QuickstartProcess quickstart, int count) {
         return Awaitility.await().atMost(SOON).until(quickstart::children, children -> children.size() == count);
     }
@@ -124,11 +127,14 @@ class QuickstartIT {
         try (QuickstartProcess alone = start(ports, "--shards=1", "--replicas=1", "--data-dir=" + data)) {
             assertThat(alone.awaitExit()).isEqualTo(1);
             assertThat(alone.output())
-                    .contains("--coordinators is 1", "was made with 3", "Start it with --coordinators 3");
+                    .contains("--coordinators is 1", "was created with 3", "Start it with --coordinators 3");
         }
     }
 
-    /** REST is for everybody here. The agents' ports for keys are for Redis nodes, which have no such certificates. */
+    /**
+     * Checks that the internal ports require a certificate. The REST ports are open here, and the agents' migration
+     * ports are for Redis nodes, which have no such certificates.
+     */
     private void refusesStrangers(QuickstartProcess quickstart, Ports ports) {
         if (!OpenPorts.areTold()) {
             return;
@@ -172,11 +178,11 @@ class QuickstartIT {
         try (QuickstartProcess second = start(ports, flags).awaitReady()) {
             assertKept(ports, version, history, "kept");
             write(ports, "kept-too", "1");
-            // The append-only file is written out every second.
+            // The AOF is flushed once per second.
             Awaitility.await().pollDelay(Duration.ofMillis(1500)).until(() -> true);
             List<ProcessHandle> children = second.children();
             second.kill9();
-            assumeTrue(ProcessReaper.coversKill9(), "setpriv is not here: children outlive a killed JVM");
+            assumeTrue(ProcessReaper.coversKill9(), "requires setpriv; without it, children outlive a killed JVM");
             Awaitility.await().atMost(SOON).until(() -> children.stream().noneMatch(ProcessHandle::isAlive));
         }
         try (QuickstartProcess third = start(ports, flags).awaitReady()) {
@@ -190,7 +196,7 @@ class QuickstartIT {
     private void refusesASecondOne(Path data) {
         try (QuickstartProcess second = start(Ports.forNodes(2), "--shards=1", "--replicas=1", "--data-dir=" + data)) {
             assertThat(second.awaitExit()).isEqualTo(1);
-            assertThat(second.output()).contains("Another quickstart runs on " + data);
+            assertThat(second.output()).contains("Another quickstart is using " + data);
         }
     }
 
@@ -264,7 +270,7 @@ class QuickstartIT {
                 "--cluster-port=" + FreePorts.reserve(),
                 "--seeds=127.0.0.1:" + FreePorts.reserve());
         try (QuickstartProcess agent = QuickstartProcess.start(directory, words)) {
-            agent.awaitOutput("waits for a coordinator").terminate();
+            agent.awaitOutput("is waiting for a coordinator").terminate();
             assertThat(agent.awaitExit()).isEqualTo(143);
             assertThat(agent.output()).contains("agent a1 is stopping").doesNotContain("did not");
         }
@@ -283,7 +289,7 @@ class QuickstartIT {
         assertThat(quickstart.temporaryFiles()).isEmpty();
     }
 
-    /** Redis rewrites its command line, so the node itself is asked. */
+    /** Finds a node's process through INFO, because Redis rewrites its command line. */
     private static ProcessHandle processOnPort(QuickstartProcess quickstart, int port) {
         try (RedisProbe probe = new RedisProbe(new HostAndPort("127.0.0.1", port), Optional.empty())) {
             String info = String.valueOf(probe.command("INFO", "server"));
@@ -299,7 +305,10 @@ class QuickstartIT {
         }
     }
 
-    /** On a machine without time the first leases may be renewed too late, and the primary is fenced for a moment. */
+    /**
+     * Writes a key, and retries on NOREPLICAS. On a busy machine the first leases can be renewed late, which fences the
+     * primary briefly.
+     */
     private static void write(Ports ports, String key, String value) {
         try (RedisClusterClient client = RedisClusterClient.create(new HostAndPort("127.0.0.1", ports.redis()))) {
             Awaitility.await()

@@ -14,15 +14,15 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.awaitility.Awaitility;
 
-/** One {@code slotkeeper} command in a JVM of its own, with a directory of its own for temporary files. */
+/** Runs one {@code slotkeeper} command in its own JVM, with its own directory for temporary files. */
 final class QuickstartProcess implements AutoCloseable {
     private final Path output;
     private final Path temporary;
     private final Process process;
 
-    /** Ports of one quickstart, each the first of a block. */
+    /** The ports of one quickstart. Each is the first port of a block. */
     record Ports(int redis, int nodes, int http, int cluster, int raft) {
-        /** With room for three coordinators. */
+        /** Reserves ports for the nodes and for three coordinators. */
         static Ports forNodes(int nodes) {
             return new Ports(
                     FreePorts.reserveBlock(nodes),
@@ -57,7 +57,7 @@ final class QuickstartProcess implements AutoCloseable {
         this.process = process;
     }
 
-    /** Starts {@code slotkeeper words…}; output and temporary files are below the directory. */
+    /** Starts {@code slotkeeper} with the arguments. Its output and temporary files go below the directory. */
     static QuickstartProcess start(Path directory, List<String> words) {
         try {
             Path own = Files.createTempDirectory(directory, "run");
@@ -71,11 +71,11 @@ final class QuickstartProcess implements AutoCloseable {
             builder.environment().keySet().removeIf(name -> name.startsWith("SLOTKEEPER_"));
             return new QuickstartProcess(output, temporary, ProcessReaper.start(builder));
         } catch (IOException e) {
-            throw new UncheckedIOException("java cannot be run", e);
+            throw new UncheckedIOException("cannot run java", e);
         }
     }
 
-    /** What it has written until now, errors included. */
+    /** Returns the standard output and standard error so far. */
     String output() {
         try {
             return Files.readString(output);
@@ -84,21 +84,24 @@ final class QuickstartProcess implements AutoCloseable {
         }
     }
 
-    /** Waits until its cluster serves. It goes before other processes from then on; its start would hold other tests up. */
+    /**
+     * Waits until the cluster serves, and then raises the process's priority. A higher priority during startup would
+     * delay other tests.
+     */
     QuickstartProcess awaitReady() {
         awaitOutput("READY");
         SlotkeeperJvm.givePrecedence(process);
         return this;
     }
 
-    /** Waits until it has written this. */
+    /** Waits until the output contains the text. */
     QuickstartProcess awaitOutput(String text) {
         Awaitility.await("'" + text + "' in " + output)
                 .pollInterval(Duration.ofMillis(20))
                 .atMost(Duration.ofSeconds(90))
                 .until(() -> {
                     if (!process.isAlive() && !output().contains(text)) {
-                        throw new AssertionError("it ended before it said '" + text + "':\n" + output());
+                        throw new AssertionError("the process exited before it printed '" + text + "':\n" + output());
                     }
                     return output().contains(text);
                 });
@@ -109,12 +112,15 @@ final class QuickstartProcess implements AutoCloseable {
         return process.pid();
     }
 
-    /** Children of the process; not theirs, since a redis-server forks while it writes a snapshot. */
+    /**
+     * Returns the direct children of the process. Grandchildren are excluded, because redis-server forks to write an
+     * RDB.
+     */
     List<ProcessHandle> children() {
         return process.children().toList();
     }
 
-    /** Files that it has in the directory for temporary files, but for those of libraries that have no owner. */
+    /** Returns Slotkeeper's own temporary files. Files that libraries create are ignored. */
     List<String> temporaryFiles() {
         try (var files = Files.list(temporary)) {
             return files.map(file -> file.getFileName().toString())
@@ -125,43 +131,46 @@ final class QuickstartProcess implements AutoCloseable {
         }
     }
 
-    /** Whether it was started with SIGINT ignored, as shells do with background jobs: Java keeps it so. */
+    /**
+     * Returns whether the process was started with SIGINT ignored. Shells do that for background jobs, and Java does
+     * not undo it.
+     */
     boolean ignoresInterrupts() {
         try {
             return Files.readAllLines(Path.of("/proc/" + process.pid() + "/status")).stream()
                     .filter(line -> line.startsWith("SigIgn:"))
                     .anyMatch(line -> (Long.parseUnsignedLong(line.substring(7).strip(), 16) & 2) != 0);
         } catch (IOException e) {
-            throw new UncheckedIOException("no /proc here", e);
+            throw new UncheckedIOException("cannot read /proc", e);
         }
     }
 
-    /** SIGINT, as Ctrl-C sends it. */
+    /** Sends SIGINT, like Ctrl-C. */
     void interrupt() {
         Signals.send("INT", process.pid());
     }
 
-    /** SIGTERM. */
+    /** Sends SIGTERM. */
     void terminate() {
         process.destroy();
     }
 
-    /** SIGKILL, and waits for its end. */
+    /** Sends SIGKILL, and waits until the process has exited. */
     void kill9() {
         process.destroyForcibly();
         awaitExit();
     }
 
-    /** Waits for its end and returns the exit code. */
+    /** Waits until the process exits, and returns the exit code. */
     int awaitExit() {
         try {
             if (!process.waitFor(60, TimeUnit.SECONDS)) {
-                throw new AssertionError("it still runs:\n" + output());
+                throw new AssertionError("the process is still running:\n" + output());
             }
             return process.exitValue();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new IllegalStateException("interrupted while waiting for a process to end", e);
+            throw new IllegalStateException("interrupted while waiting for a process to exit", e);
         }
     }
 

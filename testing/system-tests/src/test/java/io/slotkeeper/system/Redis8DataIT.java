@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** {@code import} follows what only Redis 8 holds or replicates. */
+/** Checks that {@code import} follows data types and replicated commands that only Redis 8 has. */
 class Redis8DataIT extends SourceAndCluster {
     Redis8DataIT() {
         super("redis-8", binary -> !binary.isValkey() && binary.major() >= 8);
@@ -26,7 +26,7 @@ class Redis8DataIT extends SourceAndCluster {
                 .containsExactly(List.of("b"), List.of("c"));
     }
 
-    /** One that is copied for each change keeps the cut-over waiting. */
+    /** A large key that is copied again after every change would delay the cutover. */
     @Test
     void largeKeysTakeTheCommandsOfQueuesAndSlidingWindows() {
         String filling = "x".repeat(100_000);
@@ -38,7 +38,7 @@ class Redis8DataIT extends SourceAndCluster {
                     "XGROUP CREATE queue workers 0 MKSTREAM",
                     "XADD queue 1-1 job " + filling);
             Await.until(SystemCluster.SOON, () -> "the entry", () -> target.xlen("queue") == 1);
-            // It comes with a later batch, when those keys are known as large ones.
+            // This key arrives in a later batch, when the other keys are known to be large.
             source.set("behind", "v");
             Await.until(SystemCluster.SOON, () -> "the last key", () -> target.exists("behind"));
             source.configResetStat();

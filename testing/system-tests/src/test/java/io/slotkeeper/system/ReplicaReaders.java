@@ -24,7 +24,7 @@ import redis.clients.jedis.DefaultJedisClientConfig;
 import redis.clients.jedis.RedisClusterClient;
 import redis.clients.jedis.RedisProtocol;
 
-/** One client of each library that reads from replicas, those of a zone first. */
+/** One client of each library that reads from replicas, and prefers those in a given zone. */
 final class ReplicaReaders implements AutoCloseable {
     private final SlotMapSubscription slots;
     private final RedisClusterClient jedis;
@@ -63,12 +63,12 @@ final class ReplicaReaders implements AutoCloseable {
                 .toString());
     }
 
-    /** By the name of the library: reads a key. */
+    /** Returns a function that reads a key, for each library name. */
     Map<String, UnaryOperator<String>> reads() {
         return reads;
     }
 
-    /** Has chosen its node when this returns. */
+    /** Starts a read with Lettuce. The node has been chosen when this method returns. */
     Future<String> beginWithLettuce(String key) {
         return connection.async().get(key);
     }

@@ -15,18 +15,21 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 
-/** The coordinators' REST interface: a GET goes to the next one when one does not answer. Thread-safe. */
+/** A client for the coordinators' REST API. A GET tries the next coordinator when one does not respond. Thread-safe. */
 final class Rest {
     static final ObjectMapper JSON = new ObjectMapper();
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
-    /** When there is another one to ask: a coordinator that is cut off refuses nothing. */
+    /**
+     * The timeout when another coordinator is left to try. A partitioned coordinator does not refuse the connection, so
+     * the request would hang.
+     */
     private static final Duration PATIENCE = Duration.ofSeconds(3);
 
     private final List<String> bases;
     private final HttpClient http =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
-    /** An answer; the body is null when there is none. */
+    /** An HTTP response. The body is null if it is empty. */
     record Answer(int status, JsonNode body, HttpHeaders headers) {
         String code() {
             return body == null ? "" : body.path("code").asText();
@@ -38,26 +41,26 @@ final class Rest {
         }
     }
 
-    /** By their base addresses. */
+    /** Creates a client for the coordinators with these base URLs. */
     Rest(List<String> bases) {
         this.bases = List.copyOf(bases);
     }
 
-    /** The base addresses, as the command line takes them. */
+    /** Returns the base URLs in the format of {@code --coordinator}. */
     String base() {
         return String.join(",", bases);
     }
 
-    /** The body of a successful answer. */
+    /** Sends a GET and returns the body. Fails unless the status is 200. */
     JsonNode get(String path) {
         Answer answer = exchange(path);
         if (answer.status() != 200) {
-            throw new AssertionError("GET " + path + " was answered with " + answer);
+            throw new AssertionError("GET " + path + " returned " + answer);
         }
         return answer.body();
     }
 
-    /** Any answer to a GET with these header names and values. */
+    /** Sends a GET with the given header names and values, and returns the response whatever its status. */
     Answer exchange(String path, String... headers) {
         for (String base : bases.subList(0, bases.size() - 1)) {
             try {
@@ -78,7 +81,7 @@ final class Rest {
         return join(http.sendAsync(request.build(), BodyHandlers.ofString()).thenApply(Rest::answer));
     }
 
-    /** Any answer of the first coordinator to a POST. */
+    /** Sends a POST to the first coordinator, and returns the response whatever its status. */
     Answer post(String path, String body) {
         HttpRequest post = request(bases.get(0), path)
                 .header("Content-Type", "application/json")
@@ -87,7 +90,7 @@ final class Rest {
         return join(http.sendAsync(post, BodyHandlers.ofString()).thenApply(Rest::answer));
     }
 
-    /** Asks the first coordinator for {@code failover} or {@code switchover}; the body may be empty. */
+    /** Requests a {@code failover} or {@code switchover} from the first coordinator. The body may be empty. */
     CompletableFuture<Answer> promote(String kind, String shard, String body) {
         HttpRequest.Builder request = request(bases.get(0), "/v1/shards/" + shard + "/" + kind);
         HttpRequest post = body.isEmpty()
@@ -98,7 +101,7 @@ final class Rest {
         return http.sendAsync(post, BodyHandlers.ofString()).thenApply(Rest::answer);
     }
 
-    /** As {@link #promote}, and waits. */
+    /** Calls {@link #promote} and waits for the response. */
     Answer promoteNow(String kind, String shard, String body) {
         return join(promote(kind, shard, body));
     }

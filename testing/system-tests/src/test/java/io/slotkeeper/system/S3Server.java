@@ -90,7 +90,7 @@ final class S3Server implements AutoCloseable {
         return "http://127.0.0.1:" + ports.get(3);
     }
 
-    /** The variables that let a command use this server. */
+    /** Returns the environment variables that point a command at this server. */
     Map<String, String> environment() {
         return Map.of(
                 "AWS_ENDPOINT_URL",

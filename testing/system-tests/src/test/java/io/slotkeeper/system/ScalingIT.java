@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** A cluster grows and shrinks by shards and by replicas while clients read and write. */
+/** Adds and removes shards and replicas while clients read and write. */
 class ScalingIT {
     private static final List<Integer> SLOTS =
             IntStream.range(0, 16_384).filter(slot -> slot % 41 == 0).boxed().toList();
@@ -44,7 +44,7 @@ class ScalingIT {
 
             CommandResult unnamed = cluster.cli("add-replica", "s1");
             assertThat(unnamed.code())
-                    .as("removed nodes wait to be named: %s", unnamed)
+                    .as("removed nodes are reused only when named: %s", unnamed)
                     .isNotZero();
             assertThat(unnamed.toString()).contains("NOT_ENOUGH_NODES");
             done(cluster.cli("add-replica", "s1", "--nodes", "a5", "-o", "json"), "done");
@@ -96,7 +96,7 @@ class ScalingIT {
         return false;
     }
 
-    /** In no shard, empty, and knows nobody. */
+    /** Checks that a node belongs to no shard, is empty, and knows no other node. */
     private static void assertSpare(SystemCluster cluster, String agent) {
         assertThat(isSpare(cluster, agent)).as(agent).isTrue();
         try (RedisProbe probe = cluster.probe(agent)) {
@@ -105,7 +105,7 @@ class ScalingIT {
         }
     }
 
-    /** Redis' own tool finds nothing wrong, and the members know each other and nobody else. */
+    /** Checks that {@code redis-cli --cluster check} passes, and that the members know exactly each other. */
     private static void check(SystemCluster cluster, int shards, int members) {
         String member = cluster.primary("s1");
         ClusterChecks.assertCleanForRedisCli(cluster, cluster.server(member).address());
@@ -119,7 +119,7 @@ class ScalingIT {
         assertThat(agents).hasSize(members);
         for (String agent : agents) {
             try (RedisProbe probe = cluster.probe(agent)) {
-                // A handshake with a member is listed as one more node while it lasts.
+                // CLUSTER NODES lists a handshake with a member as an additional node while it lasts.
                 assertThat(probe.clusterNodes())
                         .filteredOn(node -> !node.flags().contains("handshake"))
                         .as("CLUSTER NODES of " + agent)

@@ -14,14 +14,14 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /**
- * A shard leaves and its nodes form a new one, again and again, while hosts fail. Servers treat a primary without slots in ways of their own: it
- * becomes a replica, and its replicas wander.
+ * Repeatedly removes a shard and forms a new one from its nodes while hosts fail. Servers treat a primary without slots
+ * specially: it becomes a replica, and its replicas migrate to other primaries.
  */
 class ScalingStormIT {
     private static final List<Integer> SLOTS =
             IntStream.range(0, 16_384).filter(slot -> slot % 41 == 0).boxed().toList();
 
-    /** About as long as a shard takes to come or go. */
+    /** The approximate time to add or remove a shard. */
     private static final int LASTS_MILLIS = 4000;
 
     @Test
@@ -31,7 +31,7 @@ class ScalingStormIT {
         }
     }
 
-    /** Returns the hosts that have left. */
+    /** Removes a shard, and returns its hosts. */
     private static Hosts shrink(Storm storm, int step) {
         SystemCluster cluster = storm.cluster();
         List<String> shards = storm.shuffled(cluster.shards());
@@ -40,7 +40,7 @@ class ScalingStormIT {
         Hosts staying = storm.hosts(shards.get(1));
         long id = order(cluster, "remove-shard", leaving.shard());
 
-        strike(storm, "leaves", leaving, staying);
+        strike(storm, "is removed", leaving, staying);
 
         awaitDone(cluster, id);
         storm.assertAllThere();
@@ -48,7 +48,10 @@ class ScalingStormIT {
         return leaving;
     }
 
-    /** A primary that was cut off when it left keeps its keys, until somebody does what the history says. */
+    /**
+     * Waits until a removed node is reset. A primary that was partitioned during its removal keeps its keys, so this
+     * flushes them as the history advises.
+     */
     private static void awaitEmpty(SystemCluster cluster, String agent) {
         Await.asserted(SystemCluster.START, () -> {
             cluster.startMissing();
@@ -75,7 +78,7 @@ class ScalingStormIT {
                                 cluster.shard(shard).path("state").asText().equals("active"))
                         .findFirst());
 
-        strike(storm, "comes", storm.hosts(added), storm.hosts(shards.get(0)));
+        strike(storm, "is added", storm.hosts(added), storm.hosts(shards.get(0)));
 
         awaitDone(cluster, id);
         cluster.heal();
@@ -86,7 +89,7 @@ class ScalingStormIT {
         storm.write();
         storm.passUpTo(LASTS_MILLIS);
         for (Hosts hosts : storm.shuffled(List.of(changing, other)).subList(0, storm.any(List.of(1, 1, 2)))) {
-            // By now the shard may have nobody to forget, or be gone before a replica can join it.
+            // By now the shard may have no node to forget, or be removed before a replica can join it.
             StormFault fault = storm.anyFaultBut(".*FORGOTTEN|LOSS_OF_DISK.*");
             System.out.println(
                     Instant.now() + " " + fault + " of " + hosts + " while " + changing.shard() + " " + what);
@@ -94,7 +97,10 @@ class ScalingStormIT {
         }
     }
 
-    /** It is refused while nodes that it needs are silent. */
+    /**
+     * Starts an operation and returns its ID. Retries, because the request is refused while required nodes are
+     * unreachable.
+     */
     private static long order(SystemCluster cluster, String... words) {
         String[] detached = Stream.concat(Stream.of(words), Stream.of("--detach", "-o", "json"))
                 .toArray(String[]::new);

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import redis.clients.jedis.HostAndPort;
 
-/** Serves the slot map of a cluster with one shard, as the test says it. Thread-safe. */
+/** A fake coordinator that serves a single-shard slot map under the test's control. Thread-safe. */
 final class ScriptedCoordinator implements AutoCloseable {
     private final Vertx vertx = Vertx.vertx();
     private final List<ServerWebSocket> streams = new ArrayList<>();
@@ -18,7 +18,7 @@ final class ScriptedCoordinator implements AutoCloseable {
     private long version = 9;
     private String map;
 
-    /** The nodes are made by {@link #node}. */
+    /** Starts the server. Create the node arguments with {@link #node}. */
     ScriptedCoordinator(String primary, String... replicas) {
         map = snapshot(version, primary, replicas);
         server = vertx.createHttpServer(
@@ -31,12 +31,12 @@ final class ScriptedCoordinator implements AutoCloseable {
                 .join();
     }
 
-    /** Of a cluster with one node at this port, which nobody reaches. */
+    /** Returns a coordinator of another cluster, whose only node is unreachable at the given port. */
     static ScriptedCoordinator ofAnotherCluster(int port) {
         return new ScriptedCoordinator(node("%040d".formatted(1), new HostAndPort("127.0.0.1", port)));
     }
 
-    /** Clients outside reach it as {@code localhost}. */
+    /** Returns the JSON of a node. The node's external host name is {@code localhost}. */
     static String node(String id, HostAndPort address) {
         return """
                 {"id":"%s","host":"%s","port":%3$d,"zone":"","outside":{"host":"localhost","port":%3$d}}""".formatted(id, address.getHost(), address.getPort());
@@ -48,7 +48,7 @@ final class ScriptedCoordinator implements AutoCloseable {
                  "primary":%s,"replicas":[%s]}],"migrations":[]}""".formatted(version, primary, String.join(",", replicas));
     }
 
-    /** Sends the map of some versions later, as a reader gets it that was slow or away. */
+    /** Sends a snapshot that skips several versions, as a slow or disconnected subscriber would receive it. */
     synchronized void skipTo(String primary, String... replicas) {
         version += 10;
         map = snapshot(version, primary, replicas);

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.extension.ExtendWith;
 import redis.clients.jedis.HostAndPort;
 
-/** One shard with two replicas whose nodes ask for a password; their agents talk to them over unix sockets. */
+/** Tests one shard with two replicas whose nodes require a password. The agents connect over Unix sockets. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @ExtendWith(PrintLogs.class)
 class SecuredIT implements PrintLogs.Source {
@@ -90,13 +90,17 @@ class SecuredIT implements PrintLogs.Source {
         }
     }
 
-    /** As docs/security.md says, and back. Clients go on over connections that know the first password. */
+    /**
+     * Rotates the password as described in docs/security.md, and rotates it back. Clients keep using connections that
+     * authenticated with the first password.
+     */
     @Test
     void thePasswordIsChangedWhileClientsWrite() {
         try (WriteLoad load = cluster.load(2)) {
             load.awaitMore(100, SystemCluster.SOON);
             changePassword(SECRET, NEXT);
-            // Agents that could not log in with the one would not set the other.
+            // This also proves that the agents logged in with the new password; otherwise they could not set the old
+            // one.
             changePassword(NEXT, SECRET);
             cluster.awaitHealthy();
             String heir = cluster.replicas("s1").get(0);
@@ -118,7 +122,7 @@ class SecuredIT implements PrintLogs.Source {
                                 .equals(next)));
         atEachNode(next, probe -> {
             probe.command("ACL", "SETUSER", "default", "<" + old);
-            // Only agents come over the socket: they have to log in again.
+            // Only agents use the Unix socket. Killing their connections makes them log in again.
             Matcher overSocket =
                     Pattern.compile(" addr=(\\S+) .* flags=U").matcher((String) probe.command("CLIENT", "LIST"));
             assertThat(overSocket.find()).isTrue();

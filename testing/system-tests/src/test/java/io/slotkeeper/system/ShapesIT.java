@@ -3,12 +3,12 @@ package io.slotkeeper.system;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Clusters of other shapes; 1x1, 1x2, 2x1 and 3x1 are formed by the other tests. */
+/** Forms clusters of further sizes. The other tests cover 1x1, 1x2, 2x1 and 3x1 (shards x replicas). */
 class ShapesIT {
     @ParameterizedTest(name = "{0} shards with {1} replicas")
     @CsvSource({"1, 0", "5, 1"})
     void formServeAndAreCleanForRedisCli(int shards, int replicas) {
-        // Ten agents share one JVM, which is still cold: on a busy machine their first renewals take seconds.
+        // Ten agents share one cold JVM, so on a busy machine their first lease renewals take seconds.
         SystemOptions options = SystemOptions.of("shape-" + shards + "x" + replicas, shards, replicas)
                 .inOneJvm()
                 .withCoordinatorFlags("--lease=10s");

@@ -76,7 +76,7 @@ final class ShardChannel implements AutoCloseable {
         return new ShardChannel(coordinator, nodes, name);
     }
 
-    /** Publishes until all have heard of it. */
+    /** Publishes the message until all subscribers have received it. */
     void awaitMessages(String message) {
         Await.until(
                 SystemCluster.SOON,
@@ -92,19 +92,19 @@ final class ShardChannel implements AutoCloseable {
         try {
             jedis.spublish(name, message);
         } catch (JedisException e) {
-            // It may have been published: the next attempt tells.
-            assertThat(e).hasMessageContaining("may have run");
+            // The message may have been published. The next attempt publishes it again anyway.
+            assertThat(e).hasMessageContaining("may or may not have run");
         }
     }
 
-    /** Who unsubscribes is not subscribed again. */
+    /** Unsubscribes all clients, and checks that the adapters do not subscribe again. */
     void assertEnds() {
         listener.sunsubscribe();
         connection.sync().sunsubscribe(name);
         subscription.close();
-        Await.until(SystemCluster.SOON, () -> "the end of the subscription by Jedis", listening::isDone);
+        Await.until(SystemCluster.SOON, () -> "the Jedis subscription to end", listening::isDone);
         assertThat(listening).isCompleted();
-        Await.asserted(SystemCluster.SOON, () -> assertThat(jedis.spublish(name, "to nobody"))
+        Await.asserted(SystemCluster.SOON, () -> assertThat(jedis.spublish(name, "no subscribers"))
                 .isZero());
     }
 

@@ -7,9 +7,9 @@ import io.slotkeeper.testkit.RedisProbe;
 import org.junit.jupiter.api.Test;
 import redis.clients.jedis.exceptions.JedisDataException;
 
-/** {@code --shard-lost reassign}: the slots of a shard whose only node is gone go to the other one. */
+/** Tests {@code --shard-lost reassign}: when the only node of a shard is down, its slots go to the other shard. */
 class ShardLossIT {
-    /** Slot 12182, of the second of two shards. */
+    /** A key in slot 12182, which belongs to the second of two shards. */
     private static final String KEY = "foo";
 
     @Test
@@ -50,7 +50,7 @@ class ShardLossIT {
         }
     }
 
-    /** Until the node has taken the slot it names the one that is gone. */
+    /** Tries a write. Until the node has taken the slot, it redirects to the lost node. */
     private static boolean isWritten(RedisProbe probe) {
         try {
             return probe.command("SET", KEY, "new").equals("OK");

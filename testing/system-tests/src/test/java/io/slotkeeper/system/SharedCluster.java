@@ -8,15 +8,17 @@ import org.junit.jupiter.api.extension.ParameterResolver;
 import org.junit.jupiter.api.extension.TestExecutionExceptionHandler;
 
 /**
- * Gives tests a {@link SystemCluster} of three shards with one replica each, well at the start of every test. All classes
- * share it, because a cluster of seven JVMs takes its time to start; one that does not recover is replaced. Only one kind of shared
- * cluster runs at a time; {@link ByCluster} keeps their users together.
+ * Provides tests with a {@link SystemCluster} of three shards with one replica each, which is healthy at the start of
+ * every test. All classes share the cluster, because its seven JVMs are slow to start. A cluster that does not recover
+ * is replaced.
+ *
+ * <p>Only one kind of shared cluster runs at a time. {@link ByCluster} keeps the classes of each kind together.
  */
 class SharedCluster implements ParameterResolver, BeforeEachCallback, TestExecutionExceptionHandler {
     private static final ExtensionContext.Namespace SPACE = ExtensionContext.Namespace.create(SharedCluster.class);
     private static final String CURRENT = "current";
 
-    /** Closed by JUnit after the last test. */
+    /** Holds the running cluster. JUnit closes the holder after the last test. */
     private static final class Holder implements AutoCloseable {
         private final Supplier<SystemCluster> start;
         private SystemCluster cluster;
@@ -51,7 +53,7 @@ class SharedCluster implements ParameterResolver, BeforeEachCallback, TestExecut
         }
     }
 
-    /** Starts the cluster that is shared. */
+    /** Starts the shared cluster. */
     SystemCluster start() {
         return SystemCluster.start(SystemOptions.of("shared", 3, 1).withAgentsApart());
     }

@@ -7,8 +7,9 @@ import org.junit.jupiter.api.extension.ExecutionCondition;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
 /**
- * Gives tests a {@link SystemCluster} of three coordinators and of three shards with one replica each, every coordinator and
- * every agent with its node on a host of its own. Tests are skipped, with the reason, where hosts cannot be made.
+ * Provides tests with a {@link SystemCluster} of three coordinators and three shards with one replica each. Each
+ * coordinator, and each agent with its node, has its own test host. Tests are skipped with a reason if test hosts
+ * cannot be created.
  */
 final class SharedHosts extends SharedCluster implements ExecutionCondition {
     private static final List<String> HOSTS = List.of("c1", "c2", "c3", "a1", "a2", "a3", "a4", "a5", "a6");
@@ -24,6 +25,6 @@ final class SharedHosts extends SharedCluster implements ExecutionCondition {
     public ConditionEvaluationResult evaluateExecutionCondition(ExtensionContext context) {
         return TestNetwork.missing()
                 .map(ConditionEvaluationResult::disabled)
-                .orElse(ConditionEvaluationResult.enabled("test networks can be made"));
+                .orElse(ConditionEvaluationResult.enabled("test networks are available"));
     }
 }

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** A primary comes back from an append-only file that has its last note, while no coordinator runs. */
+/** Restarts a primary from an AOF that contains its last history marker, while no coordinator runs. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @ExtendWith(PrintLogs.class)
 class ShortFileIT implements PrintLogs.Source {
@@ -58,12 +58,12 @@ class ShortFileIT implements PrintLogs.Source {
         cluster.coordinator().kill9();
     }
 
-    /** As after a loss of power with {@code appendfsync everysec}. */
+    /** Simulates a power loss with {@code appendfsync everysec}. */
     @Test
     void aWriteThatOnlyTheReplicaHasKeptSurvives() {
         try (RedisProbe probe = cluster.probe(primary);
                 RedisProbe follower = cluster.probe(replica)) {
-            // No further note comes behind the write.
+            // The pause keeps the agent from writing another marker after this write.
             probe.command("MULTI");
             probe.command("SET", "k", "new");
             probe.command("CLIENT", "PAUSE", "60000", "WRITE");
@@ -101,7 +101,7 @@ class ShortFileIT implements PrintLogs.Source {
         assertValue(primary, "since");
     }
 
-    /** It comes back without the boot guard, with which it would wait for a leader in any case. */
+    /** Kills the primary and disables its boot guard. With the guard, the node would wait for a leader in any case. */
     private RedisServer killPrimary() {
         return cluster.agents().reconfigure(primary, options -> options.withBootGuard(false));
     }

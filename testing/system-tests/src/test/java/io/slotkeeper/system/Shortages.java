@@ -8,7 +8,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import redis.clients.jedis.exceptions.JedisException;
 
-/** A node runs out of something for a while. It may be gone before or meanwhile, and then starts without the shortage. */
+/**
+ * Makes a node run out of a resource for a while. The node may be down before or during the shortage, and then restarts
+ * without it.
+ */
 final class Shortages {
     private final SystemCluster cluster;
 
@@ -16,7 +19,10 @@ final class Shortages {
         this.cluster = cluster;
     }
 
-    /** As an operator does who has made room. An operation that is paused for any other reason stays so. */
+    /**
+     * Resumes operations that paused because the target was out of memory, as an operator would after freeing some.
+     * Other paused operations stay paused.
+     */
     static void resumeOperations(SystemCluster cluster) {
         for (JsonNode operation : cluster.rest().get("/v1/operations").findParents("state")) {
             if (operation.path("state").asText().equals("paused")
@@ -26,7 +32,11 @@ final class Shortages {
         }
     }
 
-    /** @param limit a setting of the server, which is 1 meanwhile */
+    /**
+     * Sets a limit of the server to 1 for the given time.
+     *
+     * @param limit the name of the setting
+     */
     void of(String limit, String node, int millis) {
         try (RedisProbe probe = cluster.probe(node)) {
             String before = probe.config(limit);
@@ -34,11 +44,14 @@ final class Shortages {
             Strikes.pass(millis);
             Await.asserted(SystemCluster.SOON, () -> probe.command("CONFIG", "SET", limit, before));
         } catch (JedisException gone) {
-            System.out.println(node + " is gone: " + gone.getMessage());
+            System.out.println(node + " is down: " + gone.getMessage());
         }
     }
 
-    /** A directory is in the way of its dump, so a save fails, and writes are refused from then on. */
+    /**
+     * Simulates a full disk. A directory in place of the RDB file makes BGSAVE fail, and the server then rejects
+     * writes.
+     */
     void ofDisk(String node, int millis) {
         Path dump = cluster.server(node).options().directory().resolve("dump.rdb");
         try (RedisProbe probe = cluster.probe(node)) {
@@ -54,7 +67,7 @@ final class Shortages {
             }
             probe.command("CONFIG", "SET", "save", before);
         } catch (JedisException gone) {
-            System.out.println(node + " is gone: " + gone.getMessage());
+            System.out.println(node + " is down: " + gone.getMessage());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

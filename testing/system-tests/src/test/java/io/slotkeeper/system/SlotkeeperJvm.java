@@ -15,13 +15,17 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
- * How tests start {@code slotkeeper} in a JVM of its own: with the launcher's options, without the tests' classes, and from an
- * archive of the classes, as after {@code slotkeeper rehearse}. The archive is written at the first use and halves every start.
+ * Builds the command lines that start {@code slotkeeper} in its own JVM. They use the launcher's options and a CDS
+ * archive, as after {@code slotkeeper build-cds}, and omit the test classes. The archive is written on first use and
+ * halves the start time.
  */
 public final class SlotkeeperJvm {
     private static final String MAIN = "io.slotkeeper.cli.Main";
 
-    /** Those of every command. The compiler's first tier only, and late, and hardly a warm-up, since many JVMs start at once on few cores. */
+    /**
+     * The JVM options of every command. Many JVMs start at once on few cores, so they use only C1, compile late, and do
+     * little JIT warm-up.
+     */
     private static final List<String> OPTIONS = List.of(
             "-XX:+UseSerialGC",
             "-XX:TieredStopAtLevel=1",
@@ -57,7 +61,9 @@ public final class SlotkeeperJvm {
                         .normalize();
     }
 
-    /** The command line of {@code slotkeeper}, to which its words are added; {@code options} are further ones of the JVM. */
+    /**
+     * Returns the command line of {@code slotkeeper} without its arguments. {@code options} are additional JVM options.
+     */
     public static List<String> command(List<String> options) {
         List<String> command = java(options);
         command.addAll(Archive.OPTIONS);
@@ -65,11 +71,14 @@ public final class SlotkeeperJvm {
         return command;
     }
 
-    /** The command line of a class of the tests that runs parts of {@code slotkeeper}, to which class and arguments are added. */
+    /**
+     * Returns the command line for a test class that runs {@code slotkeeper} servers. The caller appends the class and
+     * its arguments.
+     */
     public static List<String> withTests(List<String> options) {
         List<String> command = java(options);
         command.addAll(Archive.OPTIONS);
-        // An archive is good for every class path that begins with its own.
+        // A CDS archive is valid for any class path that starts with the archive's own class path.
         command.addAll(List.of(
                 "-cp",
                 classPath()
@@ -78,7 +87,9 @@ public final class SlotkeeperJvm {
         return command;
     }
 
-    /** The command line of any class of the tests' class path, to which class and arguments are added. */
+    /**
+     * Returns the command line for any class on the test class path. The caller appends the class and its arguments.
+     */
     public static List<String> ofTests(List<String> options) {
         List<String> command = java(options);
         command.addAll(List.of("-cp", System.getProperty("java.class.path")));
@@ -104,7 +115,10 @@ public final class SlotkeeperJvm {
                 .filter(entry -> !entry.endsWith("test-classes"));
     }
 
-    /** Written once per build, by the first test JVM that needs it; there is none when classes come from directories, as in an IDE. */
+    /**
+     * The CDS archive. The first test JVM that needs it writes it, once per build. There is no archive when classes
+     * come from directories, as in an IDE.
+     */
     private static final class Archive {
         static final List<String> OPTIONS = SKIP_ARCHIVE || entries().anyMatch(Files::isDirectory)
                 ? List.of()
@@ -119,11 +133,14 @@ public final class SlotkeeperJvm {
                 }
                 return archive.toAbsolutePath();
             } catch (IOException e) {
-                throw new UncheckedIOException("no archive of the classes", e);
+                throw new UncheckedIOException("cannot write the CDS archive", e);
             }
         }
 
-        /** The JVM passes over the archive of a jar that has changed since. */
+        /**
+         * Returns a hash of the class path and its modification times. The JVM ignores an archive whose jars have
+         * changed.
+         */
         private static String build() {
             return Integer.toHexString(entries()
                     .map(jar -> jar + " " + jar.toFile().lastModified())
@@ -136,31 +153,31 @@ public final class SlotkeeperJvm {
             command.addAll(List.of("-cp", classPath(), MAIN, "build-cds", "--archive=" + archive));
             ProcessBuilder builder = new ProcessBuilder(command)
                     .redirectErrorStream(true)
-                    .redirectOutput(Path.of("target", "rehearse.log").toFile());
+                    .redirectOutput(Path.of("target", "build-cds.log").toFile());
             builder.environment().keySet().removeIf(name -> name.startsWith("SLOTKEEPER_"));
             Process process = ProcessReaper.start(builder);
             try {
                 if (!process.waitFor(REHEARSAL_SECONDS, TimeUnit.SECONDS) || process.exitValue() != 0) {
                     process.destroyForcibly();
                     throw new AssertionError(
-                            "slotkeeper rehearse failed:\n" + Files.readString(Path.of("target", "rehearse.log")));
+                            "slotkeeper build-cds failed:\n" + Files.readString(Path.of("target", "build-cds.log")));
                 }
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
-                throw new IllegalStateException("interrupted while classes are archived", e);
+                throw new IllegalStateException("interrupted while writing the CDS archive", e);
             }
         }
     }
 
-    /** Has the session of a JVM go before others, as the launcher has that of a server, where the system allows it. */
+    /** Raises the scheduling priority of a JVM's session if the system allows it, as the launcher does for a server. */
     public static void givePrecedence(Process jvm) {
         try {
-            // Else the session is that of whoever runs the tests.
+            // Otherwise the JVM shares the session of the user who runs the tests.
             if (ProcessReaper.coversKill9() && jvm.isAlive()) {
                 Files.writeString(Path.of("/proc", Long.toString(jvm.pid()), "autogroup"), "-10");
             }
         } catch (IOException e) {
-            // It runs as all others do.
+            // The JVM keeps its normal priority.
             return;
         }
     }

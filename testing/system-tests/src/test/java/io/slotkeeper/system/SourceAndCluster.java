@@ -19,7 +19,9 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 import redis.clients.jedis.Jedis;
 
-/** A server in no cluster, and an empty cluster of the same kind. */
+/**
+ * Base class for import tests. Provides a standalone source server, and an empty cluster with the same server binary.
+ */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 abstract class SourceAndCluster {
     private final String name;

@@ -18,7 +18,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import redis.clients.jedis.HostAndPort;
 
-/** A cluster of three shards with keys in them, whose hosts fail at random, for as many rounds as were asked for. */
+/** Runs a cluster of three shards with test data, whose hosts fail at random for a configured number of rounds. */
 final class Storm implements AutoCloseable {
     private static final String ROUNDS = "slotkeeper.storm.rounds";
     private static final String FAULTS = "slotkeeper.storm.faults";
@@ -30,7 +30,7 @@ final class Storm implements AutoCloseable {
     static final String NETWORK = "slotkeeper.storm.network";
     private static final int SHARDS = 3;
 
-    /** A shard and the agents of its nodes, at one moment. */
+    /** A snapshot of a shard and the agents of its nodes. */
     record Hosts(String shard, String primary, List<String> replicas) {
         Stream<String> all() {
             return Stream.concat(Stream.of(primary), replicas.stream());
@@ -47,14 +47,16 @@ final class Storm implements AutoCloseable {
     private final ConfirmedWrites writes;
     private final List<Integer> slots;
 
-    /** @param slots those that will move */
+    /**
+     * @param slots the slots that the test will migrate
+     */
     Storm(String name, List<Integer> slots) {
         this(name, SHARDS, Integer.getInteger(COORDINATORS, 1), slots);
     }
 
-    /** Of another size. */
+    /** Starts a cluster with the given numbers of shards and coordinators. */
     Storm(String name, int shards, int coordinators, List<Integer> slots) {
-        assumeTrue(Integer.getInteger(ROUNDS, 0) > 0, "a round takes up to minutes; ask for some with -D" + ROUNDS);
+        assumeTrue(Integer.getInteger(ROUNDS, 0) > 0, "a round can take minutes; enable the test with -D" + ROUNDS);
         this.slots = slots;
         SystemOptions options = SystemOptions.of(name, shards, Integer.getInteger(REPLICAS, 1));
         this.cluster = SystemCluster.start(options.withPlaces(places(options.nodes(), coordinators))
@@ -81,7 +83,7 @@ final class Storm implements AutoCloseable {
         return cluster;
     }
 
-    /** The logs of the nodes are kept if a round fails. */
+    /** Writes the test data and runs all rounds. Keeps the logs of the nodes if a round fails. */
     void blow(IntConsumer round) throws IOException {
         List<Integer> everywhere =
                 IntStream.range(0, 160).mapToObj(i -> 100 * i).toList();
@@ -94,7 +96,7 @@ final class Storm implements AutoCloseable {
         }
     }
 
-    /** Some nodes of a shard save, and then keys change: so it shows when an older copy of one comes back. */
+    /** Saves RDBs on some nodes of a shard, and then changes keys. This makes it detectable when old data reappears. */
     void age(String shard, int round) {
         for (String node : List.of(cluster.primary(shard), any(cluster.replicas(shard)))) {
             try (RedisProbe probe = cluster.probe(node)) {
@@ -111,12 +113,12 @@ final class Storm implements AutoCloseable {
         cluster.shards().forEach(cluster::awaitReplicated);
     }
 
-    /** More keys in the slots that move. */
+    /** Adds keys to the migrating slots. */
     void fill(String prefix, int perSlot) {
         data.fill(prefix, slots, perSlot, 1);
     }
 
-    /** Deletes all keys, also in the nodes' dumps. */
+    /** Deletes all keys, including those in the nodes' RDBs. */
     void empty() {
         cluster.shards().forEach(shard -> insist(cluster.primary(shard), "FLUSHALL"));
         cluster.shards().forEach(cluster::awaitReplicated);
@@ -131,7 +133,7 @@ final class Storm implements AutoCloseable {
         });
     }
 
-    /** Faults at one end of a move or at both; the move is ordered every other time. */
+    /** Injects faults into the source shard, the target shard or both. Starts the migration in half of the rounds. */
     void strikeBesideMove(int round, String unfit) {
         MigrationIT.Pair pair = MigrationIT.pair(cluster);
         List<Hosts> ends = shuffled(List.of(hosts(pair.from()), hosts(pair.to())));
@@ -156,12 +158,15 @@ final class Storm implements AutoCloseable {
                 .forEach(state -> assertThat(state.asText()).matches("done|aborted")));
     }
 
-    /** Until the keys are compared. */
+    /** Starts confirmed writes, which run until the keys are compared. */
     void write() {
         writes.start();
     }
 
-    /** Nodes may not know each other for a minute. */
+    /**
+     * Checks that all keys are intact. The timeout is doubled, because nodes may have forgotten each other for a
+     * minute.
+     */
     void assertAllThere() {
         writes.stop();
         Await.asserted(SystemCluster.SOON.multipliedBy(2), () -> {
@@ -169,17 +174,20 @@ final class Storm implements AutoCloseable {
             assertThat(data.differences()).isEmpty();
             assertThat(writes.differencesAt(primaries())).isEmpty();
         });
-        System.out.println("all there, with " + writes);
+        System.out.println("all keys intact, with " + writes);
     }
 
-    /** The next move to their shard would take them for keys that were moved by hand. */
+    /**
+     * Checks that no shard has leftover keys. The next migration to that shard would mistake them for manually migrated
+     * keys.
+     */
     void assertNoCopiesLeft() {
         Await.asserted(SystemCluster.SOON, () -> {
             for (String shard : cluster.shards()) {
                 JsonNode owned = cluster.shard(shard);
                 try (RedisProbe primary = cluster.probe(cluster.primary(shard))) {
                     assertThat(slots)
-                            .as("slots of others with keys at %s", shard)
+                            .as("slots of other shards with keys on %s", shard)
                             .filteredOn(slot -> !ClusterByRest.inSlots(owned, slot))
                             .allMatch(slot -> primary.command("CLUSTER", "COUNTKEYSINSLOT", slot.toString())
                                     .equals(0L));
@@ -198,20 +206,29 @@ final class Storm implements AutoCloseable {
         return new Hosts(shard, cluster.primary(shard), cluster.replicas(shard));
     }
 
-    /** @param unfit names of those that the test cannot bear; a crash comes in their place */
+    /**
+     * Returns a random fault.
+     *
+     * @param unfit a regular expression for the faults that the test cannot tolerate; a crash replaces them
+     */
     StormFault anyFaultBut(String unfit) {
         StormFault fault = any(faults);
         return fault.name().matches(unfit) ? StormFault.CRASH : fault;
     }
 
-    /** @param other the other end of a move */
+    /**
+     * Injects a fault.
+     *
+     * @param other the other shard of the migration
+     */
     void strike(StormFault fault, Hosts hosts, Hosts other) {
         if (fault.restartsFromFile()) {
-            // If it hits a target right after a switch: a limit in docs/design/slots.md.
+            // Deleted keys can reappear if this hits a target right after a cutover. See the limits in
+            // docs/design/slots.md.
             writes.letDeletedKeysComeBack();
         }
         if (fault.name().matches("(SWITCHOVER|PAUSE|SHUTDOWN)_BY_HAND|LONG_SCRIPT")) {
-            // For as long as the target has them wait: a limit in docs/design/slots.md.
+            // TTLs can shift by the time that the target is stalled. See the limits in docs/design/slots.md.
             data.setExpiryTolerance(Duration.ofMinutes(1));
         }
         strikes.strike(fault, hosts, other);
@@ -220,7 +237,7 @@ final class Storm implements AutoCloseable {
         }
     }
 
-    /** Waits until nobody has to forget a node any more that {@link StormFault#CRASH_BESIDE_FORGOTTEN} has named. */
+    /** Waits until the {@code CLUSTER FORGET} ban from {@link StormFault#CRASH_BESIDE_FORGOTTEN} has expired. */
     void outlastBans() {
         strikes.outlastBans();
     }
@@ -235,7 +252,7 @@ final class Storm implements AutoCloseable {
         return shuffled;
     }
 
-    /** When a fault comes is part of it. */
+    /** Sleeps for a random time, which varies the moment of a fault. */
     void passUpTo(int millis) {
         Strikes.pass(random.nextInt(millis));
     }

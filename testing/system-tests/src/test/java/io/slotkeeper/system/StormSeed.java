@@ -11,7 +11,7 @@ final class StormSeed {
 
     private StormSeed() {}
 
-    /** A generator of its own for each purpose, so that threads do not change each other's choices. */
+    /** Returns a separate generator for each purpose, so that threads do not affect each other's choices. */
     static Random random(String purpose) {
         System.out.println("Random choices for " + purpose + " repeat with -Dslotkeeper.seed=" + SEED);
         return new Random(SEED * 31 + purpose.hashCode());

@@ -10,7 +10,7 @@ import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Accepts connections as a redis-server does, and behaves otherwise. */
+/** A TCP server that accepts connections but does not speak the Redis protocol. */
 final class StrangeServer implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(StrangeServer.class);
 
@@ -25,12 +25,12 @@ final class StrangeServer implements AutoCloseable {
         thread.start();
     }
 
-    /** Speaks another protocol; returns its port. */
+    /** Starts a server that speaks another protocol, and returns its port. */
     static int thatTalksGarbage(List<AutoCloseable> opened) throws IOException {
         return add(opened, "SSH-2.0-OpenSSH_9.2\r\n\0\1\2\3garbage\r\n".getBytes(StandardCharsets.ISO_8859_1));
     }
 
-    /** Closes every connection at once; returns its port. */
+    /** Starts a server that closes every connection immediately, and returns its port. */
     static int thatCloses(List<AutoCloseable> opened) throws IOException {
         return add(opened, new byte[0]);
     }
@@ -47,11 +47,11 @@ final class StrangeServer implements AutoCloseable {
                 socket.getOutputStream().write(greeting);
                 socket.getOutputStream().flush();
                 if (greeting.length > 0) {
-                    // Until the other side has had enough.
+                    // Read until the peer disconnects.
                     socket.getInputStream().transferTo(OutputStream.nullOutputStream());
                 }
             } catch (IOException e) {
-                LOG.debug("The peer, or the end of the test, closed the connection; the next one is served", e);
+                LOG.debug("The connection was closed by the peer or at the end of the test", e);
             }
         }
     }

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.JedisPubSub;
 
-/** Readers of the slot map see every version once, however often they come back. */
+/** Checks that subscribers of the slot map see every version exactly once, however often they reconnect. */
 @OnSharedCluster
 @Tag("quick")
 class StreamIT {
@@ -57,7 +57,10 @@ class StreamIT {
         }
     }
 
-    /** Leaves after every few frames and comes back with {@code since}; to the end of the stream when told to stop. */
+    /**
+     * Reads the stream, and reconnects with {@code since} after every few frames. Once stopped, reads on to the current
+     * version.
+     */
     private static List<JsonNode> readInPieces(SystemCluster cluster, long since, AtomicBoolean stopped) {
         List<JsonNode> all = new ArrayList<>();
         long version = since;
@@ -96,8 +99,8 @@ class StreamIT {
     }
 
     /**
-     * Also at a node that has nothing to do with the change: the servers pass it on. Where writes are paused, whoever publishes waits, and
-     * the agent obeys all the same.
+     * Changes reach uninvolved nodes too, because the servers propagate PUBLISH. On a node with paused writes PUBLISH
+     * blocks, but the agent must still run commands.
      */
     @Test
     void changesAreOnTheChannelOfEveryNode(SystemCluster cluster) throws InterruptedException {

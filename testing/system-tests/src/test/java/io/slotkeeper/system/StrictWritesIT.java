@@ -18,14 +18,17 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import redis.clients.jedis.exceptions.JedisDataException;
 
-/** {@code --write-safety strict} on real processes, and on hosts of their own where the machine can make some. */
+/** Tests {@code --write-safety strict} with real processes, on separate test hosts if the machine supports them. */
 @ExtendWith(PrintLogs.class)
 class StrictWritesIT implements PrintLogs.Source {
-    /** From the last word of the replica, by the rules of the server: {@code max-lag} and two turns of its own clock. */
+    /**
+     * The time from the replica's last acknowledgement until the server rejects writes: {@code min-replicas-max-lag}
+     * plus two of the server's periodic checks.
+     */
     private static final Duration STOPS_WITHIN = Duration.ofSeconds(6);
 
     private static final Duration RESUMES_WITHIN = Duration.ofSeconds(30);
-    /** Two seconds of lag, by the whole second, and a second until the server looks again. */
+    /** Two seconds of lag, which the server counts in whole seconds, plus one second until its next check. */
     private static final Duration STOPPED = Duration.ofSeconds(3);
 
     private static final Duration WRITABLE = Duration.ofSeconds(4);
@@ -57,7 +60,7 @@ class StrictWritesIT implements PrintLogs.Source {
     @BeforeEach
     void awaitTightened() {
         cluster.heal();
-        Await.until(SystemCluster.SOON, () -> "the server's own fence", () -> required(cluster.primary("s1")) == 1);
+        Await.until(SystemCluster.SOON, () -> "min-replicas-to-write to be 1", () -> required(cluster.primary("s1")) == 1);
     }
 
     private static int required(String agent) {
@@ -112,8 +115,8 @@ class StrictWritesIT implements PrintLogs.Source {
             cluster.server(replica).sigstop();
             long cut = System.nanoTime();
             probe.command("SET", "inside", "1");
-            Await.until(STOPS_WITHIN, () -> "a refusal by the server itself", () -> isRefused(probe));
-            System.out.printf("Strict: the primary stopped by itself after %.0f ms%n", (System.nanoTime() - cut) / 1e6);
+            Await.until(STOPS_WITHIN, () -> "the server to reject writes", () -> isRefused(probe));
+            System.out.printf("Strict: the primary rejected writes after %.0f ms%n", (System.nanoTime() - cut) / 1e6);
             assertThatThrownBy(() -> probe.command("SET", "inside", "2")).hasMessageContaining("NOREPLICAS");
             assertThat(probe.command("GET", "inside")).isNotNull();
         } finally {
@@ -135,13 +138,14 @@ class StrictWritesIT implements PrintLogs.Source {
             System.out.printf("Strict: failed over in %.0f ms%n", (System.nanoTime() - killed) / 1e6);
         }
         cluster.heal();
-        Await.until(SystemCluster.SOON, () -> "the need of a replica", () -> required(heir) == 1);
+        Await.until(SystemCluster.SOON, () -> "the new primary to require a replica", () -> required(heir) == 1);
         assertThat(required(former)).isZero();
     }
 
     /**
-     * Nobody is left to fence a primary that is cut off: under {@code --write-safety strict} the server stops by itself, some time
-     * after another one has taken its place. That gap is documented; nothing may outlast it.
+     * No agent is left to fence the partitioned primary. With {@code --write-safety strict} the server rejects writes
+     * on its own, some time after its successor was promoted. That split-brain period is documented, and no write may
+     * be accepted after it.
      */
     @Tag("faults")
     @FaultTest
@@ -156,7 +160,7 @@ class StrictWritesIT implements PrintLogs.Source {
             FaultFigures.add("agent killed, then cut off: writable outside", writable, WRITABLE);
             Await.until(
                     SystemCluster.SOON,
-                    () -> "the time by when the server stops",
+                    () -> "the deadline for the server to reject writes",
                     () -> System.nanoTime() - fault > STOPPED.plusSeconds(3).toNanos());
             Duration last = watch.lastInside("s1", fault);
             FaultFigures.add("agent killed, then cut off: refused inside", last, STOPPED);
@@ -166,11 +170,14 @@ class StrictWritesIT implements PrintLogs.Source {
         }
     }
 
-    /** The leader may let the primary go on alone until the last moment: on a busy machine a replica can be late. */
+    /**
+     * Kills the primary's agent, and returns whether the primary still requires a replica. On a busy machine a replica
+     * can lag, and the leader may lift the requirement at the last moment.
+     */
     private static boolean killAgentOfStrict(String primary) {
         cluster.heal();
         try (RedisProbe probe = cluster.probe(primary)) {
-            Await.until(SystemCluster.SOON, () -> "strictness of " + primary, () -> isStrict(probe));
+            Await.until(SystemCluster.SOON, () -> "strict mode on " + primary, () -> isStrict(probe));
             cluster.agent(primary).kill9();
             return isStrict(probe);
         }

@@ -17,13 +17,13 @@ import java.util.Random;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/** What each fault of a {@link Storm} does to processes and links, and for how long. */
+/** Injects the faults of a {@link Storm} into processes and network links, and chooses their duration. */
 final class Strikes {
     private static final int HANG_UPS = 10;
     private static final List<Integer> DOWN_MILLIS = List.of(0, 2000, 5000, 14_000);
     private static final List<String> STALL_MILLIS = List.of("300", "1500", "7000");
 
-    /** After so long Valkey introduces itself to those that have forgotten it. */
+    /** After this time Valkey reintroduces itself to nodes that have forgotten it. */
     private static final int NODE_TIMEOUT_MILLIS = 2000;
 
     private final SystemCluster cluster;
@@ -39,7 +39,11 @@ final class Strikes {
         this.random = random;
     }
 
-    /** @param other the other end of a move */
+    /**
+     * Injects a fault.
+     *
+     * @param other the other shard of the migration
+     */
     void strike(StormFault fault, Hosts hosts, Hosts other) {
         switch (fault) {
             case CRASH -> crash(hosts.primary());
@@ -153,7 +157,7 @@ final class Strikes {
         pass(any(DOWN_MILLIS));
     }
 
-    /** And does what the history advises. */
+    /** Restarts a node without its disk, and then replaces the old node as the history advises. */
     private void loseDisk(String shard, String node) {
         String former = cluster.nodeId(node);
         cluster.agent(node).kill9();
@@ -182,7 +186,7 @@ final class Strikes {
         });
     }
 
-    /** A single coordinator is not asked: that would put the fault off. */
+    /** Returns the leader. A single coordinator is not queried, because that would delay the fault. */
     private String leader() {
         List<String> group = cluster.coordinatorIds();
         return group.size() == 1 ? group.get(0) : cluster.leader();
@@ -204,7 +208,7 @@ final class Strikes {
         cluster.awaitCoordinator(leader);
     }
 
-    /** For long enough to take writes, if nothing fences it. */
+    /** Restarts a node, and waits long enough for it to accept writes unless it is fenced. */
     private void restart(String node) {
         cluster.server(node).kill9();
         cluster.server(node).start().awaitAnswering(SystemCluster.SOON);
@@ -217,7 +221,10 @@ final class Strikes {
         restart(node);
     }
 
-    /** Waits until replicas are linked again. Where people have to choose, they keep what those have confirmed. */
+    /**
+     * Waits until the replication links are up. If an operator has to choose between data sets, fails over to keep the
+     * writes that the replicas confirmed.
+     */
     void settleWhoseDataCounts(String shard) {
         Await.asserted(SystemCluster.START, () -> {
             cluster.startMissing();
@@ -243,7 +250,7 @@ final class Strikes {
     private void hang(String node) {
         cluster.server(node).sigstop();
         pass(any(DOWN_MILLIS));
-        // Its agent may have ended it.
+        // The agent may have killed the node.
         if (cluster.server(node).isAlive()) {
             cluster.server(node).sigcont();
         }
@@ -258,7 +265,7 @@ final class Strikes {
         }
     }
 
-    /** The node is back long before its agent. */
+    /** Kills a node and its agent, and restarts the node long before the agent. */
     private void reboot(String node) {
         cluster.agent(node).kill9();
         crash(node);

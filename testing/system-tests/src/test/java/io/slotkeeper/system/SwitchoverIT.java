@@ -16,11 +16,11 @@ import java.util.stream.DoubleStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Planned promotions: nothing acknowledged is lost, and what cannot work is refused or undone. */
+/** Tests switchovers. No acknowledged write is lost, and a switchover that cannot succeed is refused or rolled back. */
 @OnSharedCluster
 class SwitchoverIT {
     private static final int ROUNDS = 20;
-    /** No agent takes that for a hang. */
+    /** Short enough that no agent reports a hang. */
     private static final String BUSY_MILLIS = "400";
 
     @Test
@@ -45,7 +45,9 @@ class SwitchoverIT {
         cluster.awaitHealthy();
     }
 
-    /** Names the target by agent or not at all; returns the milliseconds of paused writes. */
+    /**
+     * Switches over, with or without naming the target's agent. Returns how long writes were paused, in milliseconds.
+     */
     private static double switchOver(SystemCluster cluster, String shard, boolean named) {
         String heir = cluster.replicas(shard).get(0);
         JsonNode answer =
@@ -54,7 +56,7 @@ class SwitchoverIT {
         return answer.path("blockedMillis").asDouble();
     }
 
-    /** The old primary is busy, so the leader hears of its successor while it still counts as serving. */
+    /** The old primary is busy, so the leader sees the successor while the old primary still counts as serving. */
     @Test
     void aTakeoverByHandIsFollowedAndCostsNoKey(SystemCluster cluster) {
         String heir = cluster.replicas("s1").get(0);
@@ -94,7 +96,7 @@ class SwitchoverIT {
         String replica = cluster.replicas("s1").get(0);
         try (RedisProbe primary = cluster.probe(cluster.primary("s1"))) {
             primary.command("SET", "{" + HashTags.forSlot(0) + "}kept", "yes");
-            // The primary waits a minute for more replicas before it sends its data to the emptied one.
+            // The primary waits a minute for more replicas before it starts the full sync to the emptied replica.
             primary.command("CONFIG", "SET", "repl-diskless-sync", "yes");
             primary.command("CONFIG", "SET", "repl-diskless-sync-delay", "60");
             cluster.server(replica).restartEmpty().awaitAnswering(SystemCluster.SOON);
@@ -126,11 +128,11 @@ class SwitchoverIT {
             Rest.Answer answer = first.join();
             assertThat(answer.status()).as(answer.toString()).isEqualTo(504);
             assertThat(answer.code())
-                    .as("on a slow machine nobody knows in time how it ended")
+                    .as("on a slow machine the outcome may still be unknown at the timeout")
                     .isIn("TIMED_OUT", "OUTCOME_UNKNOWN");
             Await.until(
                     SystemCluster.SOON,
-                    () -> "s3 at rest: " + cluster.shard("s3"),
+                    () -> "s3 to be active: " + cluster.shard("s3"),
                     () -> cluster.shard("s3").path("state").asText().equals("active"));
             assertThat(cluster.primary("s3")).isEqualTo(primary);
             load.awaitAckSentAfter(System.nanoTime(), s -> s >= slot && cluster.owns("s3", s), SystemCluster.SOON);
@@ -152,7 +154,7 @@ class SwitchoverIT {
             assertThat(answer.code()).as(answer.toString()).isEqualTo(code);
             assertThat(answer.status()).isEqualTo(status);
             assertThat(answer.body().path("detail").asText())
-                    .as("names what was asked for")
+                    .as("the detail names the requested shard or node")
                     .contains(to.isEmpty() ? shard : to);
         });
     }

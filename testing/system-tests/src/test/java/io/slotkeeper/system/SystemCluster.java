@@ -29,8 +29,8 @@ import java.util.stream.Stream;
 import redis.clients.jedis.HostAndPort;
 
 /**
- * A whole cluster of real processes: redis-servers, and JVMs that coordinators and agents have alone or share, on free loopback
- * ports. The output of the JVMs is kept below {@code target/system-logs}. Not thread-safe.
+ * A whole cluster of real processes on free loopback ports: redis-servers, and separate or shared JVMs for coordinators
+ * and agents. The output of the JVMs is kept below {@code target/system-logs}. Not thread-safe.
  */
 final class SystemCluster extends ClusterByRest implements AutoCloseable {
     private static final Path LOGS = Path.of("target", "system-logs");
@@ -54,7 +54,7 @@ final class SystemCluster extends ClusterByRest implements AutoCloseable {
         this.agents = new AgentJvms(options, logs, redis, coordinators::seeds);
     }
 
-    /** Starts everything and waits until it is well. */
+    /** Starts all processes, and waits until the cluster is healthy. */
     static SystemCluster start(SystemOptions options) {
         SystemCluster cluster = new SystemCluster(options);
         try {
@@ -68,14 +68,16 @@ final class SystemCluster extends ClusterByRest implements AutoCloseable {
         }
     }
 
-    /** Starts agents and coordinators beside nodes that run already; they form nothing, and nothing is waited for. */
+    /**
+     * Starts agents and coordinators for nodes that are already running. Does not form a cluster, and does not wait.
+     */
     static SystemCluster beside(LocalRedisGroup running, SystemOptions options) {
         SystemCluster cluster = new SystemCluster(options, running);
         cluster.startJvms();
         return cluster;
     }
 
-    /** Starts the coordinator only; agents are the test's business. */
+    /** Starts only the coordinator. The test starts the agents. */
     static SystemCluster coordinatorOnly(SystemOptions options) {
         SystemCluster cluster = new SystemCluster(options);
         cluster.coordinators.start();
@@ -92,19 +94,19 @@ final class SystemCluster extends ClusterByRest implements AutoCloseable {
         }
     }
 
-    // --- Parts ----------------------------------------------------------------------------------------------------
+    // --- Processes ---
 
-    /** The coordinators, to start, move and replace them. */
+    /** Returns the fixture that starts, moves and replaces coordinators. */
     CoordinatorJvms coordinators() {
         return coordinators;
     }
 
-    /** The nodes and their agents. */
+    /** Returns the fixture for the nodes and their agents. */
     AgentJvms agents() {
         return agents;
     }
 
-    /** Restarts one coordinator or agent as another release, with more words than it had at first. */
+    /** Restarts a coordinator or agent with another release, and with arguments in addition to its original ones. */
     void replace(String part, Release release, String... more) {
         if (coordinators.ids().contains(part)) {
             coordinators.replace(part, release, List.of(more));
@@ -113,7 +115,7 @@ final class SystemCluster extends ClusterByRest implements AutoCloseable {
         }
     }
 
-    /** The first coordinator. */
+    /** Returns the first coordinator. */
     JavaProcess coordinator() {
         return coordinator("c1");
     }
@@ -126,17 +128,17 @@ final class SystemCluster extends ClusterByRest implements AutoCloseable {
         coordinator().start();
     }
 
-    /** Ids of all coordinators. */
+    /** Returns the IDs of all coordinators. */
     List<String> coordinatorIds() {
         return List.copyOf(coordinators.ids());
     }
 
-    /** The coordinator that leads, in the eyes of one that runs. */
+    /** Returns the leader according to a running coordinator. */
     String leader() {
         return coordinators.leader();
     }
 
-    /** Coordinators that do not lead. */
+    /** Returns the IDs of the followers. */
     List<String> followers() {
         String leader = leader();
         return coordinators.ids().stream().filter(id -> !id.equals(leader)).toList();
@@ -146,29 +148,29 @@ final class SystemCluster extends ClusterByRest implements AutoCloseable {
         return agents.get(name);
     }
 
-    /** The node of an agent. */
+    /** Returns the node of an agent. */
     RedisServer server(String agent) {
         return agents.server(agent);
     }
 
-    /** A {@code slotkeeper} client command in this JVM, with {@code --coordinator}. */
+    /** Runs a {@code slotkeeper} client command against this cluster, in this JVM. */
     CommandResult cli(String... words) {
         return CommandResult.here(rest().base(), words);
     }
 
-    // --- Addresses ------------------------------------------------------------------------------------------------
+    // --- Addresses ---
 
     @Override
     Rest rest() {
         return coordinators.rest();
     }
 
-    /** One coordinator alone. */
+    /** Returns a REST client for one coordinator. */
     Rest rest(String coordinator) {
         return coordinators.rest(coordinator);
     }
 
-    /** Follows the changes by the client of the command line, which knows all coordinators. */
+    /** Follows the slot map with the command line's client, which is given all coordinators. */
     SlotMapFollower follow(long since) {
         List<URI> all = coordinators.bases().stream().map(URI::create).toList();
         return new SlotMapFollower(new CoordinatorClient(all), since, notice -> System.out.println("stream: " + notice));
@@ -186,7 +188,7 @@ final class SystemCluster extends ClusterByRest implements AutoCloseable {
         return logs;
     }
 
-    /** Puts those of the servers beside those of the JVMs. */
+    /** Copies the logs of the Redis servers into the directory with the JVM logs. */
     void keepLogsOfNodes() throws IOException {
         for (String agent : agents.names()) {
             RedisServer server = server(agent);
@@ -196,7 +198,7 @@ final class SystemCluster extends ClusterByRest implements AutoCloseable {
         }
     }
 
-    /** Where a test may put its own files; gone when the cluster is closed. */
+    /** Returns a directory for the test's own files. The directory is deleted when the cluster is closed. */
     Path scratch() {
         return redis.directory();
     }
@@ -213,7 +215,7 @@ final class SystemCluster extends ClusterByRest implements AutoCloseable {
         return options.password();
     }
 
-    /** How clients log in. */
+    /** Returns the credentials for clients. */
     Login login() {
         return options.login();
     }
@@ -222,14 +224,14 @@ final class SystemCluster extends ClusterByRest implements AutoCloseable {
         return options.tls();
     }
 
-    /** Has its snapshot: every change from now on is a frame of its own. */
+    /** Opens a stream and waits for its snapshot, so that every later change arrives as a separate frame. */
     FrameRecorder stream() {
         FrameRecorder frames = FrameRecorder.connect(httpPort());
         frames.await("a snapshot", SOON, frame -> true);
         return frames;
     }
 
-    /** Writers on all slots, paced so that the JVMs get their share of the processors. */
+    /** Starts writers on all slots. They are throttled so that the JVMs get enough CPU. */
     WriteLoad load(int writers) {
         WriteLoadOptions load = WriteLoadOptions.to(addresses())
                 .withWriters(writers)
@@ -238,9 +240,12 @@ final class SystemCluster extends ClusterByRest implements AutoCloseable {
         return WriteLoad.start(load.withLogin(options.login()));
     }
 
-    // --- Health ---------------------------------------------------------------------------------------------------
+    // --- Health ---
 
-    /** Mends the network, starts what is not running, and waits until all nodes serve in sync under their agents' eyes. */
+    /**
+     * Heals the network and restarts stopped processes. Then waits until all nodes are up, in sync and unfenced, and
+     * all agents are alive.
+     */
     void heal() {
         options.places().network().ifPresent(TestNetwork::heal);
         startMissing();
@@ -252,7 +257,10 @@ final class SystemCluster extends ClusterByRest implements AutoCloseable {
         });
     }
 
-    /** Waits until the replicas of a shard have all that its primary has now. A link that is up does not say so. */
+    /**
+     * Waits until the replicas of a shard have reached the primary's current offset. A link that is up does not
+     * guarantee that.
+     */
     void awaitReplicated(String shard) {
         long written = offset(primary(shard));
         Await.asserted(SOON, () -> assertThat(replicas(shard))
@@ -266,7 +274,10 @@ final class SystemCluster extends ClusterByRest implements AutoCloseable {
         }
     }
 
-    /** As a supervisor does, again and again: an agent kills a node whose fence is not confirmed in time, even one that has just started. */
+    /**
+     * Restarts stopped processes, like a supervisor. Callers repeat this, because an agent kills a node whose fence is
+     * not confirmed in time, even a node that has just started.
+     */
     void startMissing() {
         agents.startMissing();
         coordinators.startMissing();
@@ -276,12 +287,12 @@ final class SystemCluster extends ClusterByRest implements AutoCloseable {
         awaitHealthy(SOON);
     }
 
-    /** Waits until the first coordinator says that it runs. */
+    /** Waits until the first coordinator has logged that it is running. */
     void awaitCoordinator() {
         awaitCoordinator("c1");
     }
 
-    /** Waits until a coordinator says, since its last start, that it runs. */
+    /** Waits until a coordinator has logged that it is running, since its last start. */
     void awaitCoordinator(String id) {
         coordinators.await(id, START);
     }
@@ -293,8 +304,8 @@ final class SystemCluster extends ClusterByRest implements AutoCloseable {
     private void awaitHealthy(Duration timeout) {
         awaitCoordinators();
         Await.asserted(timeout, this::assertHealthy);
-        // Else the JVM of all agents gets no more of a busy machine than any one node, and fences primaries.
-        // Not from their start: that would starve the cluster of another test.
+        // Without a higher priority, the agents' shared JVM gets no more CPU on a busy machine than a single node, and
+        // fences primaries. Raising the priority during startup would starve the cluster of another test.
         agents.takePrecedence();
         coordinators.takePrecedence();
         Await.asserted(timeout, this::assertNoneFenced);
@@ -309,7 +320,9 @@ final class SystemCluster extends ClusterByRest implements AutoCloseable {
                 .containsOnly(version());
     }
 
-    /** In the eyes of every coordinator: any of them may lead next. */
+    /**
+     * Checks the status of one coordinator. All coordinators are checked, because any of them may become the leader.
+     */
     private void assertHealthy(String coordinator, JsonNode status) {
         assertThat(status.path("phase").asText())
                 .as("phase of %s: %s", coordinator, status)
@@ -328,7 +341,10 @@ final class SystemCluster extends ClusterByRest implements AutoCloseable {
         });
     }
 
-    /** A lease that came late leaves a fence for a moment. The nodes are asked themselves, since reports are late then too. */
+    /**
+     * Checks that no node is fenced. A late lease renewal fences a node briefly. The nodes are queried directly,
+     * because heartbeats are late then too.
+     */
     private void assertNoneFenced() {
         for (String agent : agents.names()) {
             try (RedisProbe probe = probe(agent)) {
@@ -339,7 +355,7 @@ final class SystemCluster extends ClusterByRest implements AutoCloseable {
         }
     }
 
-    /** Redis gossips on its own: a node that came back is seen by all only a moment later. */
+    /** Checks that a node sees all others as healthy. Gossip takes a moment to spread that a node is back. */
     private void assertKnowsAll(String agent) {
         try (RedisProbe probe = probe(agent)) {
             assertThat(probe.clusterInfo("cluster_state"))
@@ -352,12 +368,12 @@ final class SystemCluster extends ClusterByRest implements AutoCloseable {
         }
     }
 
-    /** The network with a host for every coordinator and every agent. */
+    /** Returns the test network, which has a host for every coordinator and every agent. */
     TestNetwork network() {
         return options.places().network().orElseThrow();
     }
 
-    /** The host of a coordinator or of an agent with its node. */
+    /** Returns the host of a coordinator, or of an agent and its node. */
     Host host(String part) {
         return network().host(part);
     }
@@ -381,7 +397,7 @@ final class SystemCluster extends ClusterByRest implements AutoCloseable {
             }
             return directory;
         } catch (IOException e) {
-            throw new UncheckedIOException("no directory for logs", e);
+            throw new UncheckedIOException("cannot create the log directory", e);
         }
     }
 

@@ -10,7 +10,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
-/** What a {@link SystemCluster} is to be. Immutable. */
+/** The configuration of a {@link SystemCluster}. Immutable. */
 final class SystemOptions implements Cloneable {
     private final String name;
     private final int shards;
@@ -36,9 +36,9 @@ final class SystemOptions implements Cloneable {
     }
 
     /**
-     * A cluster with one coordinator, on loopback.
+     * Returns the options for a cluster with one coordinator on the loopback address.
      *
-     * @param name of the directory with its logs
+     * @param name the name of the cluster's log directory
      */
     static SystemOptions of(String name, int shards, int replicas) {
         return new SystemOptions(name, shards, replicas);
@@ -62,47 +62,50 @@ final class SystemOptions implements Cloneable {
         return with(copy -> copy.binary = other);
     }
 
-    /** The nodes have this password. */
+    /** Sets the password of the nodes. */
     SystemOptions withPassword(String secret) {
         return with(copy -> copy.password = Optional.of(secret));
     }
 
-    /** The nodes speak TLS only. */
+    /** Makes the nodes accept only TLS. */
     SystemOptions withTls(Certificates certificates) {
         return with(copy -> copy.tls = Optional.of(certificates));
     }
 
-    /** Whether the nodes keep append-only files. */
+    /** Sets whether the nodes keep AOFs. */
     SystemOptions withAppendOnly(boolean yes) {
         return with(copy -> copy.appendOnly = yes);
     }
 
-    /** Whether redis.conf has Redis' defaults and none of Slotkeeper's settings, as that of a cluster that was adopted. */
+    /** Sets whether redis.conf has the Redis defaults and none of Slotkeeper's settings, as in an adopted cluster. */
     SystemOptions withPlainConf(boolean yes) {
         return with(copy -> copy.plainConf = yes);
     }
 
-    /** Agents talk to their nodes over unix sockets. */
+    /** Makes the agents connect to their nodes over Unix sockets. */
     SystemOptions withUnixSockets() {
         return with(copy -> copy.overSockets = true);
     }
 
-    /** Where everything runs. */
+    /** Sets the hosts that the processes run on. */
     SystemOptions withPlaces(Places others) {
         return with(copy -> copy.places = others);
     }
 
-    /** Every agent has a process of its own, as in production: for tests that kill or stop one. */
+    /** Gives every agent its own process, as in production. Needed by tests that kill or freeze an agent. */
     SystemOptions withAgentsApart() {
         return with(copy -> copy.agentsApart = true);
     }
 
-    /** Coordinators and agents share a process on loopback: for tests that kill or stop none of them. */
+    /**
+     * Runs coordinators and agents in one process on the loopback address. Suits tests that kill or freeze none of
+     * them.
+     */
     SystemOptions inOneJvm() {
         return with(copy -> copy.oneJvm = true);
     }
 
-    /** Whose processes it begins with; also those of the agents are apart then. */
+    /** Sets the release that the cluster starts with. This also gives every agent its own process. */
     SystemOptions withRelease(Release first) {
         return with(copy -> {
             copy.release = first;
@@ -110,12 +113,12 @@ final class SystemOptions implements Cloneable {
         });
     }
 
-    /** More words for each coordinator. */
+    /** Sets additional arguments for each coordinator. */
     SystemOptions withCoordinatorFlags(String... flags) {
         return with(copy -> copy.coordinatorFlags = List.of(flags));
     }
 
-    /** More words for each agent. */
+    /** Sets additional arguments for each agent. */
     SystemOptions withAgentFlags(String... flags) {
         return with(copy -> copy.agentFlags = List.of(flags));
     }
@@ -160,7 +163,7 @@ final class SystemOptions implements Cloneable {
         return places;
     }
 
-    /** Hosts of their own need processes of their own. */
+    /** Returns whether every agent has its own process, which separate hosts require. */
     boolean agentsApart() {
         return agentsApart || places.network().isPresent();
     }
@@ -181,12 +184,14 @@ final class SystemOptions implements Cloneable {
         return agentFlags;
     }
 
-    /** How clients log in to the nodes. */
+    /** Returns the credentials that clients use for the nodes. */
     Login login() {
         return new Login(Optional.empty(), password, tls.map(Certificates::client));
     }
 
-    /** To be applied to one node after the other: the first goes to the place of the first agent, and so on. */
+    /**
+     * Returns a function to apply to the nodes in order. The first node gets the host of the first agent, and so on.
+     */
     UnaryOperator<RedisServerOptions> redisOptions() {
         AtomicInteger agents = new AtomicInteger();
         // Release 0.2.0 does not form a cluster from fenced nodes.

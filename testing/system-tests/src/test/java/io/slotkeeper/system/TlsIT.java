@@ -22,7 +22,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Two shards whose nodes speak nothing but TLS, and want to see a certificate. */
+/** Tests two shards whose nodes accept only TLS and require a client certificate. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @ExtendWith(PrintLogs.class)
 class TlsIT implements PrintLogs.Source {
@@ -77,7 +77,10 @@ class TlsIT implements PrintLogs.Source {
         }
     }
 
-    /** The target holds a copy of one of them already, so all go by {@code MIGRATE}, through the gate of the target's agent. */
+    /**
+     * The target already holds one of the keys, so all keys go by {@code MIGRATE} through the migration port of the
+     * target's agent.
+     */
     @Test
     void keysOfASlotThatSomebodyHasOpenedMoveThroughTheGate() {
         String from = cluster.owns("s1", MIGRATED) ? "s1" : "s2";
@@ -92,7 +95,7 @@ class TlsIT implements PrintLogs.Source {
         }
     }
 
-    /** With no more rights than docs/backup.md names. */
+    /** The user has only the permissions that docs/backup.md lists. */
     @Test
     void aUserOfItsOwnSavesAndRestores(@TempDir Path temporary) throws IOException {
         Path password = Files.writeString(temporary.resolve("password"), "secret\n");

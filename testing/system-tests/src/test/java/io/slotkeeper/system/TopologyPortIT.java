@@ -27,10 +27,10 @@ import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.RedisSentinelClient;
 import redis.clients.jedis.UnifiedJedis;
 
-/** Clients that know nothing but a coordinator's topology port. */
+/** Tests clients that are configured with only the topology port of a coordinator. */
 @OnSharedCluster
 class TopologyPortIT {
-    /** Spread over all slots. */
+    /** Keys that are spread over the whole slot range. */
     private static final List<String> KEYS =
             IntStream.range(0, 60).mapToObj(i -> "topology:" + i).toList();
 
@@ -54,7 +54,7 @@ class TopologyPortIT {
                 .toList();
         Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
         String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        assertThat(process.waitFor(20, TimeUnit.SECONDS)).as("redis-cli ends").isTrue();
+        assertThat(process.waitFor(20, TimeUnit.SECONDS)).as("redis-cli exits").isTrue();
         return output;
     }
 
@@ -69,7 +69,7 @@ class TopologyPortIT {
         }
     }
 
-    /** The addresses that it was told at first are nobody's any more. */
+    /** None of the shard's addresses that the client first discovered is valid any more. */
     @Test
     void jedisFindsAShardOfWhichEveryNodeHasMoved(SystemCluster cluster) {
         try (UnifiedJedis client = redis.clients.jedis.RedisClusterClient.create(
@@ -85,7 +85,7 @@ class TopologyPortIT {
         }
     }
 
-    /** Told to ask nobody else, it hears of every change from the coordinator. */
+    /** Dynamic refresh sources are off, so the client learns every change from the coordinator. */
     @Test
     void lettuceFollowsTheCoordinatorAlone(SystemCluster cluster) {
         HostAndPort topology = cluster.coordinators().topology("c1");
@@ -139,7 +139,7 @@ class TopologyPortIT {
         String agent = cluster.primary("s3");
         try (RedisProbe node = cluster.probe(agent)) {
             assumeThat(node.info("redis_version"))
-                    .as("a Redis that knows cluster-announce-hostname")
+                    .as("Redis version; cluster-announce-hostname needs 7.0")
                     .doesNotStartWith("6.");
             node.command("CONFIG", "SET", "cluster-announce-hostname", "node.example");
             Await.until(SystemCluster.SOON, () -> "a name in " + cluster.shard("s3"), () -> outside(cluster, agent)
@@ -150,7 +150,10 @@ class TopologyPortIT {
         }
     }
 
-    /** Here by another name only; with addresses that clients outside do not reach, it is the same. */
+    /**
+     * The external address here is just another name for the same host. It works the same when external clients cannot
+     * reach the internal addresses.
+     */
     @Test
     void anAdapterTakesTheAddressesForClientsOutside(SystemCluster cluster) {
         String agent = cluster.primary("s3");
@@ -163,7 +166,7 @@ class TopologyPortIT {
                         .builder()
                         .build()) {
             assumeThat(node.info("redis_version"))
-                    .as("a Redis that knows cluster-announce-hostname")
+                    .as("Redis version; cluster-announce-hostname needs 7.0")
                     .doesNotStartWith("6.");
             node.command("CONFIG", "SET", "cluster-announce-hostname", "localhost");
             Await.until(SystemCluster.SOON, () -> slots.map().toString(), () -> slots.primaryOf(key)
@@ -175,7 +178,7 @@ class TopologyPortIT {
         }
     }
 
-    /** Tests that had the cluster before may have moved any slot. */
+    /** Returns a key of the shard. Earlier tests on the shared cluster may have migrated any slot. */
     private static String keyOf(SystemCluster cluster, String shard) {
         int slot = cluster.shard(shard).path("slots").path(0).path(0).asInt();
         return "{" + HashTags.forSlot(slot) + "}key";

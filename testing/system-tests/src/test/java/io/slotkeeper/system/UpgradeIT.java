@@ -13,12 +13,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Processes of an earlier release are replaced by those of this one, and back, while clients write: {@code -Dslotkeeper.released=DIR} names a
- * build of it. Coordinators go first both ways, so that each release's coordinators meet the other's agents.
+ * Upgrades the processes of an earlier release to this one and rolls them back, under write load.
+ * {@code -Dslotkeeper.released=DIR} names a build of the earlier release. Coordinators go first in both directions, so
+ * that the coordinators of each release run with the agents of the other.
  */
 class UpgradeIT {
     private static final int DAYS = 30;
-    /** Right after a switchover the former primary has yet to follow; an agent that has just started has yet to tell of its node. */
     private static final List<String> COORDINATORS = List.of("c1", "c2", "c3");
 
     private static final List<String> AGENTS = List.of("a1", "a2");
@@ -38,7 +38,7 @@ class UpgradeIT {
         }
     }
 
-    /** With long leases: what a busy machine does to short ones is another test's business. */
+    /** Starts a cluster with long leases. Other tests cover short leases on a busy machine. */
     private static SystemCluster start(String name, Release release) {
         return SystemCluster.start(SystemOptions.of(name, 1, 1)
                 .withCoordinators(3)
@@ -46,7 +46,10 @@ class UpgradeIT {
                 .withRelease(release));
     }
 
-    /** Whoever is replaced, people are served by each coordinator, and clients notice nothing. */
+    /**
+     * Replaces the processes one by one. After each replacement, every coordinator must serve a switchover, and clients
+     * must see no error.
+     */
     private static void roll(SystemCluster cluster, List<String> parts, Release next, String... words) {
         try (WriteLoad load = cluster.load(2)) {
             load.awaitMore(100, SystemCluster.SOON);
@@ -86,7 +89,7 @@ class UpgradeIT {
         }
     }
 
-    /** As docs/security.md says: without agents nobody is failed over, and no node stops. */
+    /** Follows docs/security.md. While the agents are stopped there is no failover, and no node stops serving. */
     @Test
     void getsCertificatesOnTheWay(@TempDir Path directory) {
         try (SystemCluster cluster = start("upgrade-certificates", Release.earlier());

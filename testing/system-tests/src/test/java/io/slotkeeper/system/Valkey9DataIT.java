@@ -8,7 +8,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import redis.clients.jedis.Transaction;
 
-/** What Valkey 9 holds comes whole through {@code import}, {@code backup} and {@code restore}. */
+/** Checks that Valkey 9 data survives {@code import}, {@code backup} and {@code restore} unchanged. */
 class Valkey9DataIT extends SourceAndCluster {
     Valkey9DataIT() {
         super("valkey-9", binary -> binary.isValkey() && binary.major() >= 9);

@@ -17,7 +17,10 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** What only Valkey does, above all with the marks of slots: it takes such slots by itself, and its replicas have marks too. */
+/**
+ * Tests behaviour specific to Valkey, mostly its handling of IMPORTING and MIGRATING states. Valkey takes over such
+ * slots on its own, and its replicas have these states too.
+ */
 class ValkeyIT {
     private static final int SLOT_OF_TARGET = 16_000;
     private static final String TAG = "{" + HashTags.forSlot(7) + "}";
@@ -25,7 +28,7 @@ class ValkeyIT {
 
     static RedisBinary valkeyOrSkip() {
         Optional<RedisBinary> valkey = RedisBinary.find(RedisBinary::isValkey);
-        assumeTrue(valkey.isPresent(), "no Valkey here; name one in " + RedisBinary.EXTRA_SERVERS_VARIABLE);
+        assumeTrue(valkey.isPresent(), "requires Valkey; add its path to " + RedisBinary.EXTRA_SERVERS_VARIABLE);
         return valkey.orElseThrow();
     }
 
@@ -39,7 +42,7 @@ class ValkeyIT {
                         .fill("moved", MigrationIT.slots(), 5, 1)) {
             String former = cluster.primary("s2");
             long id = MigrationIT.move(cluster, "s2", 50);
-            Await.until(SystemCluster.SOON, () -> "marks on its disk", () -> hasSavedMarks(cluster.server(former)));
+            Await.until(SystemCluster.SOON, () -> "the IMPORTING state in nodes.conf", () -> hasSavedMarks(cluster.server(former)));
             cluster.server(former).kill9();
             Await.until(SystemCluster.SOON, () -> "a successor", () -> !former.equals(cluster.primary("s2")));
             cluster.agent(former).kill9();
@@ -61,7 +64,10 @@ class ValkeyIT {
         }
     }
 
-    /** The log has given a slot away, and the target dies before it has taken it. Its replica has no mark, as one that has just come back. */
+    /**
+     * The Raft log has reassigned a slot, and the target dies before it takes the slot. Its replica has no IMPORTING
+     * state, like a replica that has just restarted.
+     */
     @Test
     void aTargetThatDiesInAHandoverCostsNoKey() {
         SystemOptions options = SystemOptions.of("valkey-handover", 2, 1)
@@ -75,7 +81,7 @@ class ValkeyIT {
             target.command("AUTH", "tester", "any");
             long id = moveSlowly(cluster);
             Await.until(SystemCluster.SOON, () -> "the first copy", () -> target.dbSize() > 0);
-            // No signal meets that moment, so the target refuses every way to take the slot.
+            // A signal cannot hit that moment, so an ACL denies the target every way to take the slot.
             target.command("ACL", "SETUSER", "default", "-exec", "-cluster|setslot");
             liftThrottle(cluster, id);
             Await.until(SystemCluster.SOON, () -> "the handover", () -> cluster.owns("s2", 7));
@@ -87,7 +93,10 @@ class ValkeyIT {
         }
     }
 
-    /** Somebody has begun by hand, so keys leave the source one by one. The target's replica has no mark here either. */
+    /**
+     * The migration was started manually, so keys leave the source one by one. The target's replica has no IMPORTING
+     * state here either.
+     */
     @Test
     void aTargetThatDiesWhileKeysComeOneByOneCostsNoKey() {
         SystemOptions options = SystemOptions.of("valkey-by-hand", 2, 1)
@@ -117,7 +126,7 @@ class ValkeyIT {
         }
     }
 
-    /** As behind NAT. Nothing listens at that address, which agents are told too. */
+    /** Simulates NAT. Nothing listens on the announced address, which the agents see too. */
     @Test
     void nodesThatTellClientsOtherAddressesMoveSlotsAndFailOver() {
         String outside = "127.0.0.9";
@@ -139,7 +148,8 @@ class ValkeyIT {
             liftThrottle(cluster, id);
             assertAllKeysArrive(cluster, id);
 
-            // As after the loss of a host, the heir's agent reads the list of nodes anew before anything is decided.
+            // As after the loss of a host, the replica's agent rereads the node list before the leader decides
+            // anything.
             assertThat(cluster.cli("pause").code()).isZero();
             cluster.server(cluster.primary("s2")).kill9();
             Await.until(SystemCluster.SOON, () -> "a broken link", () -> heir.info("master_link_status")
@@ -191,7 +201,10 @@ class ValkeyIT {
                 || operation.path("waitingFor").asText().contains("by itself");
     }
 
-    /** In a pause, or the successor could be taken for hung. */
+    /**
+     * Restarts the former primary while its successor is frozen. Failovers are paused, because the successor could
+     * otherwise be reported as hung.
+     */
     private static void startSoThatItHearsTheSourceFirst(SystemCluster cluster, String former) {
         assertThat(cluster.cli("pause").code()).isZero();
         RedisServer successor = cluster.server(cluster.primary("s2"));
@@ -200,7 +213,7 @@ class ValkeyIT {
         try (RedisProbe probe = cluster.probe(former)) {
             Await.asserted(SystemCluster.SOON, () -> assertThat(
                             Long.parseLong(probe.clusterInfo("cluster_stats_messages_received")))
-                    .as("answers of the source and of its replica")
+                    .as("cluster bus messages from the source and its replica")
                     .isGreaterThanOrEqualTo(2));
         }
         successor.sigcont();

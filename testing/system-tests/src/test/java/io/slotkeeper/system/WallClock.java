@@ -12,8 +12,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The wall clock of nodes under test, which can be set while they run: libfaketime answers them instead of the kernel. Their
- * monotonic clock, and the machine's own clocks, stay as they are.
+ * Controls the wall clock of running nodes with libfaketime. Their monotonic clock and the machine's clocks are not
+ * changed.
  */
 final class WallClock {
     private static final String LIBRARY = "libfaketimeMT.so.1";
@@ -28,7 +28,10 @@ final class WallClock {
         this.setting = setting;
     }
 
-    /** One that is right, with its files in the directory; empty where there is no libfaketime. */
+    /**
+     * Returns a clock that shows the real time and keeps its files in the directory. Empty if libfaketime is not
+     * installed.
+     */
     static Optional<WallClock> in(Path directory) {
         try (Stream<Path> files = Files.find(LIBRARIES, DEPTH, (file, attributes) -> file.endsWith(LIBRARY))) {
             Optional<WallClock> clock =
@@ -36,20 +39,20 @@ final class WallClock {
             clock.ifPresent(each -> each.set(Duration.ZERO));
             return clock;
         } catch (IOException e) {
-            throw new UncheckedIOException("no libraries at " + LIBRARIES, e);
+            throw new UncheckedIOException("cannot search " + LIBRARIES, e);
         }
     }
 
-    /** Sets it to so long after the true time; the nodes follow within a second. */
+    /** Sets the offset from the real time. The nodes follow within a second. */
     void set(Duration ahead) {
         try {
             Files.writeString(setting, String.format("%+d", ahead.toSeconds()));
         } catch (IOException e) {
-            throw new UncheckedIOException("the clock cannot be set", e);
+            throw new UncheckedIOException("cannot set the clock", e);
         }
     }
 
-    /** What to put before a command so that it lives by this clock. */
+    /** Returns the prefix that runs a command with this clock. */
     private List<String> enter() {
         return List.of(
                 "env",
@@ -59,7 +62,10 @@ final class WallClock {
                 "FAKETIME_DONT_FAKE_MONOTONIC=1");
     }
 
-    /** A redis-server that lives by this clock: the embedded one, since a shared jemalloc and libfaketime wait for each other. */
+    /**
+     * Returns a redis-server that uses this clock. It is the embedded binary, because a shared jemalloc deadlocks with
+     * libfaketime.
+     */
     RedisBinary redis() {
         Path script = setting.resolveSibling("redis-server");
         String command =
@@ -69,7 +75,7 @@ final class WallClock {
             Files.setPosixFilePermissions(script, PosixFilePermissions.fromString("rwxr-xr-x"));
             return RedisBinary.at(script);
         } catch (IOException e) {
-            throw new UncheckedIOException("no script can be written beside " + setting, e);
+            throw new UncheckedIOException("cannot write a script next to " + setting, e);
         }
     }
 }

@@ -18,7 +18,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Shards that would take no writes for good: something answers at their primary's address, or an election finds no end. */
+/**
+ * Checks that shards recover from states in which they could reject writes forever: another server answers at the
+ * primary's address, an election cannot complete, or the primary cannot save.
+ */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class WaysOutIT {
     private static SystemCluster cluster;
@@ -42,7 +45,7 @@ class WaysOutIT {
         cluster.awaitReplicated("s1");
     }
 
-    /** Last, so that its agent need not start again. */
+    /** Runs last, so that the killed agent needs no restart. */
     @Test
     @Order(Integer.MAX_VALUE)
     void whoGetsALostNodesAddressIsNotTheNode() {
@@ -60,7 +63,7 @@ class WaysOutIT {
             assertThat(cluster.primary("s1")).isEqualTo(replica);
             try (RedisProbe probe = new RedisProbe(stranger.address())) {
                 assertThat(String.valueOf(probe.command("CLUSTER", "NODES")).lines())
-                        .as("nodes that the stranger was introduced to")
+                        .as("nodes that the unrelated server knows")
                         .hasSize(1);
             }
         }
@@ -84,7 +87,10 @@ class WaysOutIT {
         }
     }
 
-    /** The request has to come before the leader misses the replica's agent; on a busy machine it may not. */
+    /**
+     * Freezes the replica's host, requests a failover, and returns whether the replica was elected. The request must
+     * arrive before the leader misses the replica's agent, which can fail on a busy machine.
+     */
     private static boolean isElectedWhileSilent(String replica) {
         cluster.awaitHealthy();
         long since = cluster.historyEnd();
@@ -104,7 +110,7 @@ class WaysOutIT {
         cluster.agent(agent).thaw();
     }
 
-    /** As on a full disk: the dump cannot be written, and the server refuses writes with MISCONF. */
+    /** Simulates a full disk: the RDB cannot be written, and the server rejects writes with MISCONF. */
     @Test
     void aPrimaryThatCannotSaveHandsOverWithAllItsData() throws IOException {
         String primary = cluster.primary("s1");
@@ -127,7 +133,7 @@ class WaysOutIT {
                         cluster.rest().get("/v1/status").path("ready").asBoolean())
                 .isTrue());
 
-        // It may have ended already, as replicas do that cannot save.
+        // The node may have exited already, as a replica does when it cannot save.
         cluster.server(primary).kill9();
         Files.delete(dump.resolve("in-the-way"));
         Files.delete(dump);

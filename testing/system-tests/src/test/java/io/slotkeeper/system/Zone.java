@@ -6,9 +6,9 @@ import io.slotkeeper.testkit.net.Host;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** One coordinator and half of the agents, with their nodes: all that is in one zone of a {@link SharedHosts} cluster. */
+/** One zone of a {@link SharedHosts} cluster: one coordinator, and half of the agents with their nodes. */
 record Zone(SystemCluster cluster, List<String> coordinators, List<String> agents) {
-    /** The zone of the first agent, after switchovers that bring the primaries of all shards into it. */
+    /** Switches the primaries of all shards into the zone of the first agent, and returns that zone. */
     static Zone withAllPrimaries(SystemCluster cluster) {
         Zone zone = new Zone(cluster, List.of("c1"), List.of("a1", "a3", "a5"));
         cluster.shards().forEach(zone::bringPrimary);
@@ -29,7 +29,9 @@ record Zone(SystemCluster cluster, List<String> coordinators, List<String> agent
                 .toList();
     }
 
-    /** SIGKILL to everything in it; returns {@link System#nanoTime()} from before the first. */
+    /**
+     * Sends SIGKILL to every process in the zone. Returns the {@link System#nanoTime()} from before the first signal.
+     */
     long kill() {
         long begin = System.nanoTime();
         agents.forEach(agent -> {
