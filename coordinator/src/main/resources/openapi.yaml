@@ -1142,7 +1142,7 @@ components:
         nodes: {type: array, items: {$ref: '#/components/schemas/NodeStatus'}}
     HistoryEntry:
       type: object
-      required: [sequence, at, atMillis, version, shard, event, code, text, figures]
+      required: [sequence, at, atMillis, version, shard, event, code, severity, text, figures]
       properties:
         sequence: {type: integer, format: int64, minimum: 1}
         at: {type: string, format: date-time}
@@ -1150,7 +1150,15 @@ components:
         version: {$ref: '#/components/schemas/Version'}
         shard: {type: string, description: Empty if the event concerns a node or the whole cluster}
         event: {type: string}
-        code: {type: string}
+        code: {type: string, description: Stable reason code. docs/troubleshooting.md has an entry for each code}
+        severity:
+          type: string
+          enum: [routine, info, warning, critical]
+          description: >-
+            How much attention the event needs, derived from its code. routine is bookkeeping in a healthy cluster. info
+            is a requested change, a completed repair or a recovery. warning means that redundancy is reduced or that the
+            operator may have to act. critical means that a shard has lost its primary, cannot accept writes, or may
+            have lost data.
         text: {type: string}
         figures:
           type: object
@@ -1374,6 +1382,7 @@ components:
         id: {type: string, description: ID of the responding coordinator}
         leader: {type: [string, 'null'], description: ID of the leader; null while there is none}
         clusterId: {type: string}
+        clusterName: {type: string, description: Display name of the cluster; omitted if no name is configured}
         version: {$ref: '#/components/schemas/Version'}
         ready: {type: boolean}
         phase: {type: string, enum: [electing, gathering, forming, active, degraded, waiting, observing, taking-over, handing-back]}
@@ -1576,7 +1585,7 @@ components:
       example:
         wish: adopt
         dryRun: true
-        text: 'Would do this: s1: slots 0-16383, primary 10.0.0.1:6379, replicas [10.0.0.2:6379].'
+        text: 'Would do this: s1: slots 0-16383, primary 10.0.0.1:6379, replica 10.0.0.2:6379.'
     Backup:
       type: object
       required: [cluster, version, backup]

@@ -17,6 +17,7 @@ import io.slotkeeper.core.protocol.NodeLoad;
 import io.slotkeeper.core.record.ClusterState;
 import io.slotkeeper.core.record.HistoryEntry;
 import io.slotkeeper.core.record.Maintenance;
+import io.slotkeeper.core.record.ReasonCodes;
 import io.slotkeeper.core.request.MaintenanceResult;
 import io.slotkeeper.core.request.PromotionResult;
 import java.time.Instant;
@@ -173,6 +174,7 @@ public final class ApiJson {
                 .put("shard", entry.shard())
                 .put("event", entry.event())
                 .put("code", entry.code())
+                .put("severity", ReasonCodes.severityOf(entry.code()).label())
                 .put("text", entry.text());
         ObjectNode figures = json.putObject("figures");
         entry.stats().forEach(figures::put);

@@ -24,6 +24,10 @@ import java.util.stream.Collectors;
 final class Dashboard {
     private static final String FILES = "/io/slotkeeper/coordinator/dashboard/";
     private static final String PREACT = "/META-INF/resources/webjars/preact/10.24.3/dist/preact.module.js";
+
+    /** A copy of {@code docs/troubleshooting.md}. The Maven build adds it; the dashboard also works without it. */
+    private static final String TROUBLESHOOTING = "troubleshooting.md";
+
     private static final String HANDOFF_PATH = "/dashboard/enter";
     private static final int MAX_FORM_BYTES = 4096;
     private static final Pattern TOKEN = Pattern.compile("[A-Za-z0-9+/=._~-]+");
@@ -31,7 +35,8 @@ final class Dashboard {
     private static final Map<String, String> TYPES = Map.of(
             "html", "text/html; charset=utf-8",
             "css", "text/css; charset=utf-8",
-            "js", "text/javascript; charset=utf-8");
+            "js", "text/javascript; charset=utf-8",
+            "md", "text/plain; charset=utf-8");
 
     private static final List<String> NAMES = List.of(
             "index.html",
@@ -51,7 +56,8 @@ final class Dashboard {
             "nodes.js",
             "zones.js",
             "operations.js",
-            "history.js");
+            "history.js",
+            "troubleshooting.js");
 
     private final Map<String, Buffer> files = new TreeMap<>();
     private final GroupView group;
@@ -66,6 +72,9 @@ final class Dashboard {
             files.put(name, Resources.read(FILES + name));
         }
         files.put("preact.js", Resources.read(PREACT));
+        if (Dashboard.class.getResource(FILES + TROUBLESHOOTING) != null) {
+            files.put(TROUBLESHOOTING, Resources.read(FILES + TROUBLESHOOTING));
+        }
     }
 
     /**

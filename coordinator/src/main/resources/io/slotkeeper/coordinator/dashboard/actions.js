@@ -22,8 +22,8 @@ export async function run(act, words) {
 const agentOf = (node) => model.nodes.get(node.id)?.agent ?? `${node.host}:${node.port}`;
 
 function took(answer) {
-  const blocked = answer.blockedMillis ? `, and writes waited for ${duration(answer.blockedMillis)}` : '';
-  return `${agentOf(answer.primary)} is the primary now. It took ${duration(answer.tookMillis)}${blocked}. ${answer.loss ?? ''}`;
+  const blocked = answer.blockedMillis ? `, and writes were paused for ${duration(answer.blockedMillis)}` : '';
+  return `${agentOf(answer.primary)} is now the primary. The promotion took ${duration(answer.tookMillis)}${blocked}. ${answer.loss ?? ''}`;
 }
 
 function promote(shard, kind, wanted, words) {
@@ -34,12 +34,12 @@ function promote(shard, kind, wanted, words) {
     fields: [{
       name: 'to', label: 'New primary', value: wanted,
       choices: [
-        ['', 'the best replica'], ...shard.replicas.map((node) => [node.id, agentOf(node)]),
-        wanted === shard.primary.id && [wanted, `${agentOf(shard.primary)}, which is it now`]].filter(Boolean),
+        ['', 'Best replica (automatic)'], ...shard.replicas.map((node) => [node.id, agentOf(node)]),
+        wanted === shard.primary.id && [wanted, `${agentOf(shard.primary)} (current primary)`]].filter(Boolean),
     }],
     plan: async (values) => {
       const planned = await post(path, { ...body(values), dryRun: true });
-      return `${agentOf(planned.primary)} becomes the primary of ${shard.id}. ${planned.loss ?? ''}`;
+      return `${agentOf(planned.primary)} becomes the primary of ${shard.id}. ${kind === 'failover' ? 'Estimated loss: ' : ''}${planned.loss}`;
     },
     act: (values) => post(path, body(values)),
   });
@@ -47,22 +47,22 @@ function promote(shard, kind, wanted, words) {
 
 export const switchover = (shard, to = '') =>
   promote(shard, 'switchover', to, {
-    title: `Switch ${shard.id} over`, confirm: 'Switch over',
-    text: 'Writes to this shard wait for some milliseconds. No acknowledged write is lost.',
+    title: `Switch over ${shard.id}`, confirm: 'Switch over',
+    text: 'Promotes a replica. Writes to this shard are paused for a few milliseconds. No acknowledged write is lost.',
   });
 
 /** To the present primary where it and a replica each hold what the other lacks. */
 export const failover = (shard, to = '') =>
   promote(shard, 'failover', to, {
-    title: `Fail ${shard.id} over`, confirm: 'Fail over',
-    text: 'The primary is stopped from writing, and a replica takes over. What that one has not received is lost. While the primary serves, a switchover does the same without loss.',
+    title: `Fail over ${shard.id}`, confirm: 'Fail over',
+    text: 'Fences the primary and promotes a replica. Writes that the replica has not received are lost. If the primary is still serving, use a switchover to avoid data loss.',
   });
 
 export function drain(node) {
   const path = `/v1/nodes/${segment(node.agent)}/drain`;
   ask({
-    title: `Drain ${node.agent}`, confirm: 'Drain it', eager: true,
-    text: 'Makes the node safe to stop: a primary hands over first, and the node is not promoted until it has restarted.',
+    title: `Drain ${node.agent}`, confirm: 'Drain', eager: true,
+    text: 'Makes the node safe to stop. If the node is a primary, its shard switches over first. The node is not promoted until it has restarted.',
     plan: async () => (await post(path, { dryRun: true })).text,
     act: () => post(path),
   });
@@ -73,8 +73,8 @@ export const undrain = (node) => run(() => post(`/v1/nodes/${segment(node.agent)
 export function reassign(shard) {
   const path = `/v1/shards/${segment(shard.id)}/reassign`;
   ask({
-    title: `Give the slots of ${shard.id} to others`, confirm: 'Give its keys up', eager: true,
-    text: 'For a shard whose nodes are lost with their data. Its keys are given up, and the other shards serve its slots, empty at first. If a node may still come back, wait for it.',
+    title: `Reassign the slots of ${shard.id}`, confirm: 'Reassign and lose the keys', eager: true,
+    text: 'Use this only if all nodes of the shard and their data are permanently lost. The other shards take over its slots without their keys. If a node may still come back, wait for it.',
     plan: async () => (await post(path, { dryRun: true })).text,
     act: () => post(path),
   });
@@ -85,11 +85,11 @@ export function pause(shard) {
   const minutes = (values) => Number(values.minutes);
   ask({
     title: `Pause failovers of ${shard ? shard.id : 'all shards'}`, confirm: 'Pause', eager: true,
-    text: 'For maintenance. Whoever wants a failover meanwhile can ask for it.',
+    text: 'Pauses automatic failovers and repairs for maintenance. Manual failovers remain possible.',
     fields: [
       { name: 'minutes', label: 'Minutes', type: 'number', min: 1, max: 1440, value: 10, required: true },
-      { name: 'reason', label: 'Reason', maxlength: 200, hint: 'Others read it here and in the history.' }],
-    plan: async (values) => `A primary of ${shard ? shard.id : 'any shard'} that dies before ${clock(Date.now() + minutes(values) * MINUTE)} is not replaced by itself, and nothing is repaired.`,
+      { name: 'reason', label: 'Reason', maxlength: 200, hint: 'Shown on the dashboard and in the history.' }],
+    plan: async (values) => `Until ${clock(Date.now() + minutes(values) * MINUTE)}, a failed primary of ${shard ? shard.id : 'any shard'} is not replaced automatically, and no repairs run.`,
     act: (values) => post('/v1/pause', { forMillis: minutes(values) * MINUTE, ...(shard && { shard: shard.id }), ...(values.reason && { reason: values.reason }) }),
   });
 }
@@ -97,9 +97,9 @@ export function pause(shard) {
 export const resume = (shard) => run(() => post('/v1/resume', shard ? { shard } : {}));
 
 const CUSTODY = {
-  adopt: ['Adopt this cluster', 'Adopt it', 'Slotkeeper takes over: it sets what it needs on the nodes while they serve, and fails over from then on. Nothing is restarted, no key moves.', 'Slotkeeper takes over now.'],
-  observe: ['Observe this cluster', 'Observe it', 'Slotkeeper watches and reports, and changes nothing on the nodes.', 'Slotkeeper observes from now on.'],
-  release: ['Hand this cluster back', 'Hand it back', 'The nodes get their former settings, and fail over by themselves from then on. Slotkeeper does nothing any more.', 'Slotkeeper hands the cluster back now.'],
+  adopt: ['Adopt this cluster', 'Adopt', 'Slotkeeper configures the running nodes and handles all failovers from then on. No node is restarted, and no key is moved.', 'Slotkeeper is adopting the cluster.'],
+  observe: ['Observe this cluster', 'Observe', 'Slotkeeper monitors the cluster, but changes nothing on the nodes.', 'Slotkeeper is observing the cluster.'],
+  release: ['Release this cluster', 'Release', 'Slotkeeper restores the previous settings of the nodes and stops managing them. Redis Cluster then handles failovers itself.', 'Slotkeeper is releasing the cluster.'],
 };
 
 /** Who acts on the nodes. */
@@ -114,21 +114,21 @@ export function custody(wish) {
 }
 
 const FAULTS = [
-  ['crash', 'its server is killed (kill -9)'], ['hang', 'its server is stopped for five seconds'], ['kill-agent', 'its agent is killed'],
+  ['crash', 'Kill the server (kill -9)'], ['hang', 'Freeze the server for 5 seconds'], ['kill-agent', 'Kill the agent'],
 ];
 
 /** A fault on purpose. */
 export function drill(node) {
   const body = ({ fault }) => ({ fault, node: node.agent });
   ask({
-    title: `Rehearse a fault of ${node.agent}`, confirm: 'Make the fault', eager: true,
-    text: 'A real fault, to see what becomes of it. If the node is a primary, writes that no replica has received may be lost. The history shows how long it took.',
+    title: `Run a failure drill on ${node.agent}`, confirm: 'Inject the fault', eager: true,
+    text: 'Injects a real fault to test recovery. If the node is a primary, writes that no replica has received may be lost. The history shows how long the recovery took.',
     fields: [{ name: 'fault', label: 'Fault', choices: FAULTS }],
     plan: async (values) => {
       await post('/v1/drills', { ...body(values), dryRun: true });
       return `${node.agent}: ${FAULTS.find(([fault]) => fault === values.fault)[1]}.`;
     },
     act: (values) => post('/v1/drills', body(values)),
-    done: () => 'The fault is made.',
+    done: () => 'The fault was injected. Follow the recovery in the history.',
   });
 }

@@ -22,7 +22,7 @@ if (location.pathname !== '/') history.replaceState(null, '', `/${location.hash}
 /** What a coordinator refused: its stable code, and a sentence with the remedy. */
 export class Refusal extends Error {
   constructor(problem, status) {
-    super(problem.detail ?? `the coordinator answered ${status}`);
+    super(problem.detail ?? `The coordinator returned HTTP status ${status}.`);
     this.code = problem.code ?? 'UNKNOWN';
     this.status = status;
   }

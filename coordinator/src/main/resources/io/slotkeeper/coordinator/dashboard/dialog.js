@@ -92,14 +92,14 @@ class Question extends Component {
   }
 
   render({ title, text, fields = [], details, plan: planned, confirm, close }, { plan, idle, busy, refusal, done }) {
-    const label = planned && !plan ? 'Show what would be done' : confirm;
+    const label = planned && !plan ? 'Preview' : confirm;
     return h('form', { ref: this.form, onSubmit: (event) => this.submit(event), onInput: () => this.edited() },
       h('h2', { id: 'question' }, title),
       !done && [
         h('p', null, text),
         fields.map((field) => h(Field, { key: field.name, field })),
         details && h('details', null, h('summary', null, 'More settings'), details.map((field) => h(Field, { key: field.name, field })))],
-      h('div', { class: 'plan', role: 'status' }, (done && advice(done)) || idle || (plan ? [h('h3', null, 'What would be done'), plan] : busy && planned && 'Looking …')),
+      h('div', { class: 'plan', role: 'status' }, (done && advice(done)) || idle || (plan ? [h('h3', null, 'Preview (dry run)'), plan] : busy && planned && 'Checking …')),
       refusal && h('p', { class: 'finding', role: 'alert' }, advice(refusal)),
       h('div', { class: 'actions' },
         h('button', { type: 'button', onClick: close }, done ? 'Close' : 'Cancel'),

@@ -12,13 +12,18 @@ import { EndedOperations, LiveOperations } from './operations.js';
 import { Shards } from './shards.js';
 import { Slots } from './slots.js';
 import { Trends } from './trends.js';
+import { ReasonCode } from './troubleshooting.js';
 import { Zones } from './zones.js';
 
 const MINUTE = 60_000;
 const PHASES = {
-  active: 'all well', degraded: 'needs attention', electing: 'no leader', gathering: 'waits for nodes', forming: 'is being formed',
-  waiting: 'waits for you', observing: 'observed only', 'taking-over': 'is being adopted', 'handing-back': 'is being handed back',
+  active: 'healthy', degraded: 'needs attention', electing: 'no leader', gathering: 'waiting for nodes', forming: 'forming',
+  waiting: 'not adopted', observing: 'observe only', 'taking-over': 'being adopted', 'handing-back': 'being released',
 };
+const SHORT_ID_LENGTH = 8;
+
+/** Returns the cluster's name, or else the start of its ID. A new cluster has no ID until its first leader is elected. */
+const clusterName = (status) => status.clusterName || status.clusterId.slice(0, SHORT_ID_LENGTH);
 
 function Login() {
   const enter = (event) => {
@@ -30,18 +35,18 @@ function Login() {
   };
   return h('main', { class: 'login card' },
     h('h1', null, 'Slotkeeper'),
-    h('p', null, token.get() ? 'This coordinator does not know that token.' : 'This coordinator asks for a token.'),
+    h('p', null, token.get() ? 'The token is not valid for this coordinator.' : 'This coordinator requires an API token.'),
     h('form', { onSubmit: enter },
       h('label', { class: 'field' }, h('span', null, 'Token'), h('input', { name: 'token', type: 'password', autocomplete: 'off', required: true, autofocus: true })),
-      h('button', { class: 'primary' }, 'Enter')),
-    h('p', { class: 'quiet' }, 'It stays in this tab and is forgotten with it. A token for reading shows everything and changes nothing.'));
+      h('button', { class: 'primary' }, 'Log in')),
+    h('p', { class: 'quiet' }, 'The token is stored only until you close this tab. A "read" token lets you view the cluster, but not change it.'));
 }
 
 function Coordinators({ status }) {
   return h('ul', { class: 'coordinators', 'aria-label': 'Coordinators' }, status.coordinators.map(({ id, present, url }) =>
     h('li', { key: id, class: present ? '' : 'finding' },
-      url && id !== status.id ? h('a', { href: url, title: `Open the page of ${id}` }, id) : h('span', { title: id === status.id ? 'This page is from here' : undefined }, id),
-      !present ? ' is gone' : id === status.leader ? ' leads' : '')));
+      url && id !== status.id ? h('a', { href: url, title: `Open the dashboard on ${id}` }, id) : h('span', { title: id === status.id ? 'This coordinator serves the dashboard' : undefined }, id),
+      !present ? ' (unreachable)' : id === status.leader ? ' (leader)' : '')));
 }
 
 const newcomer = (status) => ['waiting', 'observing'].includes(status.phase);
@@ -54,16 +59,16 @@ function Header({ status }) {
   const paused = status.pauses.some((each) => each.shard === null);
   const well = status.phase === 'active' && status.ready;
   return h('header', { class: 'top' },
-    h('h1', null, 'Slotkeeper'),
+    h('h1', { title: `Cluster ID: ${status.clusterId || 'not assigned yet'}` }, h('span', { class: 'product' }, 'Slotkeeper '), h('span', { class: 'cluster' }, clusterName(status))),
     h('span', { class: well ? 'badge good' : 'badge bad' }, PHASES[status.phase] ?? status.phase),
     paused && h('span', { class: 'badge busy' }, 'failovers paused'),
     !model.streaming && h('span', { class: 'badge busy' }, 'connecting …'),
-    h('nav', { 'aria-label': 'Parts of the page' }, h('a', { href: '#shards' }, 'Shards'), h('a', { href: '#history' }, 'History')),
+    h('nav', { 'aria-label': 'Page sections' }, h('a', { href: '#shards' }, 'Shards'), h('a', { href: '#history' }, 'History')),
     h('span', { class: 'push' }),
     h(Coordinators, { status }),
-    status.access === 'read' && h('span', { class: 'badge', title: 'This token allows to read only' }, 'read only'),
+    status.access === 'read' && h('span', { class: 'badge', title: 'This token has read-only access' }, 'read only'),
     newcomer(status) && h(Button, { class: 'primary', label: 'Adopt …', act: () => custody('adopt') }),
-    h(Menu, { label: 'Actions', name: 'What can be done to the cluster', items: () => newcomer(status) ? [
+    h(Menu, { label: 'Actions', name: 'Cluster actions', items: () => newcomer(status) ? [
       ['Adopt …', () => custody('adopt')],
       status.phase === 'waiting' && ['Observe only …', () => custody('observe')],
     ] : [
@@ -73,7 +78,7 @@ function Header({ status }) {
       ['Remove shards …', () => removeShards()],
       ['Add a replica …', () => addReplica()],
       paused ? ['Resume failovers', () => resume()] : ['Pause failovers …', () => pause()],
-      ['Hand the cluster back …', () => custody('release')],
+      ['Release the cluster …', () => custody('release')],
     ] }),
     token.get() && h('button', { onClick: leave }, 'Log out'));
 }
@@ -85,9 +90,10 @@ function State({ status }) {
   const lines = sentences(status.text);
   return h('div', { class: status.phase === 'active' && status.ready ? 'state' : 'state ill', role: 'status' },
     lines.slice(0, 8).map((line) => h('p', null, advice(line))),
-    lines.length > 8 && h('p', null, `… and ${lines.length - 8} more; the shards below say what.`),
+    lines.length > 8 && h('p', null, `… and ${lines.length - 8} more. See the shards below for details.`),
+    status.warnings.length > 0 && h('p', { class: 'codes' }, [...new Set(status.warnings.map(({ code }) => code))].map((code) => h(ReasonCode, { key: code, code }))),
     status.pauses.map(({ shard, leftMillis, reason }) => h('p', null,
-      `Failovers of ${shard ?? 'all shards'} are paused for ${Math.ceil(leftMillis / MINUTE)} min more${reason ? `: ${reason}` : ''}. `, h(Button, { class: 'small', label: 'Resume', act: () => resume(shard) }))));
+      `Failovers of ${shard ?? 'all shards'} are paused for another ${Math.ceil(leftMillis / MINUTE)} min${reason ? `: ${reason}` : ''}. `, h(Button, { class: 'small', label: 'Resume', act: () => resume(shard) }))));
 }
 
 class Page extends Component {
@@ -112,7 +118,8 @@ const page = document.getElementById('page');
 page.replaceChildren();
 onChange(() => {
   const ill = model.status && !(model.status.ready && model.status.phase === 'active');
-  document.title = ill ? 'Slotkeeper needs attention' : 'Slotkeeper';
+  const name = model.status && !model.login && clusterName(model.status);
+  document.title = [ill && 'Needs attention', name, 'Slotkeeper'].filter(Boolean).join(' · ');
   render(h(Page), page);
 });
 start();

@@ -3,7 +3,7 @@
 import { Component, createRef, h } from './preact.js';
 import { model, tell } from './model.js';
 
-const READ_ONLY = 'This token allows to read only. To change something, log out and enter a token that is marked "admin".';
+const READ_ONLY = 'This token has read-only access. To make changes, log out and log in with an "admin" token.';
 
 const may = () => model.status?.access !== 'read';
 
@@ -20,7 +20,7 @@ export const offer = (name, act) => commands.set(name, act);
 function Command({ line }) {
   const [program, name, ...words] = line.split(' ');
   const act = program === 'slotkeeper' && commands.get(name);
-  return act ? h(Button, { class: 'command', label: line, title: 'Opens what this command does', act: () => act(...words) }) : h('code', null, line);
+  return act ? h(Button, { class: 'command', label: line, title: 'Run this command from the dashboard', act: () => act(...words) }) : h('code', null, line);
 }
 
 /** A sentence, with the commands that it names in backquotes. Those that this page can do are buttons. */

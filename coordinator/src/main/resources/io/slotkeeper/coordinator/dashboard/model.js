@@ -106,7 +106,7 @@ const others = () => model.status?.coordinators.filter(({ id, url }) => url && i
 /** What was asked with a token that has been replaced since says nothing. */
 function failed(failure, asked) {
   if (!(failure instanceof Refusal)) {
-    model.problem = 'This coordinator does not answer. The page looks for another one.';
+    model.problem = 'This coordinator is not responding, so the data below may be outdated. Looking for another coordinator …';
     if (++silences >= SILENT_AFTER) leaveFor(others());
   } else if (failure.status === 401) {
     if (asked === token.get()) model.login = true;

@@ -11,44 +11,44 @@ import { forget, removeReplica } from './reshape.js';
 const FULL = 0.9;
 
 const choices = (shard, node, known) => [
-  node !== shard.primary && ['Make it the primary …', () => switchover(shard, node.id)],
-  known.drained ? ['Undo the drain', () => undrain(known)] : ['Drain it …', () => drain(known)],
-  node !== shard.primary && (known.agentAlive ? ['Remove it …', () => removeReplica(known)] : ['Forget it …', () => forget(known)]),
-  ['Rehearse a fault …', () => drill(known)],
+  node !== shard.primary && ['Promote to primary …', () => switchover(shard, node.id)],
+  known.drained ? ['Undo drain', () => undrain(known)] : ['Drain …', () => drain(known)],
+  node !== shard.primary && (known.agentAlive ? ['Remove …', () => removeReplica(known)] : ['Forget …', () => forget(known)]),
+  ['Run a failure drill …', () => drill(known)],
 ];
 
-const lag = ({ lagBytes }) => (lagBytes < 0 ? 'lag unknown' : lagBytes === 0 ? 'in step' : `${bytes(lagBytes)} behind`);
+const lag = ({ lagBytes }) => (lagBytes < 0 ? 'lag unknown' : lagBytes === 0 ? 'in sync' : `${bytes(lagBytes)} behind`);
 
 const fullness = ({ memoryBytes, memoryLimitBytes }) =>
-  memoryLimitBytes > 0 ? `${bytes(memoryBytes)} of ${bytes(memoryLimitBytes)} (${Math.floor((100 * memoryBytes) / memoryLimitBytes)} %)` : `${bytes(memoryBytes)}, without a limit`;
+  memoryLimitBytes > 0 ? `${bytes(memoryBytes)} of ${bytes(memoryLimitBytes)} (${Math.floor((100 * memoryBytes) / memoryLimitBytes)} %)` : `${bytes(memoryBytes)} (no maxmemory limit)`;
 
 /** Everything that is known of a node. */
 function Details({ agent }) {
   const node = model.status.nodes.find((each) => each.agent === agent);
-  if (!node) return h('p', null, 'It has left the cluster.');
+  if (!node) return h('p', null, 'This node has left the cluster.');
   const { load, shard, role } = node;
   const state = model.states.get(shard);
   const rows = [
     ['Role', shard ? `${role} of ${shard}` : role],
-    ['State', node.note || 'well'],
+    ['State', node.note || 'healthy'],
     ['Address', `${node.host}:${node.port}${node.zone ? `, zone ${node.zone}` : ''}`],
-    ['Look into it', h('code', null, `redis-cli -c -h ${node.host} -p ${node.port}`)],
-    ['Server', node.serverVersion ?? 'unknown'],
+    ['Connect', h('code', null, `redis-cli -c -h ${node.host} -p ${node.port}`)],
+    ['Server version', node.serverVersion ?? 'unknown'],
     load && ['Memory', fullness(load)],
-    load && ['Operations', `${number(load.operationsPerSecond)} a second, of ${counted(load.clients, 'client')}`],
-    load && ['Slowest answer', `${duration(load.slowestAnswerMicros / 1000)} in the last two seconds, to its agent`],
-    load && ['Evictions', `${number(load.evictionsPerSecond)} a second`],
+    load && ['Commands', `${number(load.operationsPerSecond)} per second, from ${counted(load.clients, 'client')}`],
+    load && ['Slowest response', `${duration(load.slowestAnswerMicros / 1000)} in the last two seconds, measured by the agent`],
+    load && ['Evictions', `${number(load.evictionsPerSecond)} per second`],
     ['Keys', number(node.keys)],
     role === 'replica' && ['Replication', lag(node)],
-    role === 'primary' && state?.leaseMillis > 0 && ['Lease', `It may write for ${duration(state.leaseMillis)} without a renewal. When its host falls silent, it is replaced after ${duration(state.silenceMillis)}.`],
-    ['Node id', h('code', null, node.id)]];
+    role === 'primary' && state?.leaseMillis > 0 && ['Lease', `The primary accepts writes for ${duration(state.leaseMillis)} without a lease renewal. If its host becomes unreachable, it is replaced after ${duration(state.silenceMillis)}.`],
+    ['Node ID', h('code', null, node.id)]];
   return h('dl', null, rows.filter(Boolean).map(([name, value]) => [h('dt', null, name), h('dd', null, value)]));
 }
 
 function Figures({ node, primary }) {
   const { load } = node;
   return [
-    h('span', { class: 'figure' }, `${number(load?.operationsPerSecond)} ops/s`),
+    h('span', { class: 'figure' }, `${number(load?.operationsPerSecond)} cmd/s`),
     h('span', { class: 'figure' }, counted(node.keys, 'key')),
     h('span', { class: 'figure' }, bytes(load?.memoryBytes)),
     h('span', { class: 'figure' }, counted(load?.clients, 'client')),
@@ -59,12 +59,12 @@ function Figures({ node, primary }) {
 function strains(load) {
   const full = load?.memoryLimitBytes ? load.memoryBytes / load.memoryLimitBytes : 0;
   return [
-    full >= FULL && `${Math.floor(100 * full)} % of its ${bytes(load.memoryLimitBytes)} of memory are in use`,
-    load?.evictionsPerSecond > 0 && `evicts ${counted(load.evictionsPerSecond, 'key')} a second`];
+    full >= FULL && `using ${Math.floor(100 * full)} % of maxmemory (${bytes(load.memoryLimitBytes)})`,
+    load?.evictionsPerSecond > 0 && `evicting ${counted(load.evictionsPerSecond, 'key')} per second`];
 }
 
 export const Name = ({ agent }) =>
-  h('button', { class: 'link name', title: 'All that is known of it', onClick: () => show(`Node ${agent}`, () => h(Details, { agent })) }, agent);
+  h('button', { class: 'link name', title: 'Show node details', onClick: () => show(`Node ${agent}`, () => h(Details, { agent })) }, agent);
 
 export function Node({ shard, node }) {
   const known = model.nodes.get(node.id);
@@ -77,7 +77,7 @@ export function Node({ shard, node }) {
     h('span', { class: 'who' }, known ? h(Name, { agent: known.agent }) : h('b', { class: 'name' }, node.id.slice(0, 8)), ' ', h('span', { class: 'quiet' }, `${node.host}:${node.port}`)),
     h('span', { class: 'quiet zone' }, node.zone && `zone ${node.zone}`),
     speaks && h(Figures, { node: known, primary }),
-    known && h(Menu, { label: '⋯', name: `What can be done to ${known.agent}`, items: () => choices(shard, node, known) }),
+    known && h(Menu, { label: '⋯', name: `Actions for ${known.agent}`, items: () => choices(shard, node, known) }),
     note && h('span', { class: 'finding note' }, note));
 }
 

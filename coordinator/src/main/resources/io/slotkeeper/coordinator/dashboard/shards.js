@@ -7,6 +7,7 @@ import { advice, Button, Menu } from './menu.js';
 import { model } from './model.js';
 import { Node, Spare } from './nodes.js';
 import { colour } from './slots.js';
+import { ReasonCode } from './troubleshooting.js';
 import { failover, pause, reassign, resume, switchover } from './actions.js';
 import { addReplica, removeShards } from './reshape.js';
 
@@ -19,19 +20,19 @@ const SOME = 5;
 const SORTED_FOR_MILLIS = 15_000;
 
 const ORDERS = {
-  trouble: ['what needs attention first', () => 0],
-  operations: ['most operations', (node) => node?.load?.operationsPerSecond],
-  memory: ['most memory', (node) => node?.load?.memoryBytes],
-  keys: ['most keys', (node) => node?.keys],
-  lag: ['furthest behind', (node, shard) => Math.max(-1, ...shard.replicas.map(({ id }) => model.nodes.get(id)?.lagBytes ?? -1))],
+  trouble: ['Problems first', () => 0],
+  operations: ['Most commands', (node) => node?.load?.operationsPerSecond],
+  memory: ['Most memory', (node) => node?.load?.memoryBytes],
+  keys: ['Most keys', (node) => node?.keys],
+  lag: ['Highest replication lag', (node, shard) => Math.max(-1, ...shard.replicas.map(({ id }) => model.nodes.get(id)?.lagBytes ?? -1))],
 };
 
 /** What a client would meet, and whether anybody has to look after it. */
 function verdict(shard, state) {
   if (shard.state !== 'active') return ['bad', shard.state.replace('-', ' ')];
-  if (state?.refusal) return ['bad', 'does not serve'];
+  if (state?.refusal) return ['bad', 'not serving'];
   if (state?.findings.length) return ['busy', 'needs attention'];
-  return shard.slots.length ? ['good', 'serves'] : ['busy', 'has no slots'];
+  return shard.slots.length ? ['good', 'serving'] : ['busy', 'no slots'];
 }
 
 const URGENCY = ['bad', 'busy', 'good'];
@@ -40,7 +41,7 @@ const urgency = (shard) => URGENCY.indexOf(verdict(shard, model.states.get(shard
 
 function Card({ shard, index }) {
   const state = model.states.get(shard.id);
-  const findings = state?.findings.length ? state.findings.map(({ text }) => text) : [state?.refusal].filter(Boolean);
+  const findings = state?.findings.length ? state.findings : state?.refusal ? [{ text: state.refusal }] : [];
   const [mood, word] = verdict(shard, state);
   const paused = model.status.pauses.some((each) => each.shard === shard.id);
   return h('article', { class: mood === 'good' ? 'shard' : 'shard ill', 'aria-label': `Shard ${shard.id}` },
@@ -49,18 +50,18 @@ function Card({ shard, index }) {
       h('h3', null, shard.id),
       h('span', { class: `badge ${mood}` }, word),
       h('span', { class: 'quiet' }, counted(size(shard.slots), 'slot')),
-      state?.leaseMillis > 0 && model.status.phase !== 'observing' && h('span', { class: 'quiet', title: `The primary writes under a lease of ${duration(state.leaseMillis)}. When its host falls silent, it is replaced after ${duration(state.silenceMillis)}.` }, `lease ${duration(state.leaseMillis)}`),
+      state?.leaseMillis > 0 && model.status.phase !== 'observing' && h('span', { class: 'quiet', title: `The primary accepts writes for ${duration(state.leaseMillis)} without a lease renewal. If its host becomes unreachable, it is replaced after ${duration(state.silenceMillis)}.` }, `lease ${duration(state.leaseMillis)}`),
       paused && h('span', { class: 'badge busy' }, 'failovers paused'),
       h('span', { class: 'push' }),
       shard.replicas.length > 0 && h(Button, { label: 'Switch over …', act: () => switchover(shard) }),
-      h(Menu, { label: 'More', name: `More for ${shard.id}`, items: () => [
+      h(Menu, { label: 'More', name: `More actions for ${shard.id}`, items: () => [
         shard.replicas.length > 0 && ['Fail over …', () => failover(shard)],
-        paused ? ['Resume its failovers', () => resume(shard.id)] : ['Pause its failovers …', () => pause(shard)],
+        paused ? ['Resume failovers', () => resume(shard.id)] : ['Pause failovers …', () => pause(shard)],
         ['Add a replica …', () => addReplica(shard.id)],
-        ['Give its slots to others …', () => reassign(shard)],
+        ['Reassign slots …', () => reassign(shard)],
         ['Remove the shard …', () => removeShards(shard.id)],
       ] })),
-    findings.map((text) => h('p', { class: 'finding' }, advice(text))),
+    findings.map(({ code, text }) => h('p', { class: 'finding' }, advice(text), code && [' ', h(ReasonCode, { code })])),
     h('ul', { class: 'nodes' }, [shard.primary, ...shard.replicas].map((node) => h(Node, { key: node.id, shard, node }))));
 }
 
@@ -102,9 +103,9 @@ const groups = (shown) =>
 
 function Spares() {
   const spares = model.status.nodes.filter((node) => !node.shard);
-  const use = model.status.phase === 'waiting' ? 'They hold the cluster that can be adopted.' : 'New shards and replicas are made of these.';
-  return spares.length > 0 && h('article', { class: 'shard', 'aria-label': 'Nodes in no shard' },
-    h('header', null, h('h3', null, 'In no shard'), h('span', { class: 'quiet' }, use)),
+  const use = model.status.phase === 'waiting' ? 'These nodes belong to the cluster that you can adopt.' : 'Spare nodes are available for new shards and replicas.';
+  return spares.length > 0 && h('article', { class: 'shard', 'aria-label': 'Unassigned nodes' },
+    h('header', null, h('h3', null, 'Unassigned nodes'), h('span', { class: 'quiet' }, use)),
     h('ul', { class: 'nodes' }, spares.map((node) => h(Spare, { key: node.agent, node }))));
 }
 
@@ -117,7 +118,7 @@ function fits(shard, wanted) {
 function Addresses() {
   const primaries = model.shards.slice(0, SOME).map(({ primary }) => primary);
   return [
-    h('p', null, 'Any client for Redis Cluster works. It needs the address of one node and finds the others itself; a few are safer, should one be down:'),
+    h('p', null, 'Use any Redis Cluster client. The client discovers all nodes from one seed address. Configure several, in case a node is down:'),
     h('p', null, h('code', null, primaries.map(({ host, port }) => `${host}:${port}`).join(','))),
     h('p', null, 'From a shell:'),
     h('p', null, h('code', null, `redis-cli -c -h ${primaries[0].host} -p ${primaries[0].port}`))];
@@ -145,11 +146,11 @@ export class Shards extends Component {
     return h('section', { 'aria-labelledby': 'shards' },
       h('div', { class: 'line' },
         h('h2', { id: 'shards' }, `Shards (${model.shards.length})`),
-        h('input', { type: 'search', placeholder: 'Shard, node or zone', 'aria-label': 'Show only shards with', value: wanted, onInput: (event) => want(event.target.value) }),
-        h('select', { 'aria-label': 'Order', value: order, onChange: (event) => this.setState({ order: event.target.value }) }, Object.entries(ORDERS).map(([value, [text]]) => h('option', { value }, text))),
+        h('input', { type: 'search', placeholder: 'Shard, node or zone', 'aria-label': 'Filter by shard, node or zone', value: wanted, onInput: (event) => want(event.target.value) }),
+        h('select', { 'aria-label': 'Sort order', value: order, onChange: (event) => this.setState({ order: event.target.value }) }, Object.entries(ORDERS).map(([value, [text]]) => h('option', { value }, text))),
         model.shards.length > 0 && h('button', { onClick: () => show('Connect an application', Addresses) }, 'Connect …')),
       model.shards.length <= FEW ? cards(shown) : groups(shown),
-      shown.length === 0 && h('p', { class: 'quiet' }, model.shards.length ? 'No shard fits.' : 'There is no shard yet.'),
+      shown.length === 0 && h('p', { class: 'quiet' }, model.shards.length ? 'No shard matches the filter.' : 'The cluster has no shards yet.'),
       !wanted && h(Spares));
   }
 }

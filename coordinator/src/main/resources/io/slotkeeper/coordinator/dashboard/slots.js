@@ -39,7 +39,8 @@ function draw(canvas, shards, migrations, marked) {
       pen.globalAlpha = 1;
       if (wide > LEAST_WIDTH && wide > pen.measureText(shard.id).width + 14) {
         pen.fillStyle = LIGHT_TEXT_ON.has(colour(index)) ? '#fff' : '#111';
-        pen.fillText(shard.id, x(first) + 7, height / 2);
+        // Migrating slots cover the lower half of the band, so the label stays in the upper half.
+        pen.fillText(shard.id, x(first) + 7, height / 4);
       }
     }),
   );
@@ -66,15 +67,15 @@ const ownerOf = (slot) => model.shards.find((shard) => shard.slots.some(([first,
 function Found({ found }) {
   if (found.refusal) return h('span', { class: 'finding' }, found.refusal);
   const owner = ownerOf(found.slot);
-  if (!owner) return h('span', null, `Slot ${found.slot} belongs to nobody yet.`);
+  if (!owner) return h('span', null, `Slot ${found.slot} is not assigned to a shard yet.`);
   const holds = found.content
-    ? found.content.keys === null ? 'what it holds, no node said in time'
-      : `${counted(found.content.keys, 'key')}, ${bytes(found.content.bytes)}${found.content.keys > 1 ? `, the largest ${bytes(found.content.biggestKeyBytes)}` : ''}`
-    : 'counting its keys …';
+    ? found.content.keys === null ? 'The key count is unknown, because no node responded in time.'
+      : `The slot holds ${counted(found.content.keys, 'key')}, ${bytes(found.content.bytes)}${found.content.keys > 1 ? ` (largest key: ${bytes(found.content.biggestKeyBytes)})` : ''}.`
+    : 'Counting keys …';
   return h('span', null,
     found.key !== undefined && ['Key ', h('b', null, found.key), ' is in '], `${found.key === undefined ? 'Slot' : 'slot'} `, h('b', null, found.slot),
-    ' of ', h('b', null, owner.id), `, primary ${model.nodes.get(owner.primary.id)?.agent ?? ''} ${owner.primary.host}:${owner.primary.port}. It holds ${holds}. `,
-    model.shards.length > 1 && h(Button, { class: 'small', label: 'Move it …', act: () => moveSlots({ slots: String(found.slot), shard: model.shards.find(({ id }) => id !== owner.id).id }) }));
+    ' of ', h('b', null, owner.id), `, primary ${model.nodes.get(owner.primary.id)?.agent ?? ''} ${owner.primary.host}:${owner.primary.port}. ${holds} `,
+    model.shards.length > 1 && h(Button, { class: 'small', label: 'Move slot …', act: () => moveSlots({ slots: String(found.slot), shard: model.shards.find(({ id }) => id !== owner.id).id }) }));
 }
 
 export class Slots extends Component {
@@ -147,19 +148,19 @@ export class Slots extends Component {
     return h('section', { 'aria-labelledby': 'slots' },
       h('div', { class: 'line' },
         h('h2', { id: 'slots' }, 'Slots'),
-        moving > 0 && h('span', { class: 'badge busy' }, `${counted(moving, 'slot')} on their way: ${migrations.slice(0, 3).map((m) => `${ranges(m.slots).slice(0, 30)} from ${m.from} to ${m.to}`).join('; ')}${migrations.length > 3 ? ' …' : ''}`),
+        moving > 0 && h('span', { class: 'badge busy' }, `Migrating ${counted(moving, 'slot')}: ${migrations.slice(0, 3).map((m) => `${ranges(m.slots).slice(0, 30)} from ${m.from} to ${m.to}`).join('; ')}${migrations.length > 3 ? ' …' : ''}`),
         h('form', { class: 'find', onSubmit: (event) => this.search(event) },
           h('input', { name: 'key', 'aria-label': 'Find a key', placeholder: 'Find a key', autocomplete: 'off', spellcheck: false }),
           h('button', null, 'Find'))),
       h('canvas', {
         class: 'band', ref: this.canvas, tabIndex: 0, role: 'slider', 'aria-label': 'Slot', 'aria-valuemin': 0, 'aria-valuemax': SLOTS - 1,
-        'aria-valuenow': at ?? 0, 'aria-valuetext': `slot ${at ?? 0}, ${ownerOf(at ?? 0)?.id ?? 'nobody'}`, title: 'Click to look into a slot',
+        'aria-valuenow': at ?? 0, 'aria-valuetext': `slot ${at ?? 0}, ${ownerOf(at ?? 0)?.id ?? 'unassigned'}`, title: 'Click a slot to count its keys',
         onClick: (event) => this.pick(event), onKeyDown: (event) => this.steer(event),
       }),
       h('div', { class: 'line under' },
         shards.length <= MOST_LEGENDS
           ? h('ul', { class: 'legend' }, shards.map((shard, index) => h('li', { key: shard.id }, h('span', { class: 'swatch', style: { background: colour(index) } }), ` ${shard.id} `, h('span', { class: 'quiet' }, number(size(shard.slots))))))
-          : h('span', { class: 'quiet' }, `${counted(shards.length, 'shard')}, some ${counted(Math.round(SLOTS / shards.length), 'slot')} each`),
-        h('span', { class: 'found', role: 'status' }, found ? h(Found, { found }) : at !== undefined ? `Slot ${at} of ${ownerOf(at)?.id ?? 'nobody'}. Enter looks into it.` : '')));
+          : h('span', { class: 'quiet' }, `${counted(shards.length, 'shard')}, about ${counted(Math.round(SLOTS / shards.length), 'slot')} each`),
+        h('span', { class: 'found', role: 'status' }, found ? h(Found, { found }) : at !== undefined ? `Slot ${at} (${ownerOf(at)?.id ?? 'unassigned'}). Press Enter to count its keys.` : '')));
   }
 }
