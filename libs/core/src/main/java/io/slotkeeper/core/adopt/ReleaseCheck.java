@@ -74,7 +74,7 @@ final class ReleaseCheck {
      * it holds. A primary that is only slow still has its data.
      */
     private static boolean hasUnknownData(ObservedNode primary) {
-        if (primary.isUp() || primary.isDown()) {
+        if (primary.isUpWithState() || primary.isDown()) {
             return false;
         }
         return primary.isUnusable()

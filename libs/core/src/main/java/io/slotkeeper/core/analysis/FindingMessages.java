@@ -53,7 +53,7 @@ final class FindingMessages {
     }
 
     static String fullSyncPostponed(ShardView view) {
-        return "Primary " + view.primary().name() + " has restarted, and full syncs to its replicas are blocked because " + names(view, replica -> !replica.isUp()) + " may hold newer data and cannot be checked. Wait until that replica has loaded its data, or start it and its agent." + " To continue without it, stop it and remove it with `slotkeeper remove-replica`.";
+        return "Primary " + view.primary().name() + " has restarted, and full syncs to its replicas are blocked because " + names(view, replica -> !replica.isUpWithState()) + " may hold newer data and cannot be checked. Wait until that replica has loaded its data, or start it and its agent." + " To continue without it, stop it and remove it with `slotkeeper remove-replica`.";
     }
 
     /** Names the cause if it is known, and otherwise the most common causes. */

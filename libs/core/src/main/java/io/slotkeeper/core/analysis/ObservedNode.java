@@ -102,6 +102,14 @@ public record ObservedNode(
     }
 
     /**
+     * Returns whether the node is up and its agent has read its state. An agent that has just started can report a
+     * slow node as up before that, so every decision that depends on the node's data must check this.
+     */
+    public boolean isUpWithState() {
+        return isUp() && reportedState().isPresent();
+    }
+
+    /**
      * Returns whether a live agent reports that the node responds but is unusable, for example because of a wrong
      * password.
      */
@@ -136,10 +144,10 @@ public record ObservedNode(
 
     /**
      * Returns whether the process may be running, but cannot be queried for its data. A node that is loading sometimes
-     * appears busy or hung. An agent that has just started can report a node as up before it has read its state.
+     * appears busy or hung.
      */
     public boolean isRunningButUnavailable() {
-        return isUp() ? reportedState().isEmpty() : !isPresumedDead();
+        return isUp() ? !isUpWithState() : !isPresumedDead();
     }
 
     /** Returns whether the node is down because its agent has killed it. */
@@ -196,7 +204,7 @@ public record ObservedNode(
 
     /** Returns whether the node is up and reports that role. */
     public boolean isUpAs(NodeRole role) {
-        return isUp() && reportedState().isPresent() && reportedState().get().role() == role;
+        return isUpWithState() && reportedState().get().role() == role;
     }
 
     /** Returns the reason why the node would reject writes or clients although it is up. */

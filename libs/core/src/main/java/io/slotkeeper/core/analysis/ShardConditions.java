@@ -95,7 +95,7 @@ public final class ShardConditions {
 
     /** Returns whether a restarted primary blocks full syncs because a replica cannot be compared with it yet. */
     static boolean fullSyncPostponed(ShardView view) {
-        return view.anyReplica(replica -> !replica.isUp() && mayOverwrite(view, replica));
+        return view.anyReplica(replica -> !replica.isUpWithState() && mayOverwrite(view, replica));
     }
 
     /**
@@ -108,7 +108,7 @@ public final class ShardConditions {
                 || primary.reportedState().filter(ReportedNodeState::fullSyncBlocked).isEmpty()) {
             return false;
         }
-        return (replica.isUp() && replica.reportedState().isPresent())
+        return replica.isUpWithState()
                 ? DataComparison.of(primary, replica) != DataComparison.ALL
                 : primary.reportedState().filter(ReportedNodeState::isUnverified).isPresent();
     }

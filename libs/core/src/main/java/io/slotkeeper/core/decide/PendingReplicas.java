@@ -36,7 +36,7 @@ public final class PendingReplicas {
         if (candidate.reportedState().filter(ReportedNodeState::synced).isPresent()) {
             return other.awaitsFirstHeartbeat() && view.lagBytes(candidate) != 0;
         }
-        if (other.isUp()) {
+        if (other.isUpWithState()) {
             // A node's first report arrives before its replication history, and the node ranks last without that
             // history.
             return other.dataAwaited();

@@ -187,7 +187,7 @@ public final class Leases {
     /**
      * Returns whether a data report that is needed to verify a restarted primary is still expected. The report may come
      * from the primary's agent, which has reported on the previous process, or from a replica's agent that may not have
-     * sent a heartbeat yet.
+     * sent a heartbeat or read its node's state yet.
      */
     private boolean isDataUnknown(Shard shard, AgentSession session) {
         return session.report().nodeState().filter(ReportedNodeState::isUnverified).isPresent()
@@ -198,6 +198,7 @@ public final class Leases {
     private static boolean isReplicaDataAwaited(ShardView view) {
         return view.primary().isUp()
                 && view.anyReplica(replica -> replica.awaitsFirstHeartbeat()
+                        || (replica.isUp() && !replica.isUpWithState())
                         || (replica.isUpAs(NodeRole.REPLICA)
                                 && DataComparison.of(view.primary(), replica) == DataComparison.AWAITED));
     }

@@ -45,7 +45,7 @@ public final class LastCopyCheck {
         return primary.isPresumedDead()
                 || primary.awaitsFirstHeartbeat()
                 || primary.isIn(ProcessState.HUNG, ProcessState.LOADING)
-                || (!primary.isUp() && !view.anyReplica(replica -> replica.isUp() && replica.follows(primary.id())));
+                || (!primary.isUpWithState() && !view.anyReplica(replica -> replica.isUp() && replica.follows(primary.id())));
     }
 
     private static String refusalText(Node node, String shard) {

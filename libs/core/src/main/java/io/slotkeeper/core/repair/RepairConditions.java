@@ -313,7 +313,7 @@ final class RepairConditions {
      */
     private static boolean mayLoseDataByFullSync(RepairCase c, ObservedNode replica) {
         ReportedNodeState primary = c.reported();
-        if (replica.isUp() && replica.reportedState().isPresent()) {
+        if (replica.isUpWithState()) {
             return DataComparison.of(c.observed(), replica) != DataComparison.ALL || c.awaitsDataReportOf(replica);
         }
         if (primary.isUnverified() && c.mayComeUp(replica)) {
