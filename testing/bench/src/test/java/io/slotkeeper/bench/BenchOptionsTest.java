@@ -66,10 +66,10 @@ class BenchOptionsTest {
         "faults,--faults=flood,use crash",
         "faults,--variants=mongo,use slotkeeper",
         "faults,--rounds=0,use 1 to 1000",
-        "clients,--clients=telnet,use some of jedis",
+        "clients,--clients=telnet,choose from jedis",
         "clients,--clients=ioredis,To add: --node-modules DIR",
         "clients,--node-modules=missing,run npm install",
-        "clients,--redisson=missing.jar,give it the jars",
+        "clients,--redisson=missing.jar,pass the jars",
         "soak,--for=0,use 1s or more",
         "soak,--burners=0,use 1 to 256"
     })

@@ -11,7 +11,10 @@ import java.io.StringWriter;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** The smallest run with everything real: three clusters one after the other, kills by SIGKILL, the control plane in a JVM. */
+/**
+ * Runs the smallest failover benchmark with real processes: three clusters in sequence, kills by SIGKILL, and the
+ * control plane in one JVM.
+ */
 class FailoverBenchIT {
     @Test
     void measuresSlotkeeperTheFloorAndANativeCluster() throws Exception {
@@ -32,7 +35,7 @@ class FailoverBenchIT {
         assertThat(err.toString())
                 .contains(
                         "slotkeeper: kill 2 of 2",
-                        "slotkeeper: at rest for 1 s",
+                        "slotkeeper: idle for 1 s",
                         "floor: kill 2 of 2",
                         "native 1000 ms: kill 1 of 1");
         check(new ObjectMapper().readTree(out.toString()));

@@ -12,7 +12,7 @@ import java.io.StringWriter;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** The smallest runs of the measurements under faults and under want of processor time. */
+/** Runs the smallest benchmarks for faults and for CPU starvation. */
 class FaultBenchIT {
     @Test
     void measuresACrashBesideSentinels() throws IOException {

@@ -12,7 +12,7 @@ import java.io.StringWriter;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** The smallest growth by a shard under load. */
+/** Runs the smallest rebalance benchmark, which adds one shard under load. */
 class RebalanceBenchIT {
     @Test
     void movesAThirdOfTheKeysAndComparesAll() throws IOException {
@@ -26,7 +26,7 @@ class RebalanceBenchIT {
         assertThat(code).describedAs("%s%n%s", out, err).isZero();
         JsonNode ours =
                 new ObjectMapper().readTree(out.toString()).path("variants").path(0);
-        // With what the clients write meanwhile.
+        // The count includes the keys that clients write meanwhile.
         assertThat(ours.path("keys").asInt()).as("%s", out).isGreaterThan(1100);
         assertThat(ours.path("moving").path("count").asInt()).isPositive();
         for (String bad : new String[] {"errors", "wrong", "changed", "strays"}) {

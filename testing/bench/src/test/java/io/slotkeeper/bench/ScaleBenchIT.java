@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 
-/** Three real coordinators take a small played cluster over, and replace its primaries. */
+/** Three real coordinators adopt a small simulated cluster, and fail over its primaries. */
 @EnabledOnOs(value = OS.LINUX, disabledReason = "reads /proc")
 class ScaleBenchIT {
 

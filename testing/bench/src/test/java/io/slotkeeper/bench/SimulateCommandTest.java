@@ -7,7 +7,7 @@ import java.io.StringWriter;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
 
-/** What {@code bench simulate} prints, and how it ends. */
+/** Tests the output and the exit code of {@code bench simulate}. */
 class SimulateCommandTest {
     private final StringWriter out = new StringWriter();
     private final CommandLine bench =

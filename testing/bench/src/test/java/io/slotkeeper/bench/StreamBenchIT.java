@@ -12,7 +12,7 @@ import java.io.StringWriter;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** A small crowd of subscribers, each of which sees every change once. */
+/** Runs the stream benchmark with a few hundred subscribers. Each subscriber receives every change once. */
 class StreamBenchIT {
     @Test
     void measuresWhenTheLastSubscriberHasAChange() throws IOException {

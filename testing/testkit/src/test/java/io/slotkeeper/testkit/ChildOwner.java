@@ -7,14 +7,14 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 
-/** The main class of a JVM that owns one redis-server, prints its pid and then waits to be ended. */
+/** The main class of a JVM that starts one redis-server, prints its pid, and then waits to be terminated. */
 final class ChildOwner {
     private ChildOwner() {}
 
     public static void main(String[] args) throws InterruptedException {
         RedisServerOptions options = RedisServerOptions.in(Path.of(args[0]), Integer.parseInt(args[1]));
         RedisServer server = new RedisServer(RedisBinary.find(), options);
-        // Started by a thread that ends at once: the redis-server must not end with it.
+        // The starting thread exits at once. The redis-server must not exit with it.
         Thread starter = new Thread(server::start);
         starter.start();
         starter.join();

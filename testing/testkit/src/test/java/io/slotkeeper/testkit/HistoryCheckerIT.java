@@ -13,7 +13,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Loses acknowledged writes for real and expects exactly those to be reported. */
+/** Loses acknowledged writes on real servers, and expects exactly those writes to be reported. */
 class HistoryCheckerIT {
     private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
@@ -71,7 +71,7 @@ class HistoryCheckerIT {
         return acks.stream().map(Ack::key).collect(Collectors.toSet());
     }
 
-    /** Two primaries, half of the load's slots each. */
+    /** Forms a cluster of two primaries, each with half of the slots that the load uses. */
     private static void form(LocalRedisGroup group) {
         try (RedisProbe first = new RedisProbe(group.server(0).address());
                 RedisProbe second = new RedisProbe(group.server(1).address())) {

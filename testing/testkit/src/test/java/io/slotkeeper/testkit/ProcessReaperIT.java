@@ -22,7 +22,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Another JVM owns a redis-server and is ended in different ways; the redis-server must go with it. */
+/** Another JVM starts a redis-server and is terminated in different ways. The redis-server must exit with it. */
 class ProcessReaperIT {
     private static final Duration TIMEOUT = Duration.ofSeconds(15);
 
@@ -78,7 +78,7 @@ class ProcessReaperIT {
     @Test
     void childrenStillLiveWhenTheTasksBeforeReapingRun() throws IOException {
         startOwner("wait");
-        // Not destroy(): that would also close the output to be read.
+        // Process.destroy() would also close the output that the test reads.
         Signals.send("TERM", owner.pid());
         assertThat(output.readLine()).isEqualTo("alive=true");
         await().atMost(TIMEOUT).until(() -> !alive());

@@ -47,7 +47,7 @@ class RedisBinaryIT {
                 .hasMessageContaining("not an executable file");
         Path other = script("echo hello");
         assertThatThrownBy(() -> RedisBinary.at(other))
-                .hasMessageContaining("does not answer like a redis-server")
+                .hasMessageContaining("did not print a redis-server version")
                 .hasMessageContaining("apt-get install redis-server");
     }
 

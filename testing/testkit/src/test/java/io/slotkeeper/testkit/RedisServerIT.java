@@ -61,7 +61,7 @@ class RedisServerIT {
 
         server.close();
 
-        // An orphan that nobody reaps counts as alive, but has no program.
+        // An orphan that is never reaped counts as alive, but has no command.
         await().atMost(TIMEOUT).until(() -> fork.info().command().isEmpty());
     }
 
@@ -100,7 +100,7 @@ class RedisServerIT {
         assertThat(server.start().awaitAnswering(TIMEOUT).pid()).isNotEqualTo(first);
     }
 
-    /** As a child does that the killed process forked to save: it holds its ports until it gets to run. */
+    /** The test holds the port, as a BGSAVE child of the killed process does until it is scheduled again. */
     @Test
     void aRestartWaitsForThePortsOfTheKilledProcess() throws Exception {
         server.start().awaitAnswering(TIMEOUT).kill9();
@@ -194,7 +194,7 @@ class RedisServerIT {
             await().until(() ->
                     replica.clusterNodes().stream().anyMatch(node -> node.id().equals(id)));
             replica.command("CLUSTER", "REPLICATE", id);
-            // The replica asks for its full sync and is kept waiting.
+            // The replica requests a full sync, and the primary delays it.
             await().until(() ->
                     primary.command("INFO", "replication").toString().contains("state=wait_bgsave"));
             await().during(Duration.ofMillis(1500)).atMost(TIMEOUT).until(() -> !replica.role()

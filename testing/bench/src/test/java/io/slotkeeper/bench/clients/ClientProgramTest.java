@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import redis.clients.jedis.HostAndPort;
 
-/** The program for Node.js, with a client that needs no cluster. */
+/** Tests the Node.js client program with a stub client that needs no cluster. */
 class ClientProgramTest {
     private static final HostAndPort NOWHERE = new HostAndPort("127.0.0.1", 1);
     private static final Duration LIMIT = Duration.ofMinutes(1);
@@ -59,7 +59,7 @@ class ClientProgramTest {
         try (Application application = start()) {
             assertThatThrownBy(() -> Polls.until(() -> missing(application), "the program", LIMIT))
                     .isInstanceOf(BenchFailure.class)
-                    .hasMessageContaining("ioredis does not go on")
+                    .hasMessageContaining("ioredis has stopped")
                     .hasMessageContaining("not for this version");
         }
     }

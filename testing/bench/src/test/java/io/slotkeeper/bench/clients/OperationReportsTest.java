@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import org.junit.jupiter.api.Test;
 
 class OperationReportsTest {
-    /** Two that write and one that reads, from instant 1000 on. */
+    /** Two writers and one reader, which start at time 1000. */
     private final OperationReports reports = new OperationReports(2, 1, 1000);
 
     @Test
@@ -36,7 +36,7 @@ class OperationReportsTest {
     void aGapThatLastsAtAResetCountsWhole() {
         hear("0 1010 ok", "1 1200 ok", "2 1200 ok");
         reports.reset(1210);
-        // This one was on its way.
+        // The first two operations were in flight during the reset.
         hear("2 1205 ok", "1 1206 Error: late", "0 1220 ok", "1 1220 ok", "2 1220 ok");
 
         ClientStats figures = figuresAt(1221);

@@ -17,7 +17,9 @@ import org.junit.jupiter.api.Test;
 class ClusterHealthIT {
     private static final Duration LIMIT = Duration.ofSeconds(30);
 
-    /** Benches ask a primary for its replicas; clients that are told of none wait for the killed one for ever. */
+    /**
+     * Benchmarks ask a primary for its replicas. A client that gets an empty list waits forever for the killed primary.
+     */
     @Test
     void aPairThatFormedWithinItsHandshakeIsWellOnlyOnceThePrimaryListsItsReplica() {
         try (LocalRedisGroup group = LocalRedisGroup.start(2);
@@ -45,7 +47,7 @@ class ClusterHealthIT {
         }
     }
 
-    /** Without a pause worth the name: the handshake is over within 100 ms. */
+    /** Polls every millisecond, because the handshake completes within 100 ms. */
     private static void await(Callable<Boolean> condition) {
         Awaitility.await()
                 .atMost(LIMIT)

@@ -12,7 +12,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The launcher's {@code has_cpu_limit}, on files of the test: a machine has control groups of one version only. */
+/**
+ * Tests the launcher's {@code has_cpu_limit} on files in a temporary directory, because a machine has only one cgroup
+ * version.
+ */
 class LauncherCpuLimitTest {
     private static final Pattern FUNCTION = Pattern.compile("(?ms)^has_cpu_limit\\(\\) \\{.*?^}$");
 

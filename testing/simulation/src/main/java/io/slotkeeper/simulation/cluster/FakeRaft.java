@@ -154,7 +154,7 @@ public final class FakeRaft implements FakeConsensus {
     public void propose(FakeCoordinator proposer, SlotMapRecord record) {
         RaftMember member = members.get(proposer);
         if (!member.isLeader()) {
-            proposer.process().after(1, () -> proposer.step(failed(record, "it is not the leader any more")));
+            proposer.process().after(1, () -> proposer.step(failed(record, "this coordinator is no longer the leader")));
             return;
         }
         pendingProposals.get(proposer).add(record);

@@ -36,7 +36,7 @@ public final class Comparisons {
      *
      * @param parallelism how many clusters run in parallel
      * @param progress receives the number of completed seeds, on any thread
-     * @return the shortest differing schedule that was found in at most {@value #MOST_RUNS} further runs
+     * @return the shortest differing schedule that was found in at most {@value #MAX_SHRINK_RUNS} further runs
      * @throws InterruptedException if the thread is interrupted; the clusters stop soon afterwards
      */
     public Optional<Comparison.Difference> run(long from, long count, int parallelism, LongConsumer progress)

@@ -270,7 +270,7 @@ final class RecoveryPhase {
                 .filter(agent -> agent.node().link.authFails && agent.node().role == NodeRole.REPLICA)
                 .toList();
         lockedOut.stream()
-                .filter(agent -> status.contains("(" + agent.name() + ") has received nothing"))
+                .filter(agent -> status.contains("(" + agent.name() + ") has received no replication data"))
                 .forEach(agent -> agent.node().link.authFails = false);
         return lockedOut.isEmpty();
     }

@@ -13,8 +13,8 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /**
- * A log whose leaders a test chooses: one order of records for all coordinators, and only the leader's proposals get in. Where
- * coordinators elect each other, see {@link FakeRaft}.
+ * A consensus log whose leader the test chooses. All coordinators see the same records in the same order, and only the
+ * leader's proposals are committed. {@link FakeRaft} has real elections.
  */
 public final class FakeLog implements FakeConsensus {
     private static final long CONFIRM_MICROS = 2000;
@@ -62,7 +62,11 @@ public final class FakeLog implements FakeConsensus {
         commitMicros = micros;
     }
 
-    /** The next matching proposal fails; committed anyway means that the leader only does not learn of it in time. */
+    /**
+     * Makes the next matching proposal fail.
+     *
+     * @param committedAnyway whether the record is committed although the leader sees a timeout
+     */
     public void failNext(Predicate<SlotMapRecord> which, boolean committedAnyway) {
         failures.add(new Failure(which, committedAnyway));
     }
@@ -91,7 +95,7 @@ public final class FakeLog implements FakeConsensus {
         next.step(new ControlEvent.LeadershipGained(term, state, "cluster-1"));
     }
 
-    /** Another coordinator leads, and the one that led does not know, nor does it hear of the log any more. */
+    /** Elects another leader. The old leader does not notice, and receives no further records. */
     void electUnnoticed(FakeCoordinator next) {
         onNetworkHealed();
         unaware.add(leader);
@@ -113,13 +117,13 @@ public final class FakeLog implements FakeConsensus {
 
     private void decide(FakeCoordinator proposer, SlotMapRecord record, long proposedIn) {
         if (proposedIn != term || !proposer.equals(leader)) {
-            proposer.step(new ControlEvent.ProposalFailed(record, "it is not the leader any more"));
+            proposer.step(new ControlEvent.ProposalFailed(record, "this coordinator is no longer the leader"));
             return;
         }
         Failure failure = failures.peek();
         if (failure != null && failure.which().test(record)) {
             failures.remove();
-            proposer.step(new ControlEvent.ProposalFailed(record, "no majority in time"));
+            proposer.step(new ControlEvent.ProposalFailed(record, "no quorum within the timeout"));
             if (failure.committedAnyway()) {
                 time.after(commitMicros, () -> commit(record));
             }
@@ -128,7 +132,7 @@ public final class FakeLog implements FakeConsensus {
         commit(record);
     }
 
-    /** What is committed went through the encoding, as in a real log. */
+    /** Commits a record. The record is encoded and decoded, as in a real log. */
     private void commit(SlotMapRecord record) {
         SlotMapRecord decoded = codec.roundTrip(record);
         records.add(decoded);

@@ -30,8 +30,9 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
 /**
- * A cluster for scenarios: two coordinators, whose leader the test chooses, and what people, other tools and bad luck do to its nodes. What
- * the coordinators want done is kept, to be looked at.
+ * A simulated cluster for scripted scenarios. It has two coordinators, and the test chooses the leader. Its methods
+ * inject faults and imitate changes by operators or external tools. All effects of the coordinators are recorded for
+ * assertions.
  *
  * <pre>{@code
  * StagedCluster cluster = StagedCluster.formed(3, 1);                 // 3 shards, 1 replica each
@@ -54,19 +55,19 @@ public final class StagedCluster extends FakeCluster {
         log().elect(coordinators().get(0));
     }
 
-    /** No agents yet. */
+    /** Creates a cluster that has coordinators but no agents yet. */
     public static StagedCluster wanting(ControlOptions options) {
         return new StagedCluster(options.withWarmUpRounds(3));
     }
 
-    /** The same; the coordinator that does not lead was started for another size. */
+    /** Creates a cluster without agents whose two coordinators are configured for different cluster sizes. */
     public static StagedCluster wanting(ClusterSettings ofLeader, ClusterSettings ofOther) {
         return new StagedCluster(
                 ControlOptions.of(ofLeader).withWarmUpRounds(3),
                 ControlOptions.of(ofOther).withWarmUpRounds(3));
     }
 
-    /** As many agents and nodes as are wanted, and nothing done yet. */
+    /** Creates all agents and nodes for a cluster of this size. Formation has not started yet. */
     public static StagedCluster gathered(int shards, int replicas) {
         return gathered(shards, replicas, false);
     }
@@ -84,17 +85,17 @@ public final class StagedCluster extends FakeCluster {
         return cluster;
     }
 
-    /** A ready cluster whose primaries hold some keys. Nothing has been failed over for a long time. */
+    /** Creates a ready cluster with 100 keys per shard. No recent failover delays the next one. */
     public static StagedCluster formed(int shards, int replicas) {
         return formed(shards, replicas, false);
     }
 
-    /** The same; it replaces partitioned primaries, or not. */
+    /** Creates a ready cluster, and sets whether the leader fails over partitioned primaries. */
     public static StagedCluster formed(int shards, int replicas, boolean promotePartitioned) {
         return formed(gathered(shards, replicas, promotePartitioned));
     }
 
-    /** The same; its coordinators have other options than the usual ones. */
+    /** Creates a ready cluster whose coordinators use these options. */
     public static StagedCluster formed(ControlOptions options) {
         return formed(gathered(options));
     }
@@ -109,15 +110,19 @@ public final class StagedCluster extends FakeCluster {
         return cluster;
     }
 
-    /** A cluster that runs by itself, with agents beside it and coordinators that form none. */
+    /**
+     * Creates an existing Redis Cluster that Slotkeeper does not manage yet. Its nodes have agents, and the
+     * coordinators wait to adopt it.
+     */
     public static StagedCluster running(int shards, int replicas) {
         return running(shards, replicas, true);
     }
 
     /**
-     * The same.
+     * Creates an existing Redis Cluster that Slotkeeper does not manage yet.
      *
-     * @param adopt whether its coordinators were started to adopt it; others would form a cluster of fresh nodes
+     * @param adopt whether the coordinators were started to adopt a cluster; otherwise they would form one from fresh
+     *     nodes
      */
     public static StagedCluster running(int shards, int replicas, boolean adopt) {
         StagedCluster cluster = gathered(
@@ -139,7 +144,7 @@ public final class StagedCluster extends FakeCluster {
         return cluster;
     }
 
-    /** The other coordinator is elected, and the one that led does not know. */
+    /** Elects the other coordinator. The old leader does not notice. */
     public void changeLeaderUnnoticed() {
         log().electUnnoticed(
                         leader().equals(coordinators().get(0))
@@ -147,12 +152,12 @@ public final class StagedCluster extends FakeCluster {
                                 : coordinators().get(0));
     }
 
-    /** Nobody leads, and nothing that the coordinators want is done any more. */
+    /** Cuts all agents off from the coordinators, which has the same effect as a control-plane outage. */
     public void stopCoordinators() {
         agents().forEach(this::isolateFromCoordinators);
     }
 
-    /** All of them at once: they keep their log, and know nothing of what agents have reported. */
+    /** Restarts all coordinators together. They keep their log, but lose the state from earlier heartbeats. */
     public void restartCoordinators() {
         coordinators().forEach(FakeCoordinator::crash);
         run(1000);
@@ -160,7 +165,7 @@ public final class StagedCluster extends FakeCluster {
         log().elect(coordinators().get(0));
     }
 
-    /** The log whose leader the test chooses. */
+    /** Returns the log, whose leader the test chooses. */
     public FakeLog log() {
         return (FakeLog) consensus();
     }
@@ -169,7 +174,7 @@ public final class StagedCluster extends FakeCluster {
         return shard(shard).replicas().stream().map(node -> agent(node.agent())).toList();
     }
 
-    /** The other coordinator takes the leadership over. */
+    /** Makes the other coordinator the leader. */
     public void changeLeader() {
         log().elect(
                         leader().equals(coordinators().get(0))
@@ -177,12 +182,12 @@ public final class StagedCluster extends FakeCluster {
                                 : coordinators().get(0));
     }
 
-    /** Ready, and the analysis finds nothing. */
+    /** Returns whether the cluster is ready and has no findings. */
     public boolean isWell() {
         return leader().loop().overview(leader().now()).phase().equals("active");
     }
 
-    /** Nobody leads until {@link #changeLeader()}. */
+    /** Leaves the cluster without a leader until {@link #changeLeader()} is called. */
     public void loseLeader() {
         leader().step(new ControlEvent.LeadershipLost());
     }
@@ -191,13 +196,16 @@ public final class StagedCluster extends FakeCluster {
         return time().runUntil(condition, millis);
     }
 
-    /** Every node that goes crashes in the same moment, and only then do the agents report. */
+    /** Crashes all these nodes before any of their agents sends a heartbeat. */
     public void crashTogether(List<FakeAgent> victims) {
         victims.forEach(agent -> redis().crash(agent.node()));
         victims.forEach(bus()::report);
     }
 
-    /** The node dies and is back, before its agent could see it gone, without its nodes.conf: empty and with a new id. */
+    /**
+     * Restarts a node without its {@code nodes.conf}, so that it is empty and has a new node ID. Its agent never sees
+     * the process down.
+     */
     public void returnAsAnother(FakeAgent agent) {
         redis().crash(agent.node());
         FakeNode other = new FakeNode(FakeNode.id(redis().nodes().size() + 1), agent.node().port);
@@ -206,14 +214,17 @@ public final class StagedCluster extends FakeCluster {
         start(agent, true);
     }
 
-    /** Somebody ran {@code CLUSTER RESET} on a replica, which empties it. */
+    /** Simulates {@code CLUSTER RESET} on a replica, which turns it into an empty primary. */
     public void makeStray(FakeAgent agent) {
         agent.node().role = NodeRole.PRIMARY;
         agent.node().primary = Optional.empty();
         agent.node().empty();
     }
 
-    /** A replica is back as another process that takes itself for the primary of its shard's slots, fenced as before a failover; no gossip reaches it. */
+    /**
+     * Restarts a replica as a fenced primary that claims the slots of its shard, like a former primary after a
+     * failover. No gossip reaches it.
+     */
     public void makeClaimant(FakeAgent agent, long keys, long configEpochAbovePrimary) {
         FakeNode primary = redis().nodes().stream()
                 .filter(n -> n.id.equals(agent.node().primary.orElseThrow()))
@@ -228,7 +239,10 @@ public final class StagedCluster extends FakeCluster {
         agent.node().fenced = true;
     }
 
-    /** A node was down while slots of a shard came to another one, whose former owner has taken a higher config epoch since. */
+    /**
+     * Makes a node keep listing the former owner of migrated slots. That happens if the node was down during the
+     * migration and the former owner has taken a higher config epoch since.
+     */
     public void holdOnTo(FakeAgent viewer, SlotSet slots, String former, String present) {
         FakeNode owner = primaryOf(former).node();
         redis().commands().bumpEpoch(owner);
@@ -236,18 +250,21 @@ public final class StagedCluster extends FakeCluster {
                 new FakeNode.FormerOwner(slots, owner, primaryOf(present).node()));
     }
 
-    /** Whether a node takes a former owner of slots for the present one. */
+    /** Returns whether the node still lists a former owner of some slots. */
     public boolean isMistaken(FakeAgent viewer) {
         return viewer.node().believedOwner().isPresent();
     }
 
-    /** As {@link #makeClaimant}, but the slots are gone and the keys are left. */
+    /** Turns a replica into a primary that has keys but no slots. */
     public void makeHoarder(FakeAgent agent, long keys) {
         makeStray(agent);
         agent.node().keys = keys;
     }
 
-    /** Somebody ran {@code CLUSTER SETSLOT} on both nodes by hand, and moved some of the slot's keys. */
+    /**
+     * Simulates an unfinished manual migration: {@code CLUSTER SETSLOT} has run on both nodes, and some keys have been
+     * moved.
+     */
     public void openSlot(int slot, FakeAgent from, FakeAgent to, long movedKeys) {
         SlotSet one = SlotSet.of(SlotRange.of(slot));
         from.node().openSlots = List.of(new OpenSlotGroup(Direction.MIGRATING, to.node().id, one));
@@ -255,7 +272,10 @@ public final class StagedCluster extends FakeCluster {
         to.node().strandedKeys = movedKeys;
     }
 
-    /** A node without agent that all others know: somebody introduced it by hand, or it was forgotten and came back. */
+    /**
+     * Adds a node that has no agent and is known to all other nodes, as after a manual {@code CLUSTER MEET} or the
+     * return of a forgotten node.
+     */
     public FakeNode addStranger() {
         FakeNode stranger = new FakeNode(FakeNode.id(0xabcdef), FIRST_PORT - 1);
         redis().nodes().forEach(node -> {
@@ -266,7 +286,10 @@ public final class StagedCluster extends FakeCluster {
         return stranger;
     }
 
-    /** Somebody has introduced one more node to all and made it a replica. Its agent has not reported yet. */
+    /**
+     * Simulates a replica that the operator has added with {@code CLUSTER MEET} and {@code CLUSTER REPLICATE}. Its
+     * agent has not sent a heartbeat yet.
+     */
     public FakeAgent addReplicaByHand(FakeAgent primary) {
         FakeAgent agent = addAgent();
         redis().nodes().forEach(node -> {
@@ -279,7 +302,7 @@ public final class StagedCluster extends FakeCluster {
         return agent;
     }
 
-    /** The node comes back at another address, and no other node finds it there. */
+    /** Moves a node to a new address that no other node knows. */
     public void move(FakeAgent agent, String host) {
         agent.moveTo(host);
         redis().nodes().stream().filter(node -> !node.equals(agent.node())).forEach(node -> {
@@ -289,7 +312,7 @@ public final class StagedCluster extends FakeCluster {
         bus().report(agent);
     }
 
-    /** All nodes come back at new addresses, and the old addresses drop packets. */
+    /** Moves all nodes to new addresses. The old addresses drop packets. */
     public void moveAllAndDropPackets() {
         List<FakeAgent> all = List.copyOf(agents());
         for (int i = 0; i < all.size(); i++) {
@@ -300,7 +323,7 @@ public final class StagedCluster extends FakeCluster {
         all.forEach(bus()::report);
     }
 
-    /** Whether the node and all others have connections to each other. */
+    /** Returns whether the node and all other nodes are connected to each other. */
     public boolean knowsEverybody(FakeAgent agent) {
         return agent.node().lost.isEmpty()
                 && redis().nodes().stream()
@@ -308,13 +331,13 @@ public final class StagedCluster extends FakeCluster {
                                 || redis().commands().isBlackHoled(node, agent.node()));
     }
 
-    /** The node is a replica whose first sync is not finished: its primary holds it back. */
+    /** Turns the node into a replica that has not completed its first sync, because its primary blocks full syncs. */
     public void forgetSync(FakeAgent replica) {
         redis().holdSync(replica.node());
         bus().report(replica);
     }
 
-    /** Hazelcast tells all coordinators that an agent has left. */
+    /** Stops an agent, and notifies all coordinators that it has left, as Hazelcast does. */
     public void depart(FakeAgent agent) {
         agent.stop();
         coordinators().forEach(c -> c.step(new ControlEvent.AgentDeparted(agent.name())));
@@ -324,12 +347,12 @@ public final class StagedCluster extends FakeCluster {
         return request(new ManagementRequest(action, dryRun));
     }
 
-    /** What was answered to a wish; empty while nothing was. */
+    /** Returns the result of a management request, or empty if there is no answer yet. */
     public Optional<ManagementResult> told(long requestId) {
         return answer(requestId, ManagementResult.class);
     }
 
-    /** A replica becomes primary by the nodes' own failover. */
+    /** Promotes a replica through Redis Cluster's own failover. */
     public void failOverNatively(FakeAgent replica) {
         redis().commands().takeOver(replica.node());
     }
@@ -346,7 +369,7 @@ public final class StagedCluster extends FakeCluster {
         return answer(requestId, PromotionResult.class);
     }
 
-    /** Asks the leader for a fault. */
+    /** Requests a drill from the leader, and returns the ID of the request. */
     public long drill(DrillRequest request) {
         return request(request);
     }
@@ -362,7 +385,7 @@ public final class StagedCluster extends FakeCluster {
                 .findFirst();
     }
 
-    /** What any coordinator wanted done, by kind; in order for each coordinator. */
+    /** Returns the effects of this type from all coordinators. The effects of each coordinator are in order. */
     public <T extends Effect> Stream<T> effects(Class<T> kind) {
         return coordinators().stream()
                 .flatMap(c -> c.effects().stream())
@@ -370,19 +393,19 @@ public final class StagedCluster extends FakeCluster {
                 .map(kind::cast);
     }
 
-    /** Orders of one kind that were sent to anybody. */
+    /** Returns the commands of this type that were sent to any agent. */
     public List<Effect.Send> sent(Class<? extends AgentCommand> command) {
         return effects(Effect.Send.class)
                 .filter(send -> command.isInstance(send.command().command()))
                 .toList();
     }
 
-    /** For tests that compare with the slot map. */
+    /** Returns the agent's node as it is registered in the cluster state. */
     public Node nodeOf(FakeAgent agent) {
         return consensus().state().nodes().get(agent.node().id());
     }
 
-    /** Whether a shard has come to an epoch, and its primary serves. */
+    /** Returns whether the shard is active in this epoch. */
     public boolean isActive(String shard, long epoch) {
         return shard(shard).state() == ShardState.ACTIVE && shard(shard).epoch() == epoch;
     }

@@ -9,17 +9,17 @@ import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The simulator's nodes do what real ones do. {@code slotkeeper bench compare} runs more of it. */
+/** Checks that simulated nodes behave like real servers. {@code slotkeeper bench compare} runs more schedules. */
 class ComparisonIT {
     private static final long FIXED = 8;
 
-    /** The first of others than the fixed ones, and how many. */
+    /** The first seed and the number of seeds. System properties override the fixed defaults. */
     private static final long FIRST = Long.getLong("slotkeeper.seed", 0);
 
     private static final long COUNT = Long.getLong("slotkeeper.seeds", FIXED);
     private static final int AT_ONCE = 4;
 
-    /** The server of this machine, or the one that is named, and the embedded one. */
+    /** Returns the server that the system property names, or else the installed server and the embedded one. */
     static Stream<RedisBinary> binaries() {
         RedisBinary found = RedisBinary.find();
         boolean named = !System.getProperty(RedisBinary.PROPERTY, "").isEmpty();
@@ -35,7 +35,7 @@ class ComparisonIT {
         assertThat(difference).as("difference to Redis " + binary.version()).isEmpty();
     }
 
-    /** A replica that is stopped reads what its primary has sent, also when that one has died since. */
+    /** A stopped replica reads what its primary has sent, even if the primary has died since. */
     @ParameterizedTest
     @MethodSource("binaries")
     void soDoesAReplicaThatWasStoppedUntilItsPrimaryHadDied(RedisBinary binary) {
@@ -50,7 +50,10 @@ class ComparisonIT {
                 .isEmpty();
     }
 
-    /** The first replica that connects would give it a new history, whatever it began with. */
+    /**
+     * No replica connects, because the first one would give the primary a new replication ID and hide the ID that it
+     * started with.
+     */
     @ParameterizedTest
     @MethodSource("binaries")
     void soDoesAPrimaryThatStartsFromItsDumpWhileNoReplicaConnects(RedisBinary binary) {

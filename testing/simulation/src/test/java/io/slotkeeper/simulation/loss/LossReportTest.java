@@ -9,7 +9,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Node 1 acknowledges writes 1 to 4 at the times 10 to 40. At 100, node 2 serves with write 1 only. */
+/** Node 1 acknowledges writes 1 to 4 at times 10 to 40. At time 100, node 2 serves with only write 1. */
 class LossReportTest {
     private final WriteLedger ledger = new WriteLedger();
     private Rollback rollback;
@@ -33,7 +33,7 @@ class LossReportTest {
         "later and about the node,  s1, 200, 2, true",
         "later and about another,   s1, 200, 3, false",
         "before the last write,     s1,  35, 2, false",
-        "of another shard,          s2,  50, 2, false",
+        "for another shard,         s2,  50, 2, false",
     })
     void reportCountsForItsShardAndTime(String description, String shard, long nanos, int node, boolean counts) {
         LossReport report = new LossReport(shard, nanos, Set.of(FakeNode.id(node)), LossReport.UNKNOWN, nanos);

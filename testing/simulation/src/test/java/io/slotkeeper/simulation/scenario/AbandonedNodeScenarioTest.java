@@ -13,7 +13,10 @@ import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** A host is replaced: an agent of the same name reports again, about a new node at another address. Nobody guards the former node. */
+/**
+ * A host is replaced: an agent with the same name reports a new node at another address. The former node is left
+ * without an agent.
+ */
 class AbandonedNodeScenarioTest {
     private final StagedCluster cluster = StagedCluster.formed(1, 2, true);
     private final FakeAgent primary = cluster.primaryOf("s1");
@@ -45,11 +48,11 @@ class AbandonedNodeScenarioTest {
         assertThat(replicas).noneMatch(cluster::acceptsWrites);
         assertThat(cluster.isWell()).isFalse();
         assertThat(cluster.leader().loop().overview(cluster.now()).toString())
-                .contains("is beside it no more")
-                .doesNotContain("Start the agent again");
+                .contains("has moved to a different address")
+                .doesNotContain("restart the agent");
     }
 
-    /** A sidecar starts before its server. */
+    /** A sidecar agent starts before its server. */
     @Test
     void thatNothingListensAtTheNewAddressIsNoCrash() {
         primary.stop();
@@ -66,7 +69,7 @@ class AbandonedNodeScenarioTest {
                 .isTrue();
     }
 
-    /** No lease of its own ends its writes. */
+    /** The primary has no agent, so no lease expiry would stop its writes. */
     @Test
     void oneThatOnlyItsReplicasReachStaysWhoeverAsks() {
         moveAgentOf(primary);
@@ -78,7 +81,7 @@ class AbandonedNodeScenarioTest {
 
         assertThat(cluster.answer(asked).orElseThrow())
                 .isInstanceOfSatisfying(Result.Refused.class, refused -> assertThat(refused.text())
-                        .contains("no agent guards it"));
+                        .contains("no agent enforces its lease"));
         assertThat(replicas).noneMatch(cluster::acceptsWrites);
     }
 

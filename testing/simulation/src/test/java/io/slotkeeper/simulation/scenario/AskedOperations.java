@@ -17,7 +17,7 @@ import io.slotkeeper.simulation.cluster.StagedCluster;
 import java.util.List;
 import java.util.Map;
 
-/** Asks a staged cluster for operations, as people do, and waits for what becomes of them. */
+/** Requests operations from a {@link StagedCluster}, as the operator would, and waits for their results. */
 final class AskedOperations {
     private AskedOperations() {}
 

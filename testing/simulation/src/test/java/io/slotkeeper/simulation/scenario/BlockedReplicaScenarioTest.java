@@ -23,7 +23,7 @@ class BlockedReplicaScenarioTest {
 
         assertThat(cluster.runUntil(cluster::isReady, 4000)).isTrue();
         assertThat(cluster.primaryOf("s1")).isNotEqualTo(blocked);
-        assertThat(blocked.node().isHung()).as("its script is left alone").isTrue();
+        assertThat(blocked.node().isHung()).as("the script is not killed").isTrue();
     }
 
     @Test
@@ -34,7 +34,7 @@ class BlockedReplicaScenarioTest {
         cluster.redis().runEndlessScript(replica.node());
         cluster.run(20_000);
         assertThat(replica.node().isHung())
-                .as("left alone while the primary serves")
+                .as("the script is not killed while the primary serves")
                 .isTrue();
 
         cluster.crash(cluster.primaryOf("s1"));
@@ -55,6 +55,6 @@ class BlockedReplicaScenarioTest {
 
         assertThat(cluster.leader().loop().overview(cluster.leader().now()).text())
                 .contains("Do not restart it")
-                .doesNotContain("Start ");
+                .doesNotContain("Start ", "Restart it", "Otherwise restart it");
     }
 }

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Nodes that start fenced, and what the status says while a primary's data is unverified. */
+/** Tests nodes that start fenced, and the status while a primary's data is unverified. */
 class BootGuardScenarioTest {
     private final StagedCluster cluster = StagedCluster.formed(1, 1);
     private final FakeAgent primary = cluster.primaryOf("s1");

@@ -10,7 +10,10 @@ import io.slotkeeper.simulation.cluster.StagedCluster;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** Replicas that are up and receive nothing, whatever the cause: a password, a certificate, a buffer that overflows. */
+/**
+ * Tests replicas that are up but receive no replication stream, for example because of a wrong password, a bad
+ * certificate or an overflowing buffer.
+ */
 class BrokenLinkScenarioTest {
     private static final long KEYS = 1000;
 
@@ -22,10 +25,10 @@ class BrokenLinkScenarioTest {
     @Test
     void areReportedUntilTheyAreLinkedAgain() {
         breakLink(cutOff);
-        assertThat(status()).contains("s1", cutOff.name(), "has received nothing");
+        assertThat(status()).contains("s1", "(" + cutOff.name() + ") has received no replication data");
 
         cutOff.node().link.authFails = false;
-        assertThat(cluster.runUntil(() -> !status().contains("has received nothing"), 5000))
+        assertThat(cluster.runUntil(() -> !status().contains("has received no replication data"), 5000))
                 .isTrue();
     }
 
@@ -65,15 +68,15 @@ class BrokenLinkScenarioTest {
                 .isTrue();
     }
 
-    /** A failover by hand says before what it costs. */
+    /** The dry run of a manual failover reports the expected data loss. */
     @Test
     void costWhatTheyLack() {
         breakLink(cutOff);
         write();
 
-        assertThat(plan(linked).loss()).startsWith("Nothing is lost");
-        assertThat(plan(cutOff).loss()).contains("had received nothing for", "bytes", "are lost");
-        assertThat(cluster.primaryOf("s1")).as("a dry run does nothing").isEqualTo(primary);
+        assertThat(plan(linked).loss()).startsWith("The replica had all writes");
+        assertThat(plan(cutOff).loss()).contains("had been disconnected from its primary for", "bytes", "are lost");
+        assertThat(cluster.primaryOf("s1")).as("a dry run changes nothing").isEqualTo(primary);
     }
 
     private PromotionResult.Planned plan(FakeAgent replica) {
@@ -85,7 +88,10 @@ class BrokenLinkScenarioTest {
         return (PromotionResult.Planned) cluster.answer(request).orElseThrow();
     }
 
-    /** More than what a primary says to show that it lives; and the leader hears of it. */
+    /**
+     * Writes more bytes than the primary's replication pings account for, and waits until the leader has received the
+     * new offset.
+     */
     private void write() {
         assertThat(cluster.write("s1", KEYS)).isTrue();
         cluster.run(500);

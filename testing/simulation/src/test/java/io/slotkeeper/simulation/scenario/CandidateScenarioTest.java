@@ -16,7 +16,7 @@ import io.slotkeeper.simulation.cluster.StagedCluster;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
-/** A replica is promoted for what it holds at that moment, not for what it last reported. */
+/** A replica is promoted based on the data that it holds at that moment, not on its last heartbeat. */
 class CandidateScenarioTest {
 
     private final StagedCluster cluster = StagedCluster.formed(1, 1);
@@ -40,7 +40,7 @@ class CandidateScenarioTest {
         assertThat(cluster.primaryOf("s1").node().keys()).isEqualTo(100);
     }
 
-    /** What kept the process before it from being promoted says nothing of this one. */
+    /** A promotion that failed for the previous process does not exclude the restarted one. */
     @Test
     void oneThatRestartsWithItsDataIsNotBarred() {
         cluster.delayNext(CommandType.PROMOTE, 20);
@@ -55,7 +55,7 @@ class CandidateScenarioTest {
         assertThat(replica.node().keys()).isEqualTo(100);
     }
 
-    /** No election is possible while servers move slots by themselves and have not said who owns them. */
+    /** No election is possible during a server-side slot migration until the owner of the slots is known. */
     @Test
     void replicasAreNotAskedOverAndOverWhileNobodyCanBeElected() {
         StagedCluster moving = StagedCluster.formed(ControlOptions.of(new ClusterSettings(2, 2))

@@ -16,7 +16,10 @@ import io.slotkeeper.simulation.redis.Release;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** From its file, a replica of Redis 6.2 that has restarted has its primary's config epoch, and a takeover keeps an epoch that is the highest known. */
+/**
+ * A restarted Redis 6.2 replica loads its primary's config epoch from {@code nodes.conf}. A takeover then keeps that
+ * epoch if it is the highest known one.
+ */
 class ConfigEpochScenarioTest {
     @Test
     void aReplicaThatHasRestartedTakesOverWithANewerClaim() {
@@ -25,7 +28,7 @@ class ConfigEpochScenarioTest {
         FakeAgent former = cluster.primaryOf("s1");
         FakeAgent replica = cluster.replicasOf("s1").get(0);
         assertThat(cluster.runUntil(() -> replica.node().configEpoch > former.node().configEpoch, 10_000))
-                .as("somebody takes a higher epoch than all claims")
+                .as("the replica takes a config epoch above all slot claims")
                 .isTrue();
 
         cluster.restartUnnoticed(replica, false);
@@ -37,7 +40,7 @@ class ConfigEpochScenarioTest {
         assertThat(replica.node().configEpoch).isGreaterThan(former.node().configEpoch);
     }
 
-    /** Nobody could help: it was restarted before anybody took a higher epoch. */
+    /** The replica restarts before any node has taken a higher epoch, so the leader cannot prevent the equal epochs. */
     @Test
     void aReplicaThatTakesOverWithItsPrimarysEpochDoesNotHearOfItUntilItHasYielded() {
         StagedCluster cluster = StagedCluster.formed(1, 1);
@@ -61,7 +64,10 @@ class ConfigEpochScenarioTest {
         assertThat(former.node().data).isEqualTo(replica.node().data);
     }
 
-    /** It took an epoch that it had told nobody of when it died, came back without its data, and won its slots by that. */
+    /**
+     * The former primary takes an epoch that gossip has not spread when it dies. It returns empty and wins its slots
+     * back with that epoch.
+     */
     @Test
     void aFormerPrimaryThatOutranksItsSuccessorByAnEpochUnheardOfIsNotFollowed() {
         StagedCluster cluster = StagedCluster.formed(1, 1);
@@ -77,7 +83,7 @@ class ConfigEpochScenarioTest {
         cluster.start(former, true);
 
         assertThat(cluster.runUntil(() -> successor.node().role() == NodeRole.REPLICA, 5000))
-                .as("Redis has it follow the higher epoch")
+                .as("Redis makes the successor replicate from the node with the higher epoch")
                 .isTrue();
         assertThat(cluster.runUntil(() -> cluster.acceptsWrites(successor), 1000))
                 .isTrue();
@@ -88,7 +94,9 @@ class ConfigEpochScenarioTest {
         assertThat(former.node().data).isEqualTo(successor.node().data);
     }
 
-    /** It was cut off with a claim that nobody has heard of, and is back while no leader is heard. */
+    /**
+     * The former primary is cut off with a claim that no other node has seen, and returns while no leader is reachable.
+     */
     @Test
     void aFormerPrimaryThatWinsByGossipNeitherServesNorOverwritesItsSuccessor() {
         StagedCluster cluster = StagedCluster.formed(1, 1, true);
@@ -120,7 +128,7 @@ class ConfigEpochScenarioTest {
                 .isTrue();
     }
 
-    /** From Redis 7.2 on all nodes would go on sending clients to the old primary. */
+    /** From Redis 7.2 on, all nodes would keep redirecting clients to the old primary. */
     @Test
     void aReplicaThatItsPrimaryHasForgottenIsNotSwitchedOverTo() {
         StagedCluster cluster = StagedCluster.formed(1, 1);

@@ -57,7 +57,7 @@ class ControlRulesTest {
         old.stop();
         cluster.crash(old);
         cluster.run(1150);
-        assertThat(elections(cluster)).as("while the lease may be in use").isZero();
+        assertThat(elections(cluster)).as("elections while the lease may be valid").isZero();
         cluster.run(500);
 
         assertThat(elections(cluster)).isEqualTo(1);
@@ -156,7 +156,7 @@ class ControlRulesTest {
         ClusterOverview overview = cluster.leader().loop().overview(cluster.now());
         assertThat(overview.ready()).isFalse();
         assertThat(overview.phase()).isEqualTo("gathering");
-        assertThat(overview.text()).contains("5 of 6 nodes are there; 1 more are needed");
+        assertThat(overview.text()).contains("5 of 6 nodes are available; 1 more are needed");
     }
 
     @Test

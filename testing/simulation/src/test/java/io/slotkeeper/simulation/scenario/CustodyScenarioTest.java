@@ -25,7 +25,7 @@ import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** A cluster that runs by itself is observed, adopted and released. */
+/** Tests observing, adopting and releasing an existing Redis Cluster. */
 class CustodyScenarioTest {
     private static final Set<CommandType> HARMLESS =
             Set.of(CommandType.REPORT, CommandType.LOOK, CommandType.SURVEY, CommandType.COUNT_KEYS);
@@ -70,7 +70,7 @@ class CustodyScenarioTest {
                 .isTrue());
     }
 
-    /** The agents have obeyed others, whose terms were higher: their disks are lost. */
+    /** The agents have seen higher terms from an earlier coordinator group, whose disks are lost. */
     @Test
     void aNewGroupOutranksTheOneBeforeAndYieldsToTheNext() {
         StagedCluster cluster = StagedCluster.running(3, 1);
@@ -95,7 +95,10 @@ class CustodyScenarioTest {
         assertThat(cluster.log().state().generation()).isGreaterThan(FencingToken.generation(next));
     }
 
-    /** They were started as ever, after their disks were lost; and there are spare nodes enough for another cluster. */
+    /**
+     * The coordinators restart with their usual options after losing their disks, and there are enough spare nodes for
+     * another cluster.
+     */
     @Test
     void coordinatorsWithoutALogFormNoSecondCluster() {
         StagedCluster cluster = StagedCluster.running(1, 1, false);
@@ -107,7 +110,7 @@ class CustodyScenarioTest {
         assertUntouched(cluster);
         ClusterOverview overview = cluster.leader().loop().overview(cluster.now());
         assertThat(overview.phase()).isEqualTo("waiting");
-        assertThat(overview.text()).contains("hold a cluster", "`slotkeeper adopt`");
+        assertThat(overview.text()).contains("already form a cluster", "`slotkeeper adopt`");
         adopt(cluster);
     }
 
@@ -117,7 +120,10 @@ class CustodyScenarioTest {
                 .isTrue();
     }
 
-    /** Who asks for it while a pause lasts wants it: the nodes get their settings, and nothing else is done to them. */
+    /**
+     * An adoption that is requested during a pause is intended. The nodes get their settings, and nothing else is
+     * changed.
+     */
     @Test
     void aPauseDoesNotHoldATakeOverUp() {
         StagedCluster cluster = StagedCluster.running(3, 1);
@@ -129,7 +135,7 @@ class CustodyScenarioTest {
         assertThat(cluster.agents()).allMatch(agent -> agent.node().config.isAsRequired());
     }
 
-    /** As after a shard was removed: its nodes are empty, know nobody, and their agents go on. */
+    /** Removing a shard leaves such nodes: they are empty, know no other node, and their agents keep running. */
     @Test
     void aClusterWithASpareNodeIsAdoptedAgainAfterItsRelease() {
         StagedCluster cluster = StagedCluster.formed(2, 1);
@@ -171,7 +177,7 @@ class CustodyScenarioTest {
         StagedCluster cluster = StagedCluster.running(3, 1);
         told(cluster, ManagementAction.OBSERVE, false);
         cluster.run(10_000);
-        assertThat(codes(cluster)).as("of a sound cluster").doesNotContain("WOULD_REPAIR");
+        assertThat(codes(cluster)).as("events of a healthy cluster").doesNotContain("WOULD_REPAIR");
 
         cluster.openSlot(7, cluster.primaryOf("s1"), cluster.primaryOf("s2"), 0);
         cluster.run(20_000);
@@ -192,7 +198,7 @@ class CustodyScenarioTest {
                 .isTrue();
     }
 
-    /** Its replica has been told to leave failovers to Slotkeeper by then. */
+    /** Native failover is already disabled on the replica at that point. */
     @Test
     void aPrimaryThatCrashesDuringATakeOverIsReplacedAtOnce() {
         StagedCluster cluster = StagedCluster.running(3, 1);
@@ -228,7 +234,7 @@ class CustodyScenarioTest {
         StagedCluster open = StagedCluster.running(3, 1);
         open.openSlot(7, open.agent("a1"), open.agent("a2"), 0);
         open.run(300);
-        assertThat(refused(open)).contains("(a1) has slot 7 open (MIGRATING)", "(a2) has slot 7 open (IMPORTING)");
+        assertThat(refused(open)).contains("(a1) has slot 7 in the MIGRATING state", "(a2) has slot 7 in the IMPORTING state");
 
         StagedCluster disagreeing = StagedCluster.running(3, 1);
         disagreeing.agent("a1").node().own(SlotSet.parse("0-5459"));
@@ -238,17 +244,17 @@ class CustodyScenarioTest {
         StagedCluster silent = StagedCluster.running(3, 1);
         silent.agent("a5").stop();
         silent.run(3000);
-        assertThat(refused(silent)).contains("(a5) is not guarded: its agent is silent");
+        assertThat(refused(silent)).contains("(a5) has an agent that has stopped sending heartbeats");
 
         StagedCluster down = StagedCluster.running(3, 1);
         down.crash(down.agent("a6"));
         down.run(300);
-        assertThat(refused(down)).contains("(a6) does not answer");
+        assertThat(refused(down)).contains("(a6) does not respond");
 
         StagedCluster more = StagedCluster.running(3, 1);
         more.addStranger();
         more.run(300);
-        assertThat(refused(more)).contains("knows 7 nodes, and agents are beside 6");
+        assertThat(refused(more)).contains("knows 7 cluster nodes, but 6 nodes have an agent");
 
         for (StagedCluster cluster : List.of(open, disagreeing, silent, down, more)) {
             assertThat(cluster.map().shards()).isEmpty();
@@ -262,7 +268,7 @@ class CustodyScenarioTest {
         cluster.agents().forEach(FakeAgent::stop);
         cluster.run(3000);
 
-        assertThat(refused(cluster, ManagementAction.OBSERVE)).contains("(a1) is not guarded: its agent is silent");
+        assertThat(refused(cluster, ManagementAction.OBSERVE)).contains("(a1) has an agent that has stopped sending heartbeats");
     }
 
     @Test
@@ -271,11 +277,11 @@ class CustodyScenarioTest {
         cluster.agent("a2").stop();
         cluster.run(3000);
 
-        assertThat(refused(cluster, ManagementAction.OBSERVE)).contains("(a2) is not guarded: its agent is silent");
+        assertThat(refused(cluster, ManagementAction.OBSERVE)).contains("(a2) has an agent that has stopped sending heartbeats");
         assertThat(cluster.map().shards()).isEmpty();
     }
 
-    /** An agent reports before its node has answered it, and the status lists it from then on. */
+    /** An agent sends heartbeats before its node has answered, and the status lists the agent from then on. */
     @Test
     void anAgentThatHasJustStartedIsWaitedFor() {
         StagedCluster cluster = StagedCluster.running(3, 1);
@@ -296,7 +302,7 @@ class CustodyScenarioTest {
         StagedCluster cluster = StagedCluster.running(3, 1);
         agentOfASilentReplica(cluster);
 
-        assertThat(refused(cluster)).contains("beside agent a7 has not answered yet");
+        assertThat(refused(cluster)).contains("of agent a7 has not responded yet");
         assertUntouched(cluster);
     }
 
@@ -351,7 +357,7 @@ class CustodyScenarioTest {
                         .map(send -> send.command().command())
                         .map(AgentCommand::type)
                         .filter(type -> !HARMLESS.contains(type)))
-                .as("orders that change nodes")
+                .as("commands that change nodes")
                 .isEmpty();
         assertThat(cluster.effects(Effect.Grant.class)).as("leases").isEmpty();
     }

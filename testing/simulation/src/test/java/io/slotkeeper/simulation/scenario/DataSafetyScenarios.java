@@ -120,7 +120,7 @@ final class DataSafetyScenarios {
         await(
                 cluster,
                 "the status reports the broken link",
-                () -> cluster.leader().loop().overview(cluster.now()).text().contains("has received nothing"));
+                () -> cluster.leader().loop().overview(cluster.now()).text().contains("has received no replication data"));
     }
 
     /** The target crashes as soon as it owns the slots. Its replica lags, and is promoted before the source deletes its leftover keys. */

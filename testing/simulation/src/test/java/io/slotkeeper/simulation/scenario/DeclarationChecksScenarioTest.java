@@ -21,7 +21,9 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Declarations that depend on what the nodes have: memory settings, and users that are not declared yet. */
+/**
+ * Tests declarations that depend on the state of the nodes: memory settings, and ACL users that are not managed yet.
+ */
 class DeclarationChecksScenarioTest {
     private static final String OLD = "#" + "ab".repeat(32);
     private static final String NEW = "#" + "cd".repeat(32);

@@ -28,7 +28,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** What people declare for all nodes gets to all of them, and what no node takes is not remembered. */
+/** Managed users, settings and functions reach all nodes. A declaration that the nodes reject is not stored. */
 class DeclarationScenarioTest {
     private static final MaintenanceRequest CLIENTS =
             new MaintenanceRequest.Declare("setting:maxclients", Optional.of("5000"), false);
@@ -63,20 +63,20 @@ class DeclarationScenarioTest {
     void allNodesGetItAndWhoIsBehindOrChangedGetsItAgain() {
         agents().forEach(agent -> tell(agent, 0, Map.of()));
         assertThat(ask(CLIENTS)).isInstanceOfSatisfying(MaintenanceResult.Done.class, done -> assertThat(done.text())
-                .isEqualTo("Setting maxclients is the same on 2 nodes."));
+                .isEqualTo("Setting maxclients is applied on 2 nodes."));
         assertThat(declared().value("setting:maxclients")).contains("5000");
         assertThat(cluster.sent(AgentCommand.Declare.class))
-                .as("a trial, and each node")
+                .as("one trial, and one command per node")
                 .hasSize(3);
 
         agents().forEach(agent -> tell(agent, 1, Map.of()));
         cluster.run(10_000);
-        assertThat(cluster.sent(AgentCommand.Declare.class)).as("all have it").hasSize(3);
+        assertThat(cluster.sent(AgentCommand.Declare.class)).as("all nodes are up to date").hasSize(3);
 
         FakeAgent replica = cluster.replicasOf("s1").get(0);
         tell(replica, 0, Map.of());
         cluster.run(1000);
-        assertThat(cluster.sent(AgentCommand.Declare.class)).as("it has started anew").hasSize(4);
+        assertThat(cluster.sent(AgentCommand.Declare.class)).as("the replica has restarted").hasSize(4);
         tell(replica, 1, Map.of("setting:maxclients", "4000"));
         cluster.run(5000);
         assertThat(cluster.sent(AgentCommand.Declare.class)).hasSizeGreaterThan(4);
@@ -117,7 +117,7 @@ class DeclarationScenarioTest {
                         .contains("#!lua name=other"));
         assertThat(ask(new MaintenanceRequest.Declare("function:mylib", Optional.of(code), false)))
                 .isInstanceOfSatisfying(MaintenanceResult.Done.class, done -> assertThat(done.text())
-                        .isEqualTo("Library of functions 'mylib' is the same on 2 nodes."));
+                        .isEqualTo("Function library 'mylib' is applied on 2 nodes."));
         assertThat(ask(new MaintenanceRequest.Declare("function:mylib", Optional.empty(), false)))
                 .isInstanceOf(MaintenanceResult.Done.class);
         assertThat(declared().value("function:mylib")).contains("");
@@ -146,7 +146,7 @@ class DeclarationScenarioTest {
 
     private void refusedForAnEarlierRelease() {
         assertThat(ask(CLIENTS)).isInstanceOfSatisfying(Result.Refused.class, refused -> assertThat(refused.text())
-                .contains("is of an earlier release"));
+                .contains("runs an earlier release"));
     }
 
     @Test
@@ -156,7 +156,7 @@ class DeclarationScenarioTest {
         cluster.crash(replica);
         cluster.run(1000);
         assertThat(ask(CLIENTS)).isInstanceOfSatisfying(MaintenanceResult.Done.class, done -> assertThat(done.text())
-                .contains("the same on 1 nodes. Not yet: " + replica.name()));
+                .contains("applied on 1 nodes. Pending: " + replica.name()));
         int before = cluster.sent(AgentCommand.Declare.class).size();
         cluster.start(replica, false);
         cluster.run(5000);
@@ -177,11 +177,11 @@ class DeclarationScenarioTest {
                 "slave-announce-ip")) {
             MaintenanceRequest request = new MaintenanceRequest.Declare("setting:" + name, Optional.of("1"), false);
             assertThat(ask(request)).isInstanceOfSatisfying(Result.Refused.class, refused -> assertThat(refused.text())
-                    .contains(name, "cannot be declared: "));
+                    .contains(name, "cannot be managed: "));
         }
     }
 
-    /** Whoever joins later is to have it as well. */
+    /** Nodes that join later need the same users and settings. */
     @Test
     void whatTheNodesOfAnAdoptedClusterHaveAlikeIsDeclared() {
         StagedCluster running = StagedCluster.running(1, 1);
@@ -195,12 +195,12 @@ class DeclarationScenarioTest {
         assertThat(running.runUntil(() -> declaredIn(running).value("user:app").isPresent(), 5000))
                 .isTrue();
         assertThat(running.told(id)).hasValueSatisfying(answer -> assertThat(answer.toString())
-                .contains("declared for later ones too: ACL user 'app'", "left as it is: setting maxmemory"));
+                .contains("managed for all current and future nodes: ACL user 'app'", "Left unmanaged (different between nodes, or not manageable): setting maxmemory"));
         running.run(5000);
         assertThat(declaredIn(running).values()).containsOnlyKeys("user:app");
     }
 
-    /** As after a start: whoever adopts at once is not told of users, and gets them all the same. */
+    /** An adoption right after startup cannot list the users yet. They become managed users later. */
     @Test
     void nodesThatTellLateAreAskedAgain() {
         StagedCluster running = StagedCluster.running(1, 1);

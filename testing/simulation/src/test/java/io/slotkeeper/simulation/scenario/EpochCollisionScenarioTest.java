@@ -81,7 +81,9 @@ class EpochCollisionScenarioTest {
         assertKeepsTheShard(successor);
     }
 
-    /** The primary of s1 takes the highest epoch. The leader and all nodes but the replicas of s2 know it. */
+    /**
+     * Gives the primary of s1 the highest epoch. The leader and all nodes except the replicas of s2 know that epoch.
+     */
     private long giveFormerAnEpochThatS2WillReuse() {
         long epoch = cluster.redis().commands().bumpEpoch(former.node());
         await(() -> cluster.redis().nodes().stream().allMatch(node -> node.currentEpoch == epoch), 1000);

@@ -18,7 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Failovers in which something else goes wrong: an order, a record, the candidate or the leader is lost. */
+/** Tests failovers with a second fault: a command, a record, the candidate or the leader is lost. */
 class FailoverFaultsScenarioTest {
     @Test
     void candidateThatDiesInTheMiddleIsGivenUpAndTheNextOneElected() {
@@ -37,7 +37,7 @@ class FailoverFaultsScenarioTest {
         assertThat(cluster.shard("s1").epoch()).isEqualTo(3);
     }
 
-    /** The leader that goes on with the failover does not know which process was chosen. */
+    /** The new leader that resumes the failover does not know which process was chosen. */
     @Test
     void aCandidateThatHasLostItsDataMeanwhileIsNotPromoted() {
         StagedCluster cluster = StagedCluster.formed(1, 1);

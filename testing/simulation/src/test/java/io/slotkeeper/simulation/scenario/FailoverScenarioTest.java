@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** From the death of a primary to its successor. */
+/** Tests a failover, from the crash of a primary to the activation of its successor. */
 class FailoverScenarioTest {
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 3, 5})
@@ -58,14 +58,14 @@ class FailoverScenarioTest {
         cluster.returnAsAnother(former);
 
         assertThat(cluster.runUntil(() -> cluster.write(replica, 1), 3000))
-                .as("writable once a promise to the former process is over")
+                .as("writable after the peer lease for the former process has expired")
                 .isTrue();
         assertThat(cluster.runUntil(() -> cluster.isActive("s1", 2), 100)).isTrue();
         assertThat(cluster.primaryOf("s1")).isEqualTo(replica);
         assertThat(lastPromotion(cluster).code()).isEqualTo("PRIMARY_CRASHED");
         cluster.run(5000);
         assertThat(cluster.shard("s1").primary().id()).isEqualTo(replica.node().id());
-        assertThat(former.node().slots().isEmpty()).as("a spare").isTrue();
+        assertThat(former.node().slots().isEmpty()).as("the new node is a spare").isTrue();
     }
 
     @Test

@@ -10,7 +10,7 @@ import io.slotkeeper.simulation.cluster.StagedCluster;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** Fences that interrupt a healthy primary. */
+/** Tests fences that interrupt a healthy primary. */
 class FenceScenarioTest {
     private final StagedCluster cluster = StagedCluster.formed(1, 1);
     private final FakeAgent primary = cluster.primaryOf("s1");

@@ -124,7 +124,7 @@ final class FencingScenarios {
         awaitPrimary(cluster, replica);
     }
 
-    /** A primary that answers probes is never replaced without its agent, so a probe must check who answers. */
+    /** A primary that answers probes is never replaced without its agent, so a probe must check which node answers. */
     static void anotherServerTakesAddressOfLostPrimary(FlawFixture fixture) {
         StagedCluster cluster = fixture.staged(1, 1);
         FakeAgent primary = cluster.primaryOf(SHARD);

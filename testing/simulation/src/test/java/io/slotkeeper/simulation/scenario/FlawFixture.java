@@ -14,7 +14,7 @@ import java.util.function.BooleanSupplier;
 final class FlawFixture {
     static final String SHARD = "s1";
 
-    /** Virtual time. It is generous because it only bounds a scenario that is stuck. */
+    /** The timeout in virtual time. It is generous because it only bounds a scenario that is stuck. */
     private static final long TIMEOUT_MILLIS = 20_000;
 
     /** Longer than a lease, the timeout of a command, and the 2 s in which a restarted primary rejects writes. */
@@ -28,12 +28,12 @@ final class FlawFixture {
         this.flaws = flaws;
     }
 
-    /** A formed cluster whose leader the scenario chooses. */
+    /** Returns a formed cluster whose leader the scenario chooses. */
     StagedCluster staged(int shards, int replicas) {
         return prepare(StagedCluster.formed(shards, replicas));
     }
 
-    /** One shard with one replica. The leader replaces a primary that only the replica can still reach. */
+    /** Returns one shard with one replica. The leader replaces a primary that only the replica can still reach. */
     StagedCluster stagedWithPartitionFailover() {
         return prepare(StagedCluster.formed(1, 1, true));
     }
@@ -45,8 +45,8 @@ final class FlawFixture {
     }
 
     /**
-     * One shard with one replica, and three coordinators that run Raft. A leader without a quorum does not step down by itself. The seed only
-     * spreads heartbeats and election timeouts.
+     * Returns one shard with one replica, and three coordinators that run Raft. A leader without a quorum does not step
+     * down by itself. The seed only spreads heartbeats and election timeouts.
      */
     FakeCluster withRaft() {
         long stepDownMicros = 10 * TIMEOUT_MILLIS * 1000;
@@ -57,7 +57,7 @@ final class FlawFixture {
         return cluster;
     }
 
-    /** The first replica of {@link #SHARD}. */
+    /** Returns the first replica of {@link #SHARD}. */
     static FakeAgent replica(FakeCluster cluster) {
         return cluster.agent(cluster.shard(SHARD).replicas().get(0).agent());
     }

@@ -25,7 +25,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Slots 0-9 have moved from s1 to s2, and the dumps of s1 are older than that. Then all nodes forget a primary for a minute. */
+/**
+ * Slots 0-9 have migrated from s1 to s2, and the RDB files of s1 predate the migration. Then {@code CLUSTER FORGET}
+ * bans a primary on all nodes for a minute.
+ */
 class ForgottenOwnerScenarioTest {
     private final List<String> losers = new ArrayList<>();
     private StagedCluster cluster;
@@ -58,8 +61,8 @@ class ForgottenOwnerScenarioTest {
         assertOwnerKeptItsSlots();
     }
 
-    /** The successor gets all that its former primary has claimed, with the config epoch of the takeover. */
-    @ParameterizedTest(name = "back after {0} ms, introductions fail: {1}")
+    /** The successor inherits all slots that its former primary has claimed, with the config epoch of the takeover. */
+    @ParameterizedTest(name = "back after {0} ms, CLUSTER MEET fails: {1}")
     @CsvSource({"50, true", "150, true", "400, true", "50, false", "150, false", "400, false"})
     void norDoesASuccessorWhoseFormerPrimaryIsBackBeforeTheOwnerHasANewerClaim(int millis, boolean apart) {
         move(Release.REDIS_8, 1);
@@ -134,7 +137,7 @@ class ForgottenOwnerScenarioTest {
         assertOwnerKeptItsSlots();
     }
 
-    /** Until it hears the owner, it would take writes for them. */
+    /** Otherwise the node would accept writes for these slots until gossip from the owner reaches it. */
     @ParameterizedTest
     @ValueSource(ints = {0, 1})
     void whoeverClaimsThemGivesThemUpWithoutHearingTheOwner(int replicas) {
@@ -168,7 +171,7 @@ class ForgottenOwnerScenarioTest {
                 .isEmpty();
     }
 
-    /** Its target would take the highest config epoch. The leader was not told of the ban. */
+    /** The target of the migration would take the highest config epoch. The leader was not notified of the ban. */
     @ParameterizedTest
     @ValueSource(strings = {"s1", "s2", "s3"})
     void aMoveWaitsUntilEveryOwnerIsKnownAgain(String forgotten) {
@@ -217,14 +220,14 @@ class ForgottenOwnerScenarioTest {
         cluster.run(1000);
     }
 
-    /** In a moment in which it does not know the owner. */
+    /** Restarts the source at a moment when it does not know the owner. */
     private void restart(FakeAgent source) {
         FakeNode owner = cluster.primaryOf("s2").node();
         assertThat(cluster.runUntil(() -> !source.node().known.contains(owner.id()), 5000))
                 .isTrue();
         cluster.restartUnnoticed(source, false);
         assertThat(source.node().slots().contains(0))
-                .as("it claims a moved slot")
+                .as("the source claims a migrated slot")
                 .isTrue();
     }
 

@@ -43,7 +43,7 @@ class FormationScenarioTest {
 
     @ParameterizedTest
     @CsvSource({
-        // nodes, level of records that all coordinators read, shards in the end, size in the log
+        // Columns: nodes, feature level that all coordinators can read, planned shards, shards and replicas in the log.
         "2, 1, 2, 2, 0",
         "6, 1, 3, 3, 1",
         "2, 0, 0, 3, 1"

@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** Defects that seeds of the simulator have found, told as stories. Invariants hold after every step. */
+/** Scripted regression tests for bugs that simulator seeds have found. The invariants are checked after every step. */
 class FoundBySeedsScenarioTest {
     @Test
     void aPrimaryThatRestartsDuringItsFailoverIsFencedAgain() {
@@ -32,7 +32,10 @@ class FoundBySeedsScenarioTest {
         assertThat(cluster.sent(AgentCommand.Fence.class)).hasSizeGreaterThanOrEqualTo(2);
     }
 
-    /** Two primaries with one config epoch settle it only when they know each other, and a move between them waits for that. */
+    /**
+     * Two primaries resolve a config epoch collision only if they know each other, and a migration between them waits
+     * for that.
+     */
     @Test
     void aNodeThatIsDownDoesNotStandInForOneThatIsForgotten() {
         StagedCluster cluster = StagedCluster.formed(2, 1);
@@ -48,7 +51,7 @@ class FoundBySeedsScenarioTest {
                 .isTrue();
     }
 
-    /** Its agent alone does not run: whoever answers anybody is replaced by nobody. */
+    /** Only the agent is paused. A primary that answers any probe must not be replaced. */
     @Test
     void aPrimaryThatCanBeReachedAgainIsNotReplaced() {
         StagedCluster cluster = StagedCluster.formed(1, 2, true);
@@ -65,7 +68,7 @@ class FoundBySeedsScenarioTest {
         assertThat(cluster.write(cluster.primaryOf("s1"), 1)).isTrue();
     }
 
-    /** Its agent has restarted too, so that nobody but the leader can know that it has to be fenced. */
+    /** The old primary's agent has restarted too, so only the leader knows that the node must be fenced. */
     @Test
     void aLeaderThatWasPausedListensBeforeItOrdersAPromotionAgain() {
         StagedCluster cluster = StagedCluster.formed(1, 1);
@@ -85,7 +88,10 @@ class FoundBySeedsScenarioTest {
         assertThat(cluster.write("s1", 1)).isTrue();
     }
 
-    /** Its successor died at once, and the order to fence it was lost: its agent, which has had no lease, lets it accept writes. */
+    /**
+     * The successor dies at once, and the Fence command for the former primary is lost. Its agent has never held a
+     * lease, so it lets the node accept writes.
+     */
     @Test
     void aFormerPrimaryThatIsBackIsFencedBeforeAnotherPromotion() {
         StagedCluster cluster = StagedCluster.formed(1, 2);
@@ -107,7 +113,7 @@ class FoundBySeedsScenarioTest {
         assertThat(cluster.acceptsWrites(former)).isFalse();
     }
 
-    /** Nobody would fence it: its agent has just started, and no lease has reached it. */
+    /** Nothing would fence the primary: its agent has just started and has not received a lease. */
     @Test
     void aPrimaryThatNobodyGuardsIsNotReplacedWhileAReplicaReachesIt() {
         StagedCluster cluster = StagedCluster.formed(1, 2, true);
@@ -123,7 +129,10 @@ class FoundBySeedsScenarioTest {
         assertThat(cluster.write(primary, 1)).isTrue();
     }
 
-    /** Its replica's agent would endorse it; a client would miss all keys, and lose what it writes. */
+    /**
+     * The replica's agent would grant a peer lease. Clients would then find no keys, and their new writes would be
+     * lost.
+     */
     @Test
     void aPrimaryThatRestartsEmptyWhileNobodyLeadsWaits() {
         StagedCluster cluster = StagedCluster.formed(1, 1);
@@ -143,7 +152,10 @@ class FoundBySeedsScenarioTest {
                 .isTrue();
     }
 
-    /** The candidate is cut off in the moment of its promotion: nobody tells the old primary, whose pause runs out. */
+    /**
+     * The candidate is cut off right after its promotion. The old primary does not learn of the promotion, and its
+     * write pause expires.
+     */
     @Test
     void aPauseThatRunsOutEndsInAFence() {
         StagedCluster cluster = StagedCluster.formed(1, 2);
@@ -160,7 +172,7 @@ class FoundBySeedsScenarioTest {
         assertThat(cluster.acceptsWrites(candidate)).isFalse();
     }
 
-    /** The order to unfence was sent before the election, and arrives after the fence. */
+    /** The Unfence command was sent before the election, and arrives after the fence. */
     @Test
     void aLateOrderToUnfenceDoesNotOpenAPrimaryThatIsBeingReplaced() {
         StagedCluster cluster = StagedCluster.formed(1, 1);
@@ -177,7 +189,10 @@ class FoundBySeedsScenarioTest {
         assertThat(cluster.runUntil(() -> cluster.primaryOf("s1") != old, 5000)).isTrue();
     }
 
-    /** Its agent can neither fence nor kill it at once, while a replica's agent has kept its promise to the end. */
+    /**
+     * The primary's agent can neither fence nor kill it at once, while a replica's peer lease lasts for its full
+     * duration.
+     */
     @Test
     void aPrimaryThatHangsAtTheEndOfItsLeaseIsKilledBeforeAReplicaIsPromoted() {
         StagedCluster cluster = StagedCluster.formed(1, 2, true);
@@ -196,7 +211,9 @@ class FoundBySeedsScenarioTest {
         assertThat(old.node().isUp()).isFalse();
     }
 
-    /** Its agent saw it dead, and then nothing more: another process may accept writes two seconds later. */
+    /**
+     * The agent reports the process as down and then goes silent. A new process may accept writes two seconds later.
+     */
     @Test
     void whatAnAgentSaidOfADeadProcessDoesNotCountForLong() {
         StagedCluster cluster = StagedCluster.formed(1, 1);
@@ -214,7 +231,10 @@ class FoundBySeedsScenarioTest {
         assertThat(cluster.write("s1", 1)).isTrue();
     }
 
-    /** The crash that called for the failover was that of the process before; nobody knows how this one is. */
+    /**
+     * The crash that triggered the failover was that of the previous process. The state of the current process is
+     * unknown.
+     */
     @Test
     void aNewLeaderTakesOnlyAProcessForDeadThatIsSeenGone() {
         StagedCluster cluster = StagedCluster.formed(1, 1);
@@ -233,7 +253,7 @@ class FoundBySeedsScenarioTest {
         assertThat(candidate.node().role()).isEqualTo(NodeRole.REPLICA);
     }
 
-    /** What the replica said last was that it held nothing; it has received everything since. */
+    /** The replica's last heartbeat shows it empty, but it has completed a full sync since. */
     @Test
     void aPrimaryThatRestartsEmptyDoesNotEmptyAReplicaThatHasJustSynced() {
         StagedCluster cluster = StagedCluster.formed(1, 1);
@@ -251,7 +271,7 @@ class FoundBySeedsScenarioTest {
         assertThat(cluster.primaryOf("s1").node().keys()).isEqualTo(100);
     }
 
-    /** Gossip let a former primary win in the moment in which it was told to give up its slots and keys. */
+    /** A former primary wins by gossip just as it receives the command to give up its slots and keys. */
     @Test
     void aPrimaryThatWasDemotedForNobodyTakesItsSlotsBack() {
         StagedCluster cluster = StagedCluster.formed(1, 1);
@@ -267,7 +287,10 @@ class FoundBySeedsScenarioTest {
         assertThat(cluster.primaryOf("s1")).isEqualTo(primary);
     }
 
-    /** It heard the new primary last as a replica of the old one, and will hear nothing else of it. */
+    /**
+     * The last heartbeat that the new leader has from the new primary shows it as a replica of the old one, and no
+     * further heartbeat arrives.
+     */
     @Test
     void aNewLeaderBelievesTheLogMoreThanAnOlderReport() {
         StagedCluster cluster = StagedCluster.formed(1, 1);
@@ -283,7 +306,7 @@ class FoundBySeedsScenarioTest {
         assertThat(cluster.primaryOf("s1")).isEqualTo(successor);
     }
 
-    /** Its pause has ended with its process, and the replica was promoted without anybody knowing. */
+    /** The restart ends the primary's write pause, and the leader does not know that the replica was promoted. */
     @Test
     void aPrimaryThatRestartsDuringItsSwitchoverStaysFenced() {
         StagedCluster cluster = StagedCluster.formed(1, 1);
@@ -311,7 +334,10 @@ class FoundBySeedsScenarioTest {
         cluster.request(new PromotionRequest(kind, "s1", Optional.empty(), timeoutMillis));
     }
 
-    /** Its own shard's primary owns none of them, so no gossip takes them away, and their owner waits for the one that has them. */
+    /**
+     * The primary of the node's own shard owns none of these slots, so gossip does not remove the claim. The real owner
+     * waits until the node gives them up.
+     */
     @Test
     void aFormerPrimaryGivesUpSlotsOfAnotherShardOfWhichItHoldsNoKey() {
         StagedCluster cluster = StagedCluster.formed(2, 1);

@@ -17,10 +17,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A primary fails while a slot is open that somebody has begun to move by hand. */
+/** A primary fails while a slot is IMPORTING or MIGRATING because of an unfinished manual migration. */
 class HalfMovedSlotScenarioTest {
 
-    @ParameterizedTest(name = "{0} fails, {1} had a mark")
+    @ParameterizedTest(name = "{0} fails, the slot was open on {1}")
     @CsvSource({
         "s1, both, MIGRATING, s2",
         "s1, s1, MIGRATING, s2",
@@ -88,7 +88,7 @@ class HalfMovedSlotScenarioTest {
         cluster.openSlot(7, cluster.primaryOf("s1"), cluster.primaryOf("s2"), 0);
         cluster.primaryOf("s2").node().openSlots = List.of();
 
-        // These nodes take no mark.
+        // These nodes ignore CLUSTER SETSLOT IMPORTING.
         cluster.run(4000);
 
         assertThat(cluster.sent(SlotCommand.SetSlots.class)).hasSize(markings);
@@ -141,7 +141,7 @@ class HalfMovedSlotScenarioTest {
         assertThat(cluster.log().state().operations().all()).isEmpty();
     }
 
-    /** Its replica may have the keys that it lacks. */
+    /** The target's replica may have keys that the target lacks. */
     @Test
     void aTargetThatHasJustStartedIsNotAskedForKeys() {
         StagedCluster cluster = StagedCluster.formed(3, 1);

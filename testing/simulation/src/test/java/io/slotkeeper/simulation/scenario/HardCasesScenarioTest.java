@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** Two or more misfortunes at once: data must survive them, and no shard may stay between two states. */
+/** Tests two or more faults at once. The data must survive, and no shard may get stuck between two states. */
 class HardCasesScenarioTest {
 
     @Test
@@ -35,7 +35,7 @@ class HardCasesScenarioTest {
         long request = cluster.request(new PromotionRequest(ElectionKind.SWITCHOVER, "s1", Optional.empty(), 1000));
         cluster.run(2000);
 
-        assertThat(cluster.primaryOf("s1")).as("has the 5 acknowledged keys").isEqualTo(primary);
+        assertThat(cluster.primaryOf("s1")).as("the node with the 5 acknowledged keys").isEqualTo(primary);
         assertThat(refusal(cluster, request)).isEqualTo(RefusalCode.NO_ELIGIBLE_REPLICA);
         assertThat(refusal(
                         cluster,

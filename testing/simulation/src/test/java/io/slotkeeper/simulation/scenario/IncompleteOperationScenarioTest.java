@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** An operation that cannot do all of its work ends, and says what is left. */
+/** An operation that cannot do all of its work still finishes, and reports what is left. */
 class IncompleteOperationScenarioTest {
     private final StagedCluster cluster = StagedCluster.formed(2, 1);
     private final FakeAgent replica = cluster.replicasOf("s1").get(0);

@@ -21,7 +21,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A replica that leaves is emptied. Failovers of its shard are paused here, so it stays the only node with the keys. */
+/**
+ * A removed replica is emptied, so the replica with the last copy of the data must not be removed. Failovers of the
+ * shard are paused in these tests, so the replica stays the only node with the keys.
+ */
 class LastCopyScenarioTest {
     private static final long KEYS = 500;
 
@@ -57,7 +60,7 @@ class LastCopyScenarioTest {
         assertRemovalIsRefused();
     }
 
-    /** No pause holds that failover up; a drain does. */
+    /** A pause does not block this kind of failover, so the test drains the replica. */
     @Test
     void theReplicaOfAPrimaryThatIsBackWithoutItsKeysStays() {
         cluster.request(new MaintenanceRequest.Drain(replica.name(), 5000, false));
@@ -120,7 +123,7 @@ class LastCopyScenarioTest {
         assertThat(cluster.shard("s1").replicas()).isEmpty();
     }
 
-    /** The operator for Kubernetes goes by that, since it deletes the disk too. */
+    /** The Kubernetes operator relies on this finding, because it also deletes the volume. */
     @Test
     void theStatusTellsOfOneThatIsDownAndMayHoldMore() {
         cluster.crash(replica);
@@ -130,7 +133,7 @@ class LastCopyScenarioTest {
         cluster.restartUnnoticed(primary, true);
         cluster.run(3000);
 
-        assertThat(findings()).contains("COPY_POSTPONED", "(" + replica.name() + ") may hold what it lacks");
+        assertThat(findings()).contains("COPY_POSTPONED", "(" + replica.name() + ") may hold newer data");
     }
 
     private String findings() {

@@ -11,7 +11,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** A shard has lost power. Its primary is back without data, and the replica with the older data is the first to come up. */
+/** A shard has lost power. Its primary restarts without data, and the replica with the older data starts first. */
 class LatecomerScenarioTest {
     private final StagedCluster cluster = StagedCluster.formed(1, 2);
     private final FakeAgent primary = cluster.primaryOf("s1");
@@ -31,7 +31,7 @@ class LatecomerScenarioTest {
         cluster.crashTogether(List.of(newer, primary));
         cluster.run(1000);
         cluster.start(primary, true);
-        // It serves while nothing is known to hold more.
+        // The primary accepts writes as long as no node is known to hold more data.
         cluster.run(5000);
         cluster.write(primary, 1);
         cluster.run(1000);
@@ -48,7 +48,7 @@ class LatecomerScenarioTest {
 
         assertThat(cluster.agents()).extracting(agent -> agent.node().keys()).containsOnly(keys);
         assertThat(cluster.acceptsWrites(newer)).isTrue();
-        assertThat(tookWrites).as("the empty primary").isFalse();
+        assertThat(tookWrites).as("the empty primary accepted writes").isFalse();
     }
 
     @Test

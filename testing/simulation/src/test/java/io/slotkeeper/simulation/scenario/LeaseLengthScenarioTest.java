@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Leases that are renewed late get longer, and whoever leads waits for them. */
+/** Late renewals make leases longer, and every leader waits for the longer lease before a failover. */
 class LeaseLengthScenarioTest {
     private final StagedCluster cluster = StagedCluster.formed(1, 1);
     private final FakeAgent primary = cluster.primaryOf("s1");
@@ -56,14 +56,14 @@ class LeaseLengthScenarioTest {
         delayRenewals();
         cluster.isolate(primary);
         cluster.run(1300);
-        assertThat(cluster.write(primary, 1)).as("its lease is valid").isTrue();
+        assertThat(cluster.write(primary, 1)).as("the lease is still valid").isTrue();
         cluster.run(1100);
         assertThat(cluster.primaryOf("s1")).isEqualTo(primary);
         assertThat(cluster.runUntil(() -> cluster.primaryOf("s1") != primary, 1000))
                 .isTrue();
     }
 
-    /** The invariants would find two writable primaries. */
+    /** Otherwise the invariant checks would detect a split-brain. */
     @Test
     void aNewLeaderWaitsForTheLongerLeasesOfTheOld() {
         delayRenewals();

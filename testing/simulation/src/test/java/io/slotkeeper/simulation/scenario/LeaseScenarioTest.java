@@ -18,7 +18,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Leases in the simulation: who serves, who is fenced, who is promoted, and when. Invariants hold after every step. */
+/**
+ * Tests which node serves, is fenced or is promoted as leases expire, and when. The invariants are checked after every
+ * step.
+ */
 class LeaseScenarioTest {
     @Test
     void quietClusterKeepsItsLeases() {
@@ -39,7 +42,7 @@ class LeaseScenarioTest {
         assertThat(cluster.runUntil(() -> old.node().isFenced(), 1100)).isTrue();
         assertThat(cluster.runUntil(() -> cluster.primaryOf("s1") != old, 1500)).isTrue();
         assertThat((cluster.nanos() - start) / 1_000_000)
-                .as("silence to writable")
+                .as("milliseconds from the partition to a writable shard")
                 .isBetween(1100L, 1600L);
         cluster.run(3000);
         cluster.healNetwork();
@@ -169,8 +172,8 @@ class LeaseScenarioTest {
     }
 
     /**
-     * A leader orders a promotion, and is deposed without noticing. The next leader ends the election and moves the shard
-     * on; only then the order of the first arrives.
+     * A leader sends Promote and is deposed without noticing. The next leader completes the election and then switches
+     * the shard over. The old command arrives only after that.
      */
     private static FakeAgent orderOfADeposedLeader(Flaw... flaws) {
         StagedCluster cluster = StagedCluster.formed(1, 2);

@@ -19,7 +19,10 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** A primary restarts with old data. What can be saved is saved, and every other loss is in the history. */
+/**
+ * A primary restarts with old data. The leader saves the writes that can be saved, and reports every other loss in the
+ * history.
+ */
 class LossReportScenarioTest {
     private static final String RESTARTED = "PRIMARY_RESTARTED";
 
@@ -196,7 +199,7 @@ class LossReportScenarioTest {
         FakeAgent primary = cluster.primaryOf("s1");
         FakeAgent replica = cluster.replicasOf("s1").get(0);
         primary.node().disk.backUp(primary.node());
-        // The last report that arrives says that the link is down, as it is after the restart.
+        // The last heartbeat that arrives reports the link as down, which it also is after the restart.
         replica.node().link.authFails = true;
         replica.node().link.disconnect();
         cluster.run(1500);
@@ -232,7 +235,7 @@ class LossReportScenarioTest {
         await(cluster, "the replica accepts writes", () -> cluster.acceptsWrites(replica));
     }
 
-    /** From now on these nodes restart with the data that they have now. */
+    /** Saves an RDB on these nodes and disables AOF, so that they later restart with their current data. */
     private static void saveRdbs(FakeAgent... agents) {
         for (FakeAgent agent : agents) {
             agent.node().disk.appendOnly(false);
@@ -254,7 +257,10 @@ class LossReportScenarioTest {
         return primary;
     }
 
-    /** One shard whose data has been stable for long enough to be noted. */
+    /**
+     * Returns one shard with the loss checker active. Its data has been stable long enough for the replication history
+     * to be stored.
+     */
     private static StagedCluster checked(int replicas) {
         StagedCluster cluster = StagedCluster.formed(1, replicas);
         cluster.run(2000);

@@ -16,9 +16,15 @@ import io.slotkeeper.simulation.redis.Write;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** The replica that is being promoted dies or is cut off. Found by seeds of the simulator; invariants hold after every step. */
+/**
+ * The replica that is being promoted dies or is cut off. Simulator seeds found these cases. The invariants are checked
+ * after every step.
+ */
 class LostCandidateScenarioTest {
-    /** It was promoted after the old primary, so by the elections alone its data would count, which lacks everything since. */
+    /**
+     * The candidate was promoted after the old primary, so the order of elections alone would favour its data. That
+     * data lacks all later writes.
+     */
     @Test
     void aCandidateThatDiedWhenPromotedDoesNotBringItsDataBack() {
         StagedCluster cluster = StagedCluster.formed(1, 1);
@@ -43,7 +49,10 @@ class LostCandidateScenarioTest {
         assertThat(candidate.node().data).isEqualTo(newest);
     }
 
-    /** The old primary has restarted meanwhile and cannot note in its data that it went on: the log knows. */
+    /**
+     * The old primary has restarted and cannot record in its data that it continued as the primary. Only the log shows
+     * that.
+     */
     @Test
     void aCandidateThatIsBackAtOnceDoesNotBringItsDataBackEither() {
         StagedCluster cluster = StagedCluster.formed(1, 1);
@@ -108,7 +117,10 @@ class LostCandidateScenarioTest {
                 .isTrue();
     }
 
-    /** What the new primary accepted until its lease was over is lost, and said to be; the old one keeps what it accepts. */
+    /**
+     * The writes that the candidate accepted until its lease expired are lost, and the loss is reported. The old
+     * primary keeps the writes that it accepts.
+     */
     @Test
     void aCandidateThatIsCutOffWhenPromotedDoesNotWinItsSlotsBack() {
         StagedCluster cluster = StagedCluster.formed(1, 1);

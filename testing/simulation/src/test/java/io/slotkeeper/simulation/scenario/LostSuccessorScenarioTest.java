@@ -20,13 +20,17 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Several nodes of a shard were its primary, and come back with data of different age: whoever gives his up must have no more than the other. */
+/**
+ * Several nodes of a shard have been its primary, and return with data of different ages. A node may only be
+ * overwritten by one that has all of its writes.
+ */
 class LostSuccessorScenarioTest {
     private static final long MORE_THAN_A_NOTE_MILLIS = 1200;
 
     /**
-     * A new primary dies before the former one has heard of it, and comes back with an older copy of the data: the former one holds the rest.
-     * Where they do not know each other any more, no gossip makes the former one a replica, and both refuse writes.
+     * A new primary dies before the former primary has learned of it, and returns with older data. The former primary
+     * has the missing writes. If the two have forgotten each other, gossip does not demote the former primary, and both
+     * reject writes.
      */
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
@@ -52,7 +56,10 @@ class LostSuccessorScenarioTest {
         assertThat(former.node().keys()).isGreaterThanOrEqualTo(500);
     }
 
-    /** The first of two successors had heard of higher config epochs, and died before anybody heard of its own. The second was elected later. */
+    /**
+     * The first of two successors knew higher config epochs, and died before gossip had spread its own. The second
+     * successor was elected later.
+     */
     @Test
     void theLastToBeElectedKeepsItsWritesWhateverItsConfigEpochIs() {
         StagedCluster cluster = StagedCluster.formed(1, 2);
@@ -79,7 +86,10 @@ class LostSuccessorScenarioTest {
         assertThat(cluster.primaryOf("s1").node().keys()).isEqualTo(promised);
     }
 
-    /** No leader is there to compare the two, and the notes in the data are of the same second: but the primary's agent knows how far it was. */
+    /**
+     * No leader is reachable to compare the nodes, and their stored replication histories are from the same second. But
+     * the primary's agent remembers the previous offset.
+     */
     @Test
     void aPrimaryThatBeganWithAnOlderDumpAsksNobodyToEndorseIt() {
         StagedCluster cluster = StagedCluster.formed(1, 1);
@@ -103,7 +113,7 @@ class LostSuccessorScenarioTest {
         assertThat(replica.node().keys()).isGreaterThanOrEqualTo(10);
     }
 
-    /** After a flush it has far more keys than there are. */
+    /** The data was flushed after the RDB was saved, so the RDB has far more keys than the current data. */
     @ParameterizedTest
     @EnumSource
     void anOldDumpOfTheFormerPrimaryReplacesNothing(Release release) {
@@ -126,12 +136,14 @@ class LostSuccessorScenarioTest {
         assertThat(cluster.primaryOf("s1")).as(cluster::trace).isEqualTo(successor);
         assertThat(cluster.acceptsWrites(successor)).isTrue();
         assertThat(successor.node().keys()).isEqualTo(2);
-        // Without notes in the data, people are asked before it gives up so many.
+        // Without a stored replication history, the operator must confirm before a node discards so many keys.
         assertThat(former.node().keys()).isEqualTo(release == Release.REDIS_6_2 ? 100 : 2);
-        assertThat(status(cluster).contains("To keep what")).isEqualTo(release == Release.REDIS_6_2);
+        assertThat(status(cluster).contains("To keep the data of")).isEqualTo(release == Release.REDIS_6_2);
     }
 
-    /** Redis 6.2 keeps no notes: nobody can tell whether a successor that has restarted has everything. */
+    /**
+     * Redis 6.2 cannot store the replication history, so it is unknown whether a restarted successor has all writes.
+     */
     @Test
     void whereNobodyCanTellBothKeepTheirDataAndPeopleAreAsked() {
         StagedCluster cluster = StagedCluster.formed(1, 1, true);
@@ -148,14 +160,17 @@ class LostSuccessorScenarioTest {
         part(former, successor);
         cluster.healNetwork();
 
-        assertThat(cluster.runUntil(() -> status(cluster).contains("To keep what"), 20_000))
+        assertThat(cluster.runUntil(() -> status(cluster).contains("To keep the data of"), 20_000))
                 .as(cluster::trace)
                 .isTrue();
         assertThat(former.node().keys()).isEqualTo(before);
         assertThat(successor.node().keys()).isEqualTo(before + 5);
     }
 
-    /** An agent that has started together with its node fences nothing before its first lease, which it does not get. */
+    /**
+     * An agent that starts together with its node does not fence it before the first lease, and this agent gets no
+     * lease.
+     */
     @Test
     void aFormerPrimaryWithTheNewerClaimReplacesASuccessorThatNobodyHasFenced() {
         StagedCluster cluster = StagedCluster.formed(1, 1, true);
@@ -178,7 +193,7 @@ class LostSuccessorScenarioTest {
         assertThat(former.node().keys()).isGreaterThanOrEqualTo(500);
     }
 
-    /** Gossip would demote the successor, so the two stay apart. */
+    /** Gossip would demote the successor, so the leader does not introduce the two nodes to each other. */
     @Test
     void aFormerPrimaryWithTheNewerClaimKeepsItsKeysUntilPeopleChoose() {
         StagedCluster cluster = StagedCluster.formed(1, 1, true);
@@ -247,7 +262,7 @@ class LostSuccessorScenarioTest {
         assertThat(primary.node().isFenced()).isTrue();
     }
 
-    /** Its own fence would end with the first endorsement, whatever the log says. */
+    /** The fence that the agent set itself would be lifted by the first peer lease, regardless of the log. */
     @Test
     void aFormerPrimaryIsFencedByOrderBeforeItMeetsItsSuccessor() {
         StagedCluster cluster = StagedCluster.formed(1, 1, true);
@@ -267,7 +282,7 @@ class LostSuccessorScenarioTest {
         assertThat(cluster.sent(AgentCommand.Fence.class)).hasSize(1);
     }
 
-    /** Slots have come to the shard since, so the former primary would delete its keys rather than follow. */
+    /** The shard has gained slots since, so the former primary would delete its keys instead of becoming a replica. */
     @Test
     void aReplicaDoesNotWaitForAFormerPrimaryThatCannotFollow() {
         StagedCluster cluster = StagedCluster.formed(1, 2);
@@ -287,7 +302,7 @@ class LostSuccessorScenarioTest {
         assertThat(replica.node().keys()).isEqualTo(100);
     }
 
-    /** It may take a higher config epoch in the moment in which it is back. */
+    /** The former primary may take a higher config epoch as soon as it is reachable again. */
     @Test
     void theSecondSuccessorForgetsAFormerPrimaryThatIsStillCutOff() {
         StagedCluster cluster = StagedCluster.formed(1, 2, true);
@@ -312,7 +327,7 @@ class LostSuccessorScenarioTest {
         former.node().currentEpoch = former.node().configEpoch;
     }
 
-    /** They do not know each other any more. */
+    /** Makes two nodes forget each other. */
     private static void part(FakeAgent one, FakeAgent other) {
         one.node().known.remove(other.node().id());
         other.node().known.remove(one.node().id());

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Maintenance pauses, and nodes that are drained for a restart. */
+/** Tests maintenance pauses, and draining nodes for a restart. */
 class MaintenanceScenarioTest {
     private static final long TIMEOUT = PromotionRequest.DEFAULT_TIMEOUT_MILLIS;
 
@@ -78,7 +78,7 @@ class MaintenanceScenarioTest {
         assertThat(cluster.runUntil(() -> cluster.write("s1", 1), 300)).isTrue();
     }
 
-    /** What the history advises during a pause has to work, however the primary was lost. */
+    /** The manual failover that the history suggests during a pause must work, however the primary was lost. */
     @ParameterizedTest
     @ValueSource(strings = {"process", "host", "hangs", "busy"})
     void aLostPrimaryIsReplacedOnRequestDuringAPause(String lost) {
@@ -109,7 +109,7 @@ class MaintenanceScenarioTest {
 
         assertThat(failover(cluster)).isInstanceOfSatisfying(Result.Refused.class, refused -> {
             assertThat(refused.code()).isEqualTo(RefusalCode.PRIMARY_NOT_FENCED);
-            assertThat(refused.text()).contains("start the agent again");
+            assertThat(refused.text()).contains("restart the agent");
         });
         assertThat(cluster.write("s1", 1)).isTrue();
     }
@@ -208,7 +208,7 @@ class MaintenanceScenarioTest {
         assertThat(refusal(cluster, new MaintenanceRequest.Resume("s9"))).isEqualTo(RefusalCode.UNKNOWN_SHARD);
         assertThat(done(cluster, new MaintenanceRequest.Resume("s1")).text()).contains("no pause");
         done(cluster, pause(Maintenance.CLUSTER, 60_000));
-        assertThat(done(cluster, new MaintenanceRequest.Resume("s1")).text()).contains("all shards goes on");
+        assertThat(done(cluster, new MaintenanceRequest.Resume("s1")).text()).contains("the cluster-wide pause is still in effect");
     }
 
     @Test
@@ -230,7 +230,7 @@ class MaintenanceScenarioTest {
                 .isEqualTo(RefusalCode.NODE_DRAINED));
         cluster.crash(heir);
         cluster.run(3000);
-        assertThat(cluster.primaryOf("s1")).as("nobody is promoted").isEqualTo(heir);
+        assertThat(cluster.primaryOf("s1")).as("no replica is promoted").isEqualTo(heir);
         cluster.start(heir, false);
         assertThat(cluster.runUntil(() -> cluster.write("s1", 1), 5000)).isTrue();
 
@@ -254,7 +254,7 @@ class MaintenanceScenarioTest {
         FakeAgent replica = cluster.replicasOf("s1").get(0);
         assertThat(done(cluster, drain(replica)).text())
                 .contains("safe to stop")
-                .contains("would stop the shard");
+                .contains("no replica to fail over to");
         assertThat(refusal(cluster, drain(primary))).isEqualTo(RefusalCode.NO_ELIGIBLE_REPLICA);
         assertThat(refusal(cluster, new MaintenanceRequest.Drain("zz", TIMEOUT, false)))
                 .isEqualTo(RefusalCode.UNKNOWN_NODE);

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Nodes join shards and leave them, because somebody asks for it or by policy. */
+/** Nodes join and leave shards, on request or by policy. */
 class MembershipScenarioTest {
     @Test
     void aSpareBecomesAReplicaAndMayBePromotedOnceThePrimaryCountsWithIt() {
@@ -86,7 +86,7 @@ class MembershipScenarioTest {
 
         assertThat(cluster.operationAnswer(id)).get().isInstanceOfSatisfying(Result.Refused.class, refused -> {
             assertThat(refused.code()).isEqualTo(RefusalCode.NOT_ENOUGH_NODES);
-            assertThat(refused.text()).endsWith(silent.name() + " would do, but node or agent is silent");
+            assertThat(refused.text()).endsWith(silent.name() + " could be used, but the node or its agent does not respond");
         });
         assertThat(cluster.log().state().operations().all()).isEmpty();
     }
@@ -217,14 +217,14 @@ class MembershipScenarioTest {
         cluster.changeLeader();
         cluster.run(9_000);
         assertThat(cluster.log().state().operations().all())
-                .as("others may be on their way")
+                .as("more spares may still arrive")
                 .isEmpty();
         assertThat(cluster.runUntil(
                         () -> !cluster.log().state().operations().all().isEmpty(), 3_000))
                 .isTrue();
     }
 
-    /** Its agent has two nodes then, and both commands name the agent. */
+    /** The agent then has two nodes, and both commands identify the node by the agent's name. */
     @Test
     void aReplicaThatIsLostWithItsDiskIsReplacedByTheNewNodeAtItsPlace() {
         StagedCluster cluster = StagedCluster.formed(2, 1);
@@ -265,7 +265,10 @@ class MembershipScenarioTest {
                 .isEqualTo(RefusalCode.NOT_A_REPLICA);
     }
 
-    /** By {@code redis-cli --cluster add-node}, or by a handshake that was meant for a lost node at its address. */
+    /**
+     * This happens after {@code redis-cli --cluster add-node}, or after a handshake that was meant for a lost node at
+     * the same address.
+     */
     @Test
     void anEmptyNodeThatHasMetTheClusterBecomesAReplica() {
         StagedCluster cluster = StagedCluster.formed(2, 1);
@@ -340,7 +343,7 @@ class MembershipScenarioTest {
                 .isTrue();
         uses.run(20_000);
         assertThat(uses.map().shardOf(leaving.node().id()))
-                .as("what people took out waits for people")
+                .as("a node that the operator removed is not reused automatically")
                 .isEmpty();
     }
 

@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-/** What is left of a failing scenario is what it needs to fail. */
+/** The minimiser reduces a failing scenario to the faults that it needs to fail. */
 class MinimiserTest {
     @Test
     void findsTheThreeFaultsOfManyThatItTakes() {

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What agents are told of an operation's speed, and how soon. */
+/** Tests the speed limits that agents receive for a slot migration, and how soon leftover keys are deleted. */
 class MoveSpeedScenarioTest {
 
     @Test

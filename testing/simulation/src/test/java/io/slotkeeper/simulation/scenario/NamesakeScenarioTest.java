@@ -16,7 +16,10 @@ import io.slotkeeper.simulation.cluster.StagedCluster;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** An agent's node has come back with another id, and both are listed. People go on naming the agent. */
+/**
+ * An agent's node has returned with a new node ID, and both IDs are registered. The operator still refers to the node
+ * by the agent's name.
+ */
 class NamesakeScenarioTest {
     private final StagedCluster cluster = StagedCluster.formed(1, 1);
 

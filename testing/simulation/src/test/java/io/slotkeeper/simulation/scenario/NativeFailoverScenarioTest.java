@@ -15,10 +15,13 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Somebody promotes a replica by {@code CLUSTER FAILOVER}, and the leader hears of it before the old primary does. */
+/**
+ * The operator promotes a replica with {@code CLUSTER FAILOVER}, and the leader learns of it before the old primary
+ * does.
+ */
 class NativeFailoverScenarioTest {
     private static final long KEYS = 100;
-    /** So long a primary has its writes wait for a replica that takes over. */
+    /** How long a primary pauses writes for a replica that takes over. */
     private static final long PAUSE_NANOS = 10_000_000_000L;
 
     @ParameterizedTest
@@ -35,7 +38,10 @@ class NativeFailoverScenarioTest {
         assertThat(cluster.sent(SlotCommand.DisownSlots.class)).isEmpty();
     }
 
-    /** Then it is undone. The old primary may give way all the same, and go on from its offset with whatever the winner has done since. */
+    /**
+     * The leader then reverts the promotion. The old primary may still step down, and resume replication from its
+     * offset, which applies whatever the winner has done since.
+     */
     @ParameterizedTest
     @CsvSource({"1, 2100", "1, 4000", "3, 2050", "3, 2300", "3, 4000", "3, 9000"})
     void noKeyIsLostIfItTakesLonger(int shards, long unheardMillis) {
@@ -56,7 +62,7 @@ class NativeFailoverScenarioTest {
         assertWhole(cluster);
     }
 
-    /** Then the old primary does not become its replica. */
+    /** In that case the old primary does not become the winner's replica. */
     @Test
     void theMapFollowsAWinnerThatKnowsOfOtherSlots() {
         StagedCluster cluster = StagedCluster.formed(3, 1);
@@ -70,7 +76,7 @@ class NativeFailoverScenarioTest {
         assertThat(cluster.primaryOf("s1")).isEqualTo(winner);
     }
 
-    /** As Valkey does with {@code shutdown-on-sigterm failover}. */
+    /** Valkey does this with {@code shutdown-on-sigterm failover}. */
     @ParameterizedTest
     @CsvSource({"1, false", "2, false", "1, true", "2, true"})
     void theMapFollowsAWinnerWhosePrimaryIsGone(int replicas, boolean newLeader) {
@@ -82,7 +88,7 @@ class NativeFailoverScenarioTest {
 
         assertThat(cluster.primaryOf("s1")).isEqualTo(winner);
         assertThat(cluster.acceptsWrites(winner)).isTrue();
-        assertThat(winner.node().syncHeld).as("its data count").isFalse();
+        assertThat(winner.node().syncHeld).as("full syncs from the winner are blocked").isFalse();
         cluster.start(former, false);
         cluster.run(15_000);
         assertWhole(cluster);
@@ -106,7 +112,7 @@ class NativeFailoverScenarioTest {
 
     private static void takeOverAsItEnds(StagedCluster cluster, FakeAgent winner, Runnable meanwhile) {
         cluster.run(5000);
-        // As its redis.conf says.
+        // The node's redis.conf blocks full syncs.
         winner.node().syncHeld = true;
         cluster.redis().crash(cluster.primaryOf("s1").node());
         cluster.failOverNatively(winner);
@@ -120,7 +126,7 @@ class NativeFailoverScenarioTest {
         FakeAgent former = cluster.primaryOf("s1");
         cluster.agents().stream().filter(other -> !other.equals(former)).forEach(other -> cluster.network()
                 .cutBothWays(former.name(), other.name()));
-        // Either would end the race.
+        // Either command would end the race.
         winner.scheduleReaction(CommandType.FOLLOW, Reaction.LOST);
         IntStream.range(0, 10).forEach(attempt -> former.scheduleReaction(CommandType.BUMP_EPOCH, Reaction.LOST));
         former.node().pausedUntilNanos = cluster.time().nanos() + PAUSE_NANOS;
@@ -128,7 +134,7 @@ class NativeFailoverScenarioTest {
         cluster.bus().report(winner);
         meanwhile.run();
         cluster.run(millis);
-        // The others tell it first.
+        // The old primary learns of the promotion from the other nodes first.
         cluster.healNetwork();
         cluster.network().cutBothWays(former.name(), winner.name());
         cluster.redis().gossipSoon();

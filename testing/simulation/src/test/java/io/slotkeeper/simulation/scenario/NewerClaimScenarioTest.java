@@ -16,9 +16,15 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** Former primaries that nobody has heard of, or that have the config epoch of their successor: none of them wins its slots back. */
+/**
+ * A former primary must not win its slots back, even if no node has seen its config epoch or its successor has the same
+ * epoch.
+ */
 class NewerClaimScenarioTest {
-    /** Gossip reaches nobody while the first replica is primary: the second one counts on from what it has heard. */
+    /**
+     * No gossip spreads while the first replica is the primary, so the second replica derives its epoch from older
+     * ones.
+     */
     @Test
     void aPrimaryThatNobodyHasHeardOfDoesNotWinWhenItIsBack() {
         StagedCluster cluster = claimsAreHighest(2, 2);
@@ -46,7 +52,7 @@ class NewerClaimScenarioTest {
         assertThat(cluster.primaryOf("s1").node()).isEqualTo(successor);
     }
 
-    /** Who has heard the claim would tell the successor, which would delete its keys. */
+    /** Otherwise a node that has seen the claim would pass it on to the successor, which would then delete its keys. */
     @Test
     void aSuccessorMeetsAFormerPrimaryOnlyAfterItHasPassedTheClaimThatWasGivenUp() {
         StagedCluster cluster = claimsAreHighest(2, 1);
@@ -66,7 +72,7 @@ class NewerClaimScenarioTest {
         assertThat(successor.configEpoch).isGreaterThan(claim);
     }
 
-    /** Until the primary has it, a node that claims its slots would win. */
+    /** Until the primary has the higher config epoch, another node that claims its slots would win. */
     @Test
     void anOrderThatIsUnderWayDoesNotHoldUpTheNewerClaim() {
         StagedCluster cluster = claimsAreHighest(1, 2);
@@ -84,8 +90,9 @@ class NewerClaimScenarioTest {
     }
 
     /**
-     * Two shards are failed over in one moment, so that both new primaries have one config epoch, and one of them dies before
-     * it hears of that. When it is back, it settles the matter by a higher epoch, and must not win against its successor with it.
+     * Two shards fail over at the same moment, so both new primaries get the same config epoch. One of them dies before
+     * it notices the collision. When it returns, it resolves the collision by taking a higher epoch, which must not win
+     * against its successor.
      */
     @Test
     void aFormerPrimaryDoesNotWinByTheEpochOfAnotherShard() {
@@ -110,7 +117,10 @@ class NewerClaimScenarioTest {
         assertThat(successor.node().keys()).isEqualTo(107);
     }
 
-    /** Its first successor died unheard of, and the second has the same config epoch: that one needs a newer claim, not the old primary. */
+    /**
+     * The first successor died before gossip spread its claim, and the second one has the same config epoch. The second
+     * successor needs the higher epoch, not the old primary.
+     */
     @Test
     void aFormerPrimaryGetsNoNewerClaim() {
         StagedCluster cluster = claimsAreHighest(2, 2);
@@ -132,8 +142,9 @@ class NewerClaimScenarioTest {
     }
 
     /**
-     * A replica that helps its primary to a newer claim, before it has heard of the present one, takes the same epoch. It would keep
-     * that when it is promoted, and the primary before it would win.
+     * A replica raises its own epoch so that its primary can take a higher one. If it has not seen the primary's
+     * current epoch yet, it takes that same epoch. It would keep the epoch when it is promoted, and the previous
+     * primary would win.
      */
     @Test
     void noReplicaTakesTheEpochOfItsPrimary() {
@@ -154,8 +165,8 @@ class NewerClaimScenarioTest {
     }
 
     /**
-     * Two replicas that help their primary to a newer claim in the same moment would have one config epoch. Promoted one after the
-     * other, the first would win against the second.
+     * Two replicas that raise their epochs for their primary at the same moment would get the same config epoch. If
+     * they were promoted one after the other, the first would win against the second.
      */
     @Test
     void replicasHelpTheirPrimaryOneAtATime() {
@@ -181,8 +192,8 @@ class NewerClaimScenarioTest {
     }
 
     /**
-     * Two former primaries of one shard died with the same config epoch. When they are back they settle that between them by a higher
-     * one, which must not win against the third.
+     * Two former primaries of one shard died with the same config epoch. When they return, one of them resolves the
+     * collision by taking a higher epoch, which must not win against the third node.
      */
     @Test
     void twoFormerPrimariesThatMeetDoNotWinAgainstTheThird() {
@@ -210,12 +221,15 @@ class NewerClaimScenarioTest {
                 .allSatisfy(replica -> assertThat(replica.node().role()).isEqualTo(NodeRole.REPLICA));
     }
 
-    /** It is back while the first successor, of which nobody has heard, is cut off; the second one would keep the epoch of both. */
+    /**
+     * The original primary returns while the first successor is cut off, and no node has seen that successor's claim.
+     * The second successor would keep the epoch of both.
+     */
     @Test
     void thePrimaryBeforeTheFormerOneDoesNotWin() {
         StagedCluster cluster = claimsAreHighest(1, 2);
         FakeAgent first = cluster.primaryOf("s1");
-        // As nodes.conf has it after a restart.
+        // A restarted replica loads this epoch from nodes.conf.
         FakeAgent third = cluster.replicasOf("s1").get(1);
         third.node().configEpoch = first.node().configEpoch;
         cluster.redis().gossipEvery(100_000);
@@ -232,7 +246,7 @@ class NewerClaimScenarioTest {
         assertThat(cluster.write("s1", 1)).isTrue();
     }
 
-    /** The primary is to meet a node that is down, again and again. Its fence does not wait for that. */
+    /** The primary repeatedly fails to meet a node that is down. Lifting its fence must not wait for that. */
     @Test
     void whatCannotBeRepairedHoldsUpNothingElse() {
         StagedCluster cluster = claimsAreHighest(1, 2);
@@ -245,7 +259,10 @@ class NewerClaimScenarioTest {
                 .isTrue();
     }
 
-    /** Both see each other and the new primary, and neither knows of the election. */
+    /**
+     * The deposed leader and the old primary reach each other, the deposed leader also sees the new primary, and
+     * neither knows of the election.
+     */
     @Test
     void aDeposedLeaderGivesTheOldPrimaryNoNewerClaim() {
         StagedCluster cluster = StagedCluster.formed(1, 1);
@@ -263,7 +280,10 @@ class NewerClaimScenarioTest {
                 .doesNotContain(old.name());
     }
 
-    /** A cluster in which no replica has a higher config epoch than all primaries, as before the leader has seen to that. */
+    /**
+     * Returns a cluster in which no replica has a higher config epoch than all primaries, as before the leader raises
+     * one.
+     */
     private static StagedCluster claimsAreHighest(int shards, int replicas) {
         StagedCluster cluster = StagedCluster.formed(shards, replicas);
         cluster.redis().nodes().forEach(node -> {
@@ -281,7 +301,7 @@ class NewerClaimScenarioTest {
         return cluster.primaryOf(shard);
     }
 
-    /** Returns the second successor: the first one died before any other node could hear of its claim. */
+    /** Fails over to a replica that dies before any other node has seen its claim. Returns the second successor. */
     private static FakeAgent failOverToWhoDiesAtOnce(StagedCluster cluster) {
         FakeAgent old = cluster.primaryOf("s1");
         request(cluster, ElectionKind.FAILOVER, 1000);
@@ -298,7 +318,7 @@ class NewerClaimScenarioTest {
         return cluster.primaryOf("s1");
     }
 
-    /** New primaries that are up, in the order of their node ids. */
+    /** Returns the nodes that are up and act as primaries, ordered by node ID. */
     private static List<FakeAgent> promoted(StagedCluster cluster) {
         return cluster.agents().stream()
                 .filter(agent -> agent.node().isUp() && agent.node().role() == NodeRole.PRIMARY)

@@ -38,7 +38,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Operations that move slots and shards, and requests that are refused. */
+/** Tests operations that migrate slots or change shards, and requests that are refused. */
 class OperationScenarioTest {
     @ParameterizedTest
     @CsvSource({
@@ -81,7 +81,10 @@ class OperationScenarioTest {
         assertThat(cluster.primaryOf("s2").node().role).isEqualTo(NodeRole.PRIMARY);
     }
 
-    /** With a mark it would send clients to the target, and the keys would have to follow one by one. */
+    /**
+     * In the MIGRATING state the successor would redirect clients to the target, and the keys would have to be moved
+     * one by one.
+     */
     @ParameterizedTest
     @CsvSource({"false, false, 0", "true, false, 1", "false, true, 0", "true, true, 1"})
     void theSuccessorOfASourceGetsMarksOnlyIfKeysMayHaveLeft(boolean byHand, boolean anotherLeader, int marks) {
@@ -124,7 +127,7 @@ class OperationScenarioTest {
         return cluster.log().state().operations().batches();
     }
 
-    /** Of a promotion that is ordered while the only window is open. */
+    /** Returns the slot states in a Promote command that is sent while the only slot batch is open. */
     private static List<SlotStateChange> marksOfSuccessor(StagedCluster cluster, String shard) {
         Supplier<Optional<AgentCommand.Promote>> promotion = () -> cluster.sent(AgentCommand.Promote.class).stream()
                 .filter(sent -> sent.command().guard().shard().equals(shard))
@@ -177,7 +180,7 @@ class OperationScenarioTest {
         cluster.run(200);
         accepted(cluster, request(OperationKind.ADD_REPLICA, ""));
         assertThat(cluster.map().shardOf(first.node().id()))
-                .as("it has served nobody, so it need not be named")
+                .as("the node has never served, so it is reused without being named")
                 .isPresent();
     }
 
@@ -208,7 +211,10 @@ class OperationScenarioTest {
         assertThat(cluster.log().state().maintenance().isPaused("s3")).isFalse();
     }
 
-    /** As {@code remove-shard s6 s5 s4} asks for it: none of them gets slots while it waits for its turn. */
+    /**
+     * These are the requests of {@code remove-shard s6 s5 s4}. No leaving shard receives slots while it waits for its
+     * turn.
+     */
     @Test
     void ofSeveralShardsThatLeaveEachSlotMovesOnce() {
         StagedCluster cluster = StagedCluster.formed(6, 0);
@@ -216,7 +222,7 @@ class OperationScenarioTest {
         int leaving = 0;
         for (String id : List.of("s4", "s5", "s6")) {
             leaving += before.shard(id).orElseThrow().slots().size();
-            // Keys do not move with their slots here, and nobody empties a node that has some.
+            // Simulated keys do not move with their slots, and a node that still has keys is never reset.
             cluster.primaryOf(id).node().empty();
         }
         accepted(cluster, removal("s6", Map.of("s5", 0.0, "s4", 0.0)));
@@ -270,9 +276,9 @@ class OperationScenarioTest {
         FakeAgent other = spare(cluster);
         Operation second = accepted(cluster, request(OperationKind.ADD_REPLICA, "s2", other.name()));
         assertThat(second.state()).isEqualTo(OperationState.QUEUED);
-        assertThat(second.status().text()).contains("waits until operation " + first.id());
+        assertThat(second.status().text()).contains("queued behind operation " + first.id());
         assertThat(cluster.log().state().operations().waitReason(second))
-                .isEqualTo("operation " + first.id() + " has to end");
+                .isEqualTo("operation " + first.id() + " must finish first");
         assertThat(refused(cluster, request(OperationKind.ADD_REPLICA, "s1", other.name())))
                 .isEqualTo(RefusalCode.NODE_IN_USE);
 

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Slots have moved from s1 to s2, and then s1 starts from a dump that still has their keys. */
+/** Slots have migrated from s1 to s2. Then s1 restarts from an RDB that still has their keys. */
 class OutdatedCopiesScenarioTest {
     private static final int MOVED = 7;
 
@@ -31,7 +31,7 @@ class OutdatedCopiesScenarioTest {
     private final FakeAgent owner = cluster.primaryOf("s2");
     private int purgesOfTheMove;
 
-    /** Why the keys could be the only ones, or the newer ones. */
+    /** The reasons why the leftover keys could be the only copy, or the newer one. */
     enum Doubt {
         OWNER_RESTARTED_BEFORE,
         OWNER_RESTARTED_MEANWHILE,
@@ -95,7 +95,7 @@ class OutdatedCopiesScenarioTest {
         }
 
         assertThat(cluster.runUntil(() -> cluster.log().state().operations().hasLive(), 20_000))
-                .as("they are brought to their owner")
+                .as("the keys are migrated to their owner")
                 .isTrue();
         assertThat(purges()).isEmpty();
     }
@@ -106,7 +106,7 @@ class OutdatedCopiesScenarioTest {
         cluster.start(source, false);
     }
 
-    /** The simulator's nodes keep their marks through it. */
+    /** Waits for the purge. Simulated nodes keep their IMPORTING state through a purge, so this method clears it. */
     private void awaitPurge() {
         assertThat(cluster.runUntil(() -> !purges().isEmpty(), 5000)).isTrue();
         source.node().openSlots = List.of();

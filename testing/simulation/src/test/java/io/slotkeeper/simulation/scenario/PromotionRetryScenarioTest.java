@@ -17,7 +17,7 @@ import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What the leader does after a promotion has failed or its outcome is unknown. */
+/** Tests what the leader does after a promotion has failed or its outcome is unknown. */
 class PromotionRetryScenarioTest {
     /** Shorter than the 3 s for which a replica is excluded after a failed promotion. */
     private static final long BEFORE_EXCLUSION_EXPIRES_MILLIS = 2000;

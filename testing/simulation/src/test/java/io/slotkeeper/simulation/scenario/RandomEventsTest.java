@@ -17,8 +17,8 @@ import java.util.Random;
 import org.junit.jupiter.api.Test;
 
 /**
- * Any sequence of faults: nothing is thrown, the invariants of the simulation hold after every step, and once the faults
- * are over the cluster heals. A failure prints its seed.
+ * Runs random sequences of faults. No exception may be thrown, the invariants must hold after every step, and the
+ * cluster must recover afterwards. A failure prints its seed.
  */
 class RandomEventsTest {
     private static final List<CommandType> ORDERS = List.of(CommandType.values());
@@ -47,7 +47,10 @@ class RandomEventsTest {
         });
     }
 
-    /** A shard whose nodes have diverged is not ready until the operator chooses the data, with the command that the status names. */
+    /**
+     * Returns whether the cluster becomes ready. If the nodes of a shard have diverged, this method chooses a data set
+     * with the command that the status suggests.
+     */
     private static boolean heals(StagedCluster cluster) {
         for (int second = 0; second < 60; second++) {
             if (cluster.runUntil(cluster::isReady, 1000)) {
@@ -97,7 +100,7 @@ class RandomEventsTest {
         cluster.restartUnnoticed(agent, random.nextBoolean());
     }
 
-    /** No node starts without its agent: assumption A5 of docs/safety.md. */
+    /** Starts the agent first, because no node starts without its agent (assumption A5 of docs/safety.md). */
     private static void withItsAgent(FakeAgent agent) {
         if (!agent.isRunning()) {
             agent.restart();
@@ -116,7 +119,10 @@ class RandomEventsTest {
         }
     }
 
-    /** After a restart or a pause of its node nobody else does: assumptions A4 and A5 of docs/safety.md. */
+    /**
+     * Returns whether the node has just restarted or has paused writes. Only its agent can fence it then (assumptions
+     * A4 and A5 of docs/safety.md).
+     */
     private static boolean isAboutToFence(StagedCluster cluster, FakeAgent agent) {
         return cluster.nanos() - agent.node().startedNanos < REFUSES_WRITES_NANOS
                 || agent.node().isPaused(cluster.nanos());

@@ -29,7 +29,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** Nodes that differ from the slot map in ways that other tools bring about. */
+/** Tests nodes that differ from the slot map because of changes by external tools. */
 class ReconcileScenarioTest {
 
     @Test
@@ -43,15 +43,18 @@ class ReconcileScenarioTest {
 
         assertThat(cluster.runUntil(() -> noSlotIsOpen(from, to), 2000)).isTrue();
         assertThat(cluster.sent(SlotCommand.CloseSlots.class).stream().map(send -> send.agent()))
-                .as("the owner first")
+                .as("the slot is closed on the owner first")
                 .containsExactly(from.name(), to.name());
         cluster.run(1500);
         assertThat(texts(cluster, "OPEN_SLOT_CLOSED"))
-                .anyMatch(text -> text.contains("Slot 7 was open without an operation"));
+                .anyMatch(text -> text.contains("Slot 7 was left in the IMPORTING or MIGRATING state without an operation"));
         assertThat(cluster.isReady()).isTrue();
     }
 
-    /** Redis 6.2. Were the former owner to take a new epoch first, the present one would lose the slots with all keys. */
+    /**
+     * This affects Redis 6.2. If the former owner took a new epoch first, the current owner would lose the slots with
+     * all their keys.
+     */
     @Test
     void whoHoldsOnToAFormerOwnerHearsThePresentOneFirst() {
         StagedCluster cluster = StagedCluster.formed(3, 1);
@@ -97,7 +100,7 @@ class ReconcileScenarioTest {
                 .isTrue();
 
         assertThat(cluster.sent(SlotCommand.CloseSlots.class)).isEmpty();
-        assertThat(texts(cluster, "OPEN_SLOT_KEPT")).singleElement().asString().contains("12 of its keys are at");
+        assertThat(texts(cluster, "OPEN_SLOT_KEPT")).singleElement().asString().contains("12 of its keys on");
         to.node().strandedKeys = 0;
         assertThat(cluster.runUntil(() -> noSlotIsOpen(from, to), 10_000)).isTrue();
     }
@@ -181,15 +184,15 @@ class ReconcileScenarioTest {
 
         assertThat(cluster.runUntil(() -> !operations(cluster).isEmpty(), 5000)).isTrue();
         assertThat(cluster.shard("s2").slots().contains(0))
-                .as("its keys are there")
+                .as("the map follows the keys")
                 .isTrue();
         OperationPlan plan = operations(cluster).get(0).plan();
         assertThat(plan.kind()).isEqualTo(OperationKind.REVERT);
         assertThat(plan.moves()).containsExactly(new SlotMove(moved, "s2", "s1"));
-        assertThat(texts(cluster, "FOREIGN_CHANGE")).anyMatch(text -> text.contains("they are moved back"));
+        assertThat(texts(cluster, "FOREIGN_CHANGE")).anyMatch(text -> text.contains("Slotkeeper is moving them back"));
     }
 
-    /** An operation waits behind another to bring slots where somebody brings them by hand meanwhile. */
+    /** A queued operation is going to migrate slots to a shard, and an external tool moves them there first. */
     @Test
     void slotsThatAreWhereAnOperationWouldBringThemStay() {
         StagedCluster cluster = StagedCluster.formed(2, 1);
@@ -253,7 +256,7 @@ class ReconcileScenarioTest {
 
         assertThat(cluster.runUntil(() -> node.slots.contains(6), 5000)).isTrue();
         cluster.run(500);
-        assertThat(texts(cluster, "FOREIGN_CHANGE")).anyMatch(text -> text.contains("had lost slots that nobody owns"));
+        assertThat(texts(cluster, "FOREIGN_CHANGE")).anyMatch(text -> text.contains("had lost slots that no other node owned"));
     }
 
     @Test
@@ -293,7 +296,7 @@ class ReconcileScenarioTest {
         cluster.run(1000);
 
         assertThat(texts(cluster, "WRONG_PRIMARY"))
-                .anyMatch(text -> text.contains("did not follow the primary of its shard; it follows it now"));
+                .anyMatch(text -> text.contains("was not replicating from the primary of its shard. That was corrected"));
     }
 
     @Test
@@ -307,7 +310,7 @@ class ReconcileScenarioTest {
         cluster.run(60_000);
 
         assertThat(cluster.sent(AgentCommand.Follow.class).size()).isBetween(10, 22);
-        assertThat(texts(cluster, "REPAIR_REPEATED")).singleElement().asString().contains("8 times in a row FOLLOW");
+        assertThat(texts(cluster, "REPAIR_REPEATED")).singleElement().asString().contains("FOLLOW has not helped after 8 attempts");
     }
 
     private static boolean noSlotIsOpen(FakeAgent... agents) {

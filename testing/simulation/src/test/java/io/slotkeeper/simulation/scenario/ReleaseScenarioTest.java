@@ -13,13 +13,13 @@ import io.slotkeeper.simulation.cluster.FakeAgent;
 import io.slotkeeper.simulation.cluster.StagedCluster;
 import org.junit.jupiter.api.Test;
 
-/** A cluster is handed back while something is wrong with it. */
+/** Tests releasing a cluster that has a problem. */
 class ReleaseScenarioTest {
     private final StagedCluster cluster = StagedCluster.formed(2, 1);
     private final FakeAgent primary = cluster.primaryOf("s1");
     private final FakeAgent replica = cluster.replicasOf("s1").get(0);
 
-    /** The whole shard was down, and the primary is back first, with less than the replica has on its disk. */
+    /** The whole shard was down. The primary restarts first, with less data than the replica has on disk. */
     @Test
     void notWhileARestartedPrimaryWaitsForItsReplica() {
         long keys = replica.node().keys();
@@ -43,7 +43,7 @@ class ReleaseScenarioTest {
         primary.problem(NodeProblem.WRONG_PASSWORD);
         cluster.run(3000);
 
-        assertThat(refusal()).contains("does not tell what it holds");
+        assertThat(refusal()).contains("(" + primary.name() + ") is unknown");
     }
 
     @Test
@@ -53,7 +53,7 @@ class ReleaseScenarioTest {
         cluster.restartCoordinators();
         cluster.run(2000);
 
-        assertThat(refusal()).contains("(" + primary.name() + ") are silent");
+        assertThat(refusal()).contains("no agent is sending heartbeats for " + cluster.nodeOf(primary).label());
     }
 
     @Test
@@ -61,7 +61,7 @@ class ReleaseScenarioTest {
         cluster.makeHoarder(replica, 100 * primary.node().keys());
         cluster.run(3000);
 
-        assertThat(refusal()).contains("takes itself for a primary");
+        assertThat(refusal()).contains("both act as the primary");
     }
 
     @Test

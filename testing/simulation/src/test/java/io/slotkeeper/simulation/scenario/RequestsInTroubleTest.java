@@ -29,8 +29,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Whatever people ask for while a shard is in whatever trouble: granted or refused, the shard serves all its keys once the trouble is over. A guard
- * that takes "not known" for "fine" fails here. {@code slotkeeper.troubles} says how many of the combinations are tried.
+ * Combines operator requests with faults of a shard. Whether a request is accepted or refused, the shard must serve all
+ * its keys after the faults are over. A safety check that treats an unknown state as safe fails here.
+ *
+ * <p>The system property {@code slotkeeper.troubles} sets how many combinations are tested.
  */
 class RequestsInTroubleTest {
     private static final int SAMPLE = Integer.getInteger("slotkeeper.troubles", 30);
@@ -53,7 +55,10 @@ class RequestsInTroubleTest {
     }
 
     record Case(TroubledShard shard, Wish wish, boolean primaryHealsFirst) {
-        /** Each is in the docs: of safety, of data, of resharding, of adopting. */
+        /**
+         * Returns whether this case is a known limit. The docs on safety, data, resharding and adoption describe each
+         * of them.
+         */
         boolean isBeyondPromise() {
             Host first = shard.primary();
             Host second = shard.replica();
@@ -146,9 +151,12 @@ class RequestsInTroubleTest {
         (ofPrimary ? shard.primary() : shard.replica()).heal(cluster, ofPrimary ? primary : replica);
     }
 
-    /** A primary that has served for long may have writes of its own. */
+    /**
+     * Chooses the replica's data if the status asks for a choice. A primary that has served for long may have writes of
+     * its own.
+     */
     private void chooseTheReplicaIfAsked() {
-        if (cluster.leader().loop().overview(cluster.now()).text().contains("neither copies the other")) {
+        if (cluster.leader().loop().overview(cluster.now()).text().contains("may each hold writes that the other lacks")) {
             cluster.request(new PromotionRequest(ElectionKind.FAILOVER, ID, Optional.empty(), 5000));
         }
     }
@@ -159,7 +167,10 @@ class RequestsInTroubleTest {
                 .isFalse();
     }
 
-    /** A simulated node counts its keys without regard to their slots. */
+    /**
+     * Returns whether slots have left a primary that lacks keys. A simulated node counts its keys regardless of their
+     * slots.
+     */
     private boolean hasMovedWithoutKeys() {
         return !cluster.shard(ID).slots().equals(slots)
                 && cluster.primaryOf(ID).node().keys() < keys;

@@ -11,7 +11,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Leader and agents do less while nothing happens, and a fault that ends the rest is mended about as soon as any other. */
+/**
+ * The leader and the agents do less work while the cluster is idle. A fault in an idle cluster is still handled almost
+ * as fast as any other.
+ */
 class RestScenarioTest {
     private static final long REST_MILLIS = 40_000;
 
@@ -29,14 +32,14 @@ class RestScenarioTest {
         }
 
         assertThat(cluster.effects(Effect.Propose.class).count() - commits).isBetween(28L, 31L);
-        // 200 beats; the coordinators ask for some more reports.
+        // 200 grants answer periodic heartbeats. The coordinators request some additional heartbeats.
         assertThat(cluster.effects(Effect.Grant.class).count() - grants).isBetween(200L, 275L);
         assertThat(cluster.effects(Effect.ConfirmLeadership.class).count() - rounds)
                 .isBetween(200L, 335L);
         assertThat(cluster.consensus().state().maintenance().leaseMillis("s1")).isZero();
     }
 
-    /** Every moment between two looks of the leader. */
+    /** Returns offsets that cover the whole interval between two checks of the leader. */
     static LongStream moments() {
         return LongStream.range(0, 15).map(step -> 70 * step);
     }

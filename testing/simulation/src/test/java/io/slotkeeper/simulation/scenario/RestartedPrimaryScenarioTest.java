@@ -12,7 +12,7 @@ import io.slotkeeper.simulation.cluster.StagedCluster;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What the history says of a primary that restarts, and whose data no other node has. */
+/** Tests what the history reports when a primary restarts and no other node has its data. */
 class RestartedPrimaryScenarioTest {
     @Test
     void writesAfterItsDumpAreSaidToBeLostWhenNoReplicaHasThem() {
@@ -77,7 +77,7 @@ class RestartedPrimaryScenarioTest {
         assertThat(restarts(cluster)).isEmpty();
     }
 
-    /** As without the sync guard, before the primary's agent has connected. */
+    /** This happens to a server without the boot guard, before its agent has connected. */
     @Test
     void aReplicaThatHasCopiedTheEmptyPrimaryUnseenIsToldOf() {
         StagedCluster cluster = StagedCluster.formed(1, 1);
@@ -92,7 +92,7 @@ class RestartedPrimaryScenarioTest {
         cluster.run(10_000);
 
         assertThat(cluster.primaryOf("s1")).isSameAs(replica);
-        assertThat(restarts(cluster)).singleElement().asString().contains("the " + keys + " keys of shard s1 are lost");
+        assertThat(restarts(cluster)).singleElement().asString().contains("The " + keys + " keys of shard s1 are lost");
     }
 
     @Test

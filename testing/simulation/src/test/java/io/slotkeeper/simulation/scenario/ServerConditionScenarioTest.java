@@ -19,7 +19,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** What agents report about their servers: versions, the boot guard, and states in which clients are refused. */
+/**
+ * Tests what agents report about their servers: versions, the boot guard, and states in which a server rejects clients.
+ */
 class ServerConditionScenarioTest {
     private final StagedCluster cluster = StagedCluster.formed(1, 2);
     private final FakeAgent primary = cluster.primaryOf("s1");

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** All nodes of a shard are gone: both policies. */
+/** Tests both policies for a shard whose nodes are all down. */
 class ShardLossScenarioTest {
     private static final long AFTER = 10_000;
 
@@ -62,7 +62,7 @@ class ShardLossScenarioTest {
         cluster.crashTogether(lost);
         cluster.run(300_000);
         assertThat(cluster.shard("s1").slots()).isEqualTo(slots);
-        assertThat(cluster.isReady()).as("its clients are refused").isFalse();
+        assertThat(cluster.isReady()).as("ready although the shard is unavailable").isFalse();
         assertThat(cluster.leader().loop().overview(cluster.now()).text()).contains("`slotkeeper reassign s1`");
 
         lost.forEach(agent -> cluster.start(agent, false));
@@ -107,12 +107,15 @@ class ShardLossScenarioTest {
                         .contains("without their keys"));
         assertThat(cluster.runUntil(() -> blames(cluster) || isTaken(cluster), 3000))
                 .isTrue();
-        assertThat(text(cluster)).as("nobody moved them by hand").doesNotContain("by other means");
+        assertThat(text(cluster)).as("the reassignment is not an external change").doesNotContain("outside Slotkeeper");
         assertThat(cluster.map().coversAllSlots()).isTrue();
         assertThat(cluster.isReady()).isTrue();
     }
 
-    /** Others know them without an address, and would believe what they claim if they came back. */
+    /**
+     * The other nodes still list the lost nodes without an address, and would accept their slot claims if they
+     * returned.
+     */
     @Test
     void nodesWhoseAddressesOthersHaveGotAreForgottenWithTheirShard() {
         StagedCluster cluster = StagedCluster.formed(3, 1);
@@ -129,7 +132,7 @@ class ShardLossScenarioTest {
                 .allSatisfy(node -> assertThat(node.process()).isEqualTo(ProcessState.UNKNOWN));
         assertThat(reassign(cluster)).isInstanceOf(MaintenanceResult.Done.class);
         cluster.run(3000);
-        assertThat(text(cluster)).contains("`slotkeeper remove-shard s1`").doesNotContain("silent");
+        assertThat(text(cluster)).contains("`slotkeeper remove-shard s1`").doesNotContain("heartbeats");
         assertThat(end(cluster, OperationKind.REMOVE_SHARD, "s1", Map.of())).isEqualTo(OperationState.DONE);
 
         cluster.run(10_000);
@@ -162,7 +165,7 @@ class ShardLossScenarioTest {
     }
 
     private static boolean blames(StagedCluster cluster) {
-        return text(cluster).contains("by other means");
+        return text(cluster).contains("outside Slotkeeper");
     }
 
     private static String text(StagedCluster cluster) {
@@ -187,7 +190,10 @@ class ShardLossScenarioTest {
         return cluster.maintenanceAnswer(id).orElseThrow();
     }
 
-    /** In a pause the map does not follow such a move, and who took the slots holds their only keys. */
+    /**
+     * During a pause the map does not follow an external migration, and the shard that took the slots has the only copy
+     * of their keys.
+     */
     @Test
     void slotsThatSomebodyMovedByHandStayWhereTheyAre() {
         StagedCluster cluster = reassigning(3, 1);

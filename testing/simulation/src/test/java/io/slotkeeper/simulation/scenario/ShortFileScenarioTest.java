@@ -10,7 +10,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A primary comes back from an append-only file that has its last note, while nobody leads. Whether the file is whole it cannot tell. */
+/**
+ * A primary restarts from an AOF while there is no leader. The AOF contains the latest stored replication history, so
+ * the agent cannot tell whether later writes are missing.
+ */
 class ShortFileScenarioTest {
     private final StagedCluster cluster = StagedCluster.formed(1, 1);
     private final FakeAgent primary = cluster.primaryOf("s1");
@@ -24,7 +27,7 @@ class ShortFileScenarioTest {
         cluster.run(3000);
     }
 
-    @ParameterizedTest(name = "the file is whole: {0}")
+    @ParameterizedTest(name = "the AOF is complete: {0}")
     @ValueSource(booleans = {true, false})
     void aReplicaWithWritesAfterTheNoteTakesOver(boolean whole) {
         long keys = writeAfterTheNote();
@@ -45,7 +48,7 @@ class ShortFileScenarioTest {
         assertThat(primary.node().keys()).isEqualTo(replica.node().keys()).isEqualTo(keys);
     }
 
-    /** A coordinator that has just started hears the agents one after the other. */
+    /** A coordinator that has just started receives the agents' heartbeats one after the other. */
     @Test
     void aNewLeaderHearsTheReplicaBeforeItLetsThePrimaryServe() {
         long keys = writeAfterTheNote();
@@ -55,7 +58,7 @@ class ShortFileScenarioTest {
         cluster.restartCoordinators();
 
         assertThat(cluster.runUntil(() -> cluster.acceptsWrites(primary), 1000))
-                .as("serves before its replica is heard")
+                .as("serves before the leader has a heartbeat from the replica")
                 .isFalse();
         cluster.healNetwork();
         cluster.run(10_000);

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The host of the replica that is to take over is lost in the middle of its election, and may never come back. */
+/** The candidate's host is lost during its election, and may never return. */
 class SilentCandidateScenarioTest {
     private static final long SOON_MILLIS = 8000;
 

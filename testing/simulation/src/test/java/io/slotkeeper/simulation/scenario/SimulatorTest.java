@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 
-/** Seeds, each of which is a whole run of a cluster with faults. {@code slotkeeper bench simulate} runs a million. */
+/** Checks that a seed determines the whole simulated run. {@code slotkeeper bench simulate} runs seeds in bulk. */
 class SimulatorTest {
     private final Simulator simulator = new Simulator();
 

@@ -22,13 +22,14 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** The log has given slots to another shard, and nodes die before they know. */
+/** The log has assigned slots to another shard, and nodes die before they learn of it. */
 class SlotsGivenAwayScenarioTest {
     private static final SlotSet SLOTS = SlotSet.parse("0-999");
 
     /**
-     * The target dies, and the source has its config epoch. Were the source's raised for that, its claim would be newer than that of the
-     * target's successor, which would delete the keys; and then the source would give the slots away, and delete its own.
+     * The target dies while the source has the same config epoch. If the source's epoch were raised to resolve that,
+     * its claim would outrank that of the target's successor, which would delete the keys. The source would then give
+     * the slots away and delete its own copy.
      */
     @Test
     void aPrimaryTakesNoNewerClaimBeforeItHasGivenSlotsAway() {
@@ -66,7 +67,7 @@ class SlotsGivenAwayScenarioTest {
         assertThat(cluster.primaryOf("s2").node().slots().containsAll(SLOTS)).isTrue();
     }
 
-    /** The source comes back with its claim; the successor has to pass that before it takes the slots. */
+    /** The source returns with its claim, so the successor must exceed that epoch before it takes the slots. */
     @Test
     void theTargetsSuccessorTakesNoSlotsThatASilentSourceStillClaims() {
         StagedCluster cluster = StagedCluster.formed(2, 1);
@@ -93,7 +94,10 @@ class SlotsGivenAwayScenarioTest {
         assertThat(cluster.primaryOf("s2").node().slots().contains(0)).isTrue();
     }
 
-    /** Neither of the two knows that writes were to wait, and the order to give the slots away gets lost. */
+    /**
+     * After the restart, neither the source nor its agent knows that writes were paused, and the cutover command is
+     * lost.
+     */
     @Test
     void aSourceThatHasRestartedWithItsAgentTakesNoWritesBesideTheTarget() {
         StagedCluster cluster = StagedCluster.formed(2, 1);
@@ -119,7 +123,7 @@ class SlotsGivenAwayScenarioTest {
                 .isTrue();
     }
 
-    /** One of the two takes the highest epoch when they are back, and with it what it once owned. */
+    /** When the two return, one of them takes the highest epoch, and with it the slots that it used to own. */
     @Test
     void noSlotLeavesWhileTwoFormerPrimariesAreDownWithOneEpoch() {
         StagedCluster cluster = StagedCluster.formed(2, 2);
@@ -137,7 +141,10 @@ class SlotsGivenAwayScenarioTest {
         assertThat(cluster.primaryOf("s2").node().slots().contains(0)).isTrue();
     }
 
-    /** Its claim is the older one now; a collision with an epoch of which the leader has not heard would make it the newer. */
+    /**
+     * The former primary has the older claim now. A collision with an epoch that the leader has not seen would make it
+     * the newer one.
+     */
     @Test
     void noSlotLeavesWhileAFormerPrimaryRunsAndClaimsIt() {
         StagedCluster cluster = StagedCluster.formed(2, 2);

@@ -50,7 +50,7 @@ class StaleDataScenarioTest {
         cluster.start(primary, false);
         cluster.run(LINEAGE_UPDATE_MILLIS);
         cluster.changeLeader();
-        await(cluster, () -> status(cluster).contains("To keep what"), 10_000);
+        await(cluster, () -> status(cluster).contains("To keep the data of"), 10_000);
         int sent = cluster.sent(AgentCommand.AllowSync.class).size();
         cluster.delayNext(CommandType.ALLOW_SYNC, COMMAND_DELAY_MILLIS);
         cluster.request(new PromotionRequest(ElectionKind.FAILOVER, "s1", Optional.of(primary.name()), 1000));

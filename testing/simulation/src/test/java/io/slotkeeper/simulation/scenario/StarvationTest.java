@@ -14,8 +14,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Nothing fails on a machine without time, so nothing must be failed over or killed. The first lease that is renewed late may end before the
- * leases have become longer: writes are refused for a moment then, and never again.
+ * Starves processes of CPU. Nothing has failed, so no node may be failed over or killed. The first lease that is
+ * renewed late may expire before leases get longer. Writes are then rejected once, for a moment.
  */
 class StarvationTest {
     private static final int SEEDS = Integer.getInteger("slotkeeper.starved", 20);
@@ -25,10 +25,10 @@ class StarvationTest {
 
     @ParameterizedTest(name = "{0}")
     @CsvSource({
-        "everybody on the machine,        450, 450, 450",
-        "agents with a processor limit,   800,   1,   1",
-        "a coordinator with such a limit,   1, 800,   1",
-        "servers with such a limit,         1,   1, 800",
+        "all processes on the machine,    450, 450, 450",
+        "agents with a CPU limit,         800,   1,   1",
+        "a coordinator with a CPU limit,    1, 800,   1",
+        "servers with a CPU limit,          1,   1, 800",
     })
     void whoGetsNoProcessorIsNotReplaced(String who, long agentMillis, long leaderMillis, long nodeMillis) {
         long refused = 0;
@@ -60,7 +60,7 @@ class StarvationTest {
                         .append(": refused for ")
                         .append((refused - before) * LOOK_MILLIS)
                         .append(" ms, ")
-                        .append(runs(cluster).equals(runs) ? "" : "servers ended, ")
+                        .append(runs(cluster).equals(runs) ? "" : "servers were killed, ")
                         .append(cluster.effects(Effect.Promoted.class).count())
                         .append(" promotions; ")
                         .append(cluster.consensus().state().history().stream()
@@ -73,7 +73,7 @@ class StarvationTest {
         assertThat(wrong.toString()).isEmpty();
     }
 
-    /** Its lease ends while it waits for a processor, for longer than a fence may take. */
+    /** The lease expires while the server waits for the CPU, and that wait exceeds the time limit for a fence. */
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void aServerThatCannotConfirmItsFenceInTimeIsKilledOnlyByMistake(boolean flawed) {

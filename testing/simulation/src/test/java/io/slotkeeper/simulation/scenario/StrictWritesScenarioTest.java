@@ -19,7 +19,10 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** {@code write-safety strict}: the server itself stops a primary that has lost its replicas, unless the leader lets it go on. */
+/**
+ * Tests {@code write-safety strict}. The server itself rejects writes when a primary has lost its replicas, unless the
+ * leader lifts that requirement.
+ */
 class StrictWritesScenarioTest {
     private static final String NEEDED = "WRITES_NEED_A_REPLICA";
     private static final String NOT_NEEDED = "WRITES_NEED_NO_REPLICA";

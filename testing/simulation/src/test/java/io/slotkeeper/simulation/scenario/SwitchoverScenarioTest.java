@@ -74,7 +74,10 @@ class SwitchoverScenarioTest {
         assertThat(cluster.write("s1", 1)).isTrue();
     }
 
-    /** A replica that has restarted has its primary's config epoch, from its file, and would keep it when it is promoted. */
+    /**
+     * A restarted replica loads its primary's config epoch from {@code nodes.conf}, and would keep it when it is
+     * promoted.
+     */
     @Test
     void blocksWritesNoLongerWhenTheCandidateHasTheHighestEpochThereIs() {
         cluster.request(SWITCHOVER);
@@ -95,7 +98,10 @@ class SwitchoverScenarioTest {
                         .isBetween(1L, 50_000L));
     }
 
-    /** Its disk may hold an old dump, or nothing: the old primary, which has heard of no other, has everything. */
+    /**
+     * The new primary's disk may hold an old RDB or nothing. The old primary has not learned of the promotion, and has
+     * all the data.
+     */
     @Test
     void theOldPrimaryGoesOnWhenTheNewOneDiesUnheardOf() {
         cluster.redis().gossipEvery(100_000);
@@ -111,7 +117,7 @@ class SwitchoverScenarioTest {
         assertThat(cluster.runUntil(() -> replica.node().keys() == 100, 20_000)).isTrue();
     }
 
-    /** Its offsets begin anew, and a link that is cut looks as if it was up for long. */
+    /** The restarted primary's offsets start again, and a cut link still looks as if it had been up for a long time. */
     @Test
     void aPrimaryThatRestartedMeanwhileKeepsWhatItsReplicaDoesNotHave() {
         cluster.delayNext(CommandType.PAUSE_WRITES, 100);
@@ -126,7 +132,7 @@ class SwitchoverScenarioTest {
                 .isTrue();
         Result.Refused refused = (Result.Refused) cluster.answer(request).orElseThrow();
         assertThat(refused.code()).isEqualTo(RefusalCode.REPLICA_NOT_IN_SYNC);
-        assertThat(refused.text()).contains("process that the primary is now", "try again");
+        assertThat(refused.text()).contains("not in sync with the primary's current process", "try again");
         cluster.run(3000);
         assertThat(cluster.primaryOf("s1")).isEqualTo(old);
         assertThat(old.node().keys()).isEqualTo(107);
@@ -279,7 +285,10 @@ class SwitchoverScenarioTest {
         assertThat(old.node().isPaused(cluster.nanos())).isFalse();
     }
 
-    /** Nobody is there to fence the old primary when its pause ends; that no two nodes accept writes is checked after every step. */
+    /**
+     * No agent can fence the old primary when its write pause expires. The invariants check for a split-brain after
+     * every step.
+     */
     @ParameterizedTest
     @EnumSource(names = {"OBEY", "DONE_BUT_REPLY_LOST", "FAIL", "LOST"})
     void agentThatDiesWhileItsPrimaryIsPausedLeavesOneWriter(Reaction promotion) {

@@ -7,9 +7,10 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * One way in which the two nodes of shard {@code s1} and their agents can be unwell. At least one of the nodes has all keys, if only on its disk.
+ * One combination of faults for the two nodes of shard {@code s1} and their agents. At least one node has all keys, if
+ * only on its disk.
  *
- * @param unheard the coordinators have restarted since, and know nothing of what was before
+ * @param unheard whether the coordinators restart after the faults, and so have no earlier heartbeats
  */
 record TroubledShard(Host primary, Host replica, boolean unheard) {
     static final String ID = "s1";
@@ -45,7 +46,9 @@ record TroubledShard(Host primary, Host replica, boolean unheard) {
             return all;
         }
 
-        /** Without an agent nobody can tell a node that hangs from one that is down. */
+        /**
+         * Returns whether the node appears to be down. Without an agent, a hung node cannot be told from a dead one.
+         */
         boolean seemsDown() {
             return server == Server.DOWN
                     || server == Server.DOWN_AND_EMPTY

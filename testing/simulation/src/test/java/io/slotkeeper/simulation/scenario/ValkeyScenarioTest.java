@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Marks of slots that nodes of Valkey keep for too long. Slots 0-9 move from s1 to s2. */
+/** Tests IMPORTING and MIGRATING states that Valkey nodes keep for too long. Slots 0-9 migrate from s1 to s2. */
 class ValkeyScenarioTest {
     private final StagedCluster cluster = StagedCluster.formed(3, 2);
 
@@ -104,7 +104,10 @@ class ValkeyScenarioTest {
         assertThat(awaitEnd(cluster, move())).isEqualTo(OperationState.DONE);
     }
 
-    /** As after it has taken the slots that it had marked; nobody hears of that before it introduces itself. */
+    /**
+     * The node has the epoch that it would get by taking the slots that it was importing. No other node learns of that
+     * until the node introduces itself.
+     */
     @Test
     void aRemovedNodeThatComesBackWithTheHighestEpochGivesUpItsSlots() {
         FakeAgent former = cluster.primaryOf("s2");
@@ -123,7 +126,7 @@ class ValkeyScenarioTest {
         assertThat(successor.slots()).isEqualTo(slots);
     }
 
-    /** They may have been moved to it by hand, with their keys. */
+    /** The slots may have been moved to the node manually, with their keys. */
     @Test
     void aRemovedNodeKeepsSlotsThatTheirShardHasLostAlready() {
         FakeAgent former = cluster.primaryOf("s2");
@@ -140,12 +143,12 @@ class ValkeyScenarioTest {
         cluster.start(former, false);
         cluster.run(1000);
 
-        assertThat(cluster.sent(AgentCommand.Retire.class)).as("it was attended to").isNotEmpty();
+        assertThat(cluster.sent(AgentCommand.Retire.class)).as("the leader has tried to reset the node").isNotEmpty();
         assertThat(cluster.sent(AgentCommand.DropSlotClaims.class)).isEmpty();
         assertThat(former.node().slots()).isEqualTo(moved);
     }
 
-    /** The simulator's nodes keep their marks through a purge, so the test says when they are gone. */
+    /** Simulated nodes keep their IMPORTING state through a purge, so the test clears it. */
     @Test
     void aFormerSourceKeepsItsClaimUntilNobodyImportsFromIt() {
         FakeAgent former = cluster.replicasOf("s1").get(0);
@@ -167,7 +170,7 @@ class ValkeyScenarioTest {
         assertThat(former.node().isFenced()).isTrue();
         assertThat(cluster.sent(AgentCommand.Yield.class)).isEmpty();
         assertThat(cluster.sent(SlotCommand.PurgeSlots.class))
-                .as("the marks are taken away meanwhile")
+                .as("the purge is repeated to clear the IMPORTING state")
                 .hasSize(2);
 
         target.node().openSlots = List.of();
@@ -200,7 +203,7 @@ class ValkeyScenarioTest {
         cluster.start(former, false);
         assertThat(awaitEnd(cluster, move)).isEqualTo(OperationState.DONE);
         cluster.run(3000);
-        // As right after an introduction.
+        // The primary knows the node again, as right after CLUSTER MEET.
         cluster.primaryOf("s2").node().known.add(former.node().id());
         cluster.bus().report(cluster.primaryOf("s2"));
         cluster.run(1);
@@ -287,7 +290,7 @@ class ValkeyScenarioTest {
         }
     }
 
-    /** When it has told what it is. */
+    /** Crashes a node after its agent has reported its state. */
     private void crash(FakeAgent agent) {
         cluster.run(500);
         cluster.crash(agent);

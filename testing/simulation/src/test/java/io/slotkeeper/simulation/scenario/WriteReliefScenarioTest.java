@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Primaries that live and refuse their clients. */
+/** Tests primaries that are up but reject their clients. */
 class WriteReliefScenarioTest {
     @ParameterizedTest
     @EnumSource(
@@ -37,7 +37,7 @@ class WriteReliefScenarioTest {
 
         tell(cluster.primaryOf("s1"), Optional.of(obstacle));
         cluster.run(60_000);
-        assertThat(cluster.primaryOf("s1")).as("the other one is no better").isNotEqualTo(old);
+        assertThat(cluster.primaryOf("s1")).as("the old primary has the same problem").isNotEqualTo(old);
         assertThat(cluster.leader().loop().overview(cluster.now()).text()).contains(obstacle.text(), obstacle.remedy());
 
         tell(old, Optional.empty());

@@ -12,7 +12,7 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 import redis.clients.jedis.HostAndPort;
 
-/** Losses that asynchronous replication explains, and losses that must be caught. */
+/** Tests losses that asynchronous replication explains, and losses that the check must detect. */
 class LossCheckTest {
     private static final HostAndPort OLD = new HostAndPort("old", 1);
     private static final HostAndPort NEW = new HostAndPort("new", 1);

@@ -15,7 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import redis.clients.jedis.HostAndPort;
 
-/** Histories of one good primary after the other, and histories that must be caught. */
+/** Tests histories with one primary at a time, and histories with a split-brain that the check must detect. */
 class OwnerChangesTest {
     private static final String[] NODES = {"a", "b", "c"};
     private long number;
@@ -28,7 +28,7 @@ class OwnerChangesTest {
         assertThat(changes(write("a", 0, 1))).isZero();
     }
 
-    /** The two may have taken effect in either order. */
+    /** Overlapping writes may have taken effect in either order. */
     @Test
     void writesThatOverlapProveNothing() {
         assertThat(changes(write("a", 0, 10), write("b", 5, 15))).isZero();
@@ -45,7 +45,7 @@ class OwnerChangesTest {
         assertThat(changes.witnesses()).isEqualTo(acks);
     }
 
-    /** A queued write that a resumed node accepts and never answers in time is no acknowledgement; one that it answers is. */
+    /** A queued write counts as acknowledged only if the resumed node answers it in time. */
     @Test
     void oneLateWriteIsEnough() {
         assertThat(changes(write("a", 0, 1), write("b", 2, 3), write("b", 3, 9), write("a", 4, 5)))
@@ -59,7 +59,7 @@ class OwnerChangesTest {
                 .isEqualTo(1);
     }
 
-    /** Whatever the pauses and overlaps of clients: as many turns as there were, never more. */
+    /** The count never exceeds the real number of owner changes, however the clients pause and overlap. */
     @Test
     void turnsAreNeverOvercounted() {
         Property.check(200, input -> {
@@ -78,7 +78,7 @@ class OwnerChangesTest {
         });
     }
 
-    /** Whenever nobody waits long, no turn is overlooked. */
+    /** If no write takes long, every owner change is found. */
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 2, 3, 4, 5, 6, 7, 8})
     void turnsOfPromptWritesAreAllFound(int turns) {

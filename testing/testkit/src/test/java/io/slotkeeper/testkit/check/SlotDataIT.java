@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** Tests of moves, backups and imports believe it. */
+/** Tests {@link SlotData}, on which the tests of migrations, backups and imports rely. */
 class SlotDataIT {
     @Test
     void findsAChangeOfEveryKindAlsoAfterItsConnectionsBroke() {

@@ -2,7 +2,9 @@ package io.slotkeeper.testkit.net;
 
 import java.util.List;
 
-/** A JVM that makes a network, says the name of its host's namespace, and then waits for its end. */
+/**
+ * The main class of a JVM that creates a network, prints the namespace of its host, and then waits to be terminated.
+ */
 final class NetworkOwner {
     private NetworkOwner() {}
 

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Each cut stops what it says and nothing else, and nothing is left behind. */
+/** Checks that each kind of cut blocks exactly the intended traffic, and that no namespace or device is left behind. */
 @Tag("faults")
 class TestNetworkIT {
     private static final int PORT = 6379;
@@ -64,7 +64,7 @@ class TestNetworkIT {
         assertThat(arrows()).isEqualTo(without());
     }
 
-    /** Browsers of other tests would lose requests. */
+    /** A new address on the machine would make the browsers of other tests lose requests. */
     @Test
     void theMachineItselfGetsNoAddress() {
         Host machine = network.outside();
@@ -90,22 +90,22 @@ class TestNetworkIT {
         assertThat(arrows()).isEqualTo(without("ab", "ba", "oa"));
     }
 
-    /** A connection needs both directions; which one is cut shows in the frames counted at the ends. */
+    /** A connection needs both directions, so the test counts the packets at each end to see which direction is cut. */
     @Test
     void oneWayIsOneWay() {
         network.cutIn(a());
         assertThat(arrows()).isEqualTo(without("ab", "ac", "ba", "ca", "oa"));
-        assertThat(heard(b(), a())).as("b hears a").isTrue();
-        assertThat(heard(a(), b())).as("a hears b").isFalse();
+        assertThat(heard(b(), a())).as("b receives from a").isTrue();
+        assertThat(heard(a(), b())).as("a receives from b").isFalse();
         network.heal();
         network.cutOut(a());
-        assertThat(heard(b(), a())).as("b hears a").isFalse();
-        assertThat(heard(a(), b())).as("a hears b").isTrue();
+        assertThat(heard(b(), a())).as("b receives from a").isFalse();
+        assertThat(heard(a(), b())).as("a receives from b").isTrue();
         network.heal();
         network.cutTowards(List.of(a()), List.of(b()));
-        assertThat(heard(b(), a())).as("b hears a").isFalse();
-        assertThat(heard(a(), b())).as("a hears b").isTrue();
-        assertThat(heard(c(), a())).as("c hears a").isTrue();
+        assertThat(heard(b(), a())).as("b receives from a").isFalse();
+        assertThat(heard(a(), b())).as("a receives from b").isTrue();
+        assertThat(heard(c(), a())).as("c receives from a").isTrue();
     }
 
     @Test
@@ -134,10 +134,10 @@ class TestNetworkIT {
     void aHostLosesTheShareOfPacketsThatItIsToLose() {
         assumeThat(NetworkSupport.nftablesMissing()).as("nftables").isEmpty();
         network.lose(100, List.of(a()));
-        assertThat(heard(a(), b())).as("a hears b").isFalse();
-        assertThat(heard(b(), a())).as("b hears a").isTrue();
+        assertThat(heard(a(), b())).as("a receives from b").isFalse();
+        assertThat(heard(b(), a())).as("b receives from a").isTrue();
         network.heal();
-        assertThat(heard(a(), b())).as("a hears b").isTrue();
+        assertThat(heard(a(), b())).as("a receives from b").isTrue();
     }
 
     @Test
@@ -164,13 +164,13 @@ class TestNetworkIT {
             Path namespace = Path.of("/run/netns", output.readLine());
             assertThat(namespace).exists();
             try (TestNetwork second = TestNetwork.create(List.of("x"))) {
-                assertThat(namespace).as("of a JVM that lives").exists();
+                assertThat(namespace).as("the namespace of a running JVM").exists();
                 assertThat(second.hosts()).hasSize(1);
             }
             owner.destroyForcibly();
             Awaitility.await().atMost(TIMEOUT).until(() -> !owner.isAlive());
             TestNetwork.create(List.of("x")).close();
-            assertThat(namespace).as("of a JVM that died").doesNotExist();
+            assertThat(namespace).as("the namespace of a killed JVM").doesNotExist();
         } finally {
             owner.destroyForcibly();
         }
@@ -189,7 +189,7 @@ class TestNetworkIT {
         assertThat(Path.of("/sys/class/net", device)).doesNotExist();
     }
 
-    // --- Who reaches whom -----------------------------------------------------------------------------------------
+    // --- Reachability ---------------------------------------------------------------------------------------------
 
     private static Host a() {
         return network.host("a");
@@ -205,7 +205,9 @@ class TestNetworkIT {
 
     private record Pair(Host from, Host to) {}
 
-    /** Pairs of hosts, by first letter, the first of which gets an answer from the second. */
+    /**
+     * Returns the pairs of hosts in which the first can connect to the second. Each host is named by its first letter.
+     */
     private static Set<String> arrows() {
         List<Host> from = new ArrayList<>(network.hosts());
         from.add(network.outside());
@@ -231,14 +233,17 @@ class TestNetworkIT {
         return Shell.attempt(command).ok();
     }
 
-    /** Whether frames that one host sends to another arrive there: it tries to connect, whatever becomes of it. */
+    /**
+     * Returns whether packets from the sender arrive at the receiver. The sender tries to connect, and the result is
+     * ignored.
+     */
     private static boolean heard(Host by, Host sender) {
         long before = received(by);
         reaches(sender, by);
         return received(by) > before;
     }
 
-    /** TCP segments that arrived at the host. */
+    /** Returns the number of TCP segments that the host has received. */
     private static long received(Host host) {
         List<String> command = new ArrayList<>(host.enter());
         command.addAll(List.of("cat", "/proc/net/snmp"));
