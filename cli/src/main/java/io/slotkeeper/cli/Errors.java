@@ -33,7 +33,7 @@ final class Errors {
     /** Reports any other failure, and returns the exit code. */
     static int report(CommandLine command, Exception failure) {
         if (failure instanceof CommandFailure known) {
-            print(command, known.getMessage());
+            print(command, LoginHint.addTo(known.getMessage(), command.getCommandSpec()));
             return known.exitCode().code();
         }
         print(command, "internal error: " + failure);

@@ -225,7 +225,7 @@ public final class Coordinator {
                 .compose(v -> waiting.map(WaitingApi::close).orElseGet(Future::succeededFuture))
                 .compose(v -> HttpApi.start(
                         vertx,
-                        new ApiServices(control, publisher, registry, access, view, reconfigurer, memberStates),
+                        new ApiServices(control, publisher, registry, access, view, reconfigurer, memberStates, options.clusterName()),
                         new HttpApiOptions(options.host(), options.httpPort(), HTTP_EVENT_LOOPS)))
                 .compose(api -> {
                     http = api;

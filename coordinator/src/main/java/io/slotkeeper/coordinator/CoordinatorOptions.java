@@ -36,6 +36,7 @@ import java.util.TreeMap;
  * @param topology the port for Redis Cluster and Sentinel clients
  * @param notifications where to send notifications, and for which history events
  * @param control the settings of the control loop
+ * @param clusterName the name that the status and the dashboard display; it has no other effect
  */
 public record CoordinatorOptions(
         String id,
@@ -55,7 +56,8 @@ public record CoordinatorOptions(
         Optional<ClusterIdentity> identity,
         TopologyOptions topology,
         NotifyOptions notifications,
-        ControlOptions control) {
+        ControlOptions control,
+        Optional<String> clusterName) {
     private static final int MAX_PEERS = 5;
 
     public CoordinatorOptions {
@@ -70,6 +72,7 @@ public record CoordinatorOptions(
         Objects.requireNonNull(topology);
         Objects.requireNonNull(notifications);
         Objects.requireNonNull(control);
+        Objects.requireNonNull(clusterName);
         seeds = List.copyOf(seeds);
         peers = Map.copyOf(peers);
         if (!peers.containsKey(id)) {
@@ -92,5 +95,47 @@ public record CoordinatorOptions(
                     + " coordinators tolerates no more failures than a group of " + (peers.size() - 1)
                     + "; --peers must list 1, 3 or 5");
         }
+    }
+
+    /** Creates the options for a cluster without a display name. */
+    public CoordinatorOptions(
+            String id,
+            String host,
+            int httpPort,
+            int clusterPort,
+            List<String> seeds,
+            Map<String, String> peers,
+            Path dataDir,
+            int bridgePort,
+            int eventBusPort,
+            String zone,
+            Replacement replacement,
+            boolean allowRollback,
+            DrillPermission drills,
+            AccessOptions access,
+            Optional<ClusterIdentity> identity,
+            TopologyOptions topology,
+            NotifyOptions notifications,
+            ControlOptions control) {
+        this(
+                id,
+                host,
+                httpPort,
+                clusterPort,
+                seeds,
+                peers,
+                dataDir,
+                bridgePort,
+                eventBusPort,
+                zone,
+                replacement,
+                allowRollback,
+                drills,
+                access,
+                identity,
+                topology,
+                notifications,
+                control,
+                Optional.empty());
     }
 }

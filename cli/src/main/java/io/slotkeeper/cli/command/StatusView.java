@@ -22,7 +22,8 @@ public final class StatusView {
         Style style = status.path("ready").asBoolean() ? Style.GOOD : Style.WARNING;
         return terminal.paint(style, Json.text(status.path("phase"))) + "  version "
                 + Json.text(status.path("version")) + "  leader "
-                + (status.hasNonNull("leader") ? Json.text(status.path("leader")) : "none") + "\n"
+                + (status.hasNonNull("leader") ? Json.text(status.path("leader")) : "none")
+                + (status.hasNonNull("clusterName") ? "  cluster " + Json.text(status.path("clusterName")) : "") + "\n"
                 + String.join("\n", TextWrap.lines(Json.text(status.path("text")), columns)) + "\n"
                 + Json.elements(status.path("pauses"))
                         .map(pause -> terminal.paint(Style.WARNING, pause(pause)) + "\n")

@@ -13,6 +13,7 @@ import io.slotkeeper.core.protocol.DrillPermission;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * The settings of a coordinator, as parsed from its flags.
@@ -29,6 +30,7 @@ import java.util.Map;
  * @param access the tokens and TLS settings of the REST API, the stream and the bridge
  * @param topology the port for Redis Cluster and Sentinel clients
  * @param notifications where history events are sent
+ * @param clusterName the display name of the cluster
  */
 public record CoordinatorSettings(
         String id,
@@ -42,7 +44,8 @@ public record CoordinatorSettings(
         DrillPermission drills,
         AccessOptions access,
         TopologyOptions topology,
-        NotifyOptions notifications) {
+        NotifyOptions notifications,
+        Optional<String> clusterName) {
     /** Copies the map. */
     public CoordinatorSettings {
         peers = Map.copyOf(peers);

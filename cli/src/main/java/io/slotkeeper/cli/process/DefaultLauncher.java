@@ -84,7 +84,8 @@ public final class DefaultLauncher implements ProcessLauncher {
                 settings.membership().identity(ClusterRole.COORDINATOR),
                 settings.topology(),
                 settings.notifications(),
-                control);
+                control,
+                settings.clusterName());
     }
 
     private static RunningServer asRunningServer(Coordinator coordinator) {

@@ -196,7 +196,8 @@ public final class QuickstartCluster implements AutoCloseable {
                 DrillPermission.SHARED_PROCESS,
                 AccessOptions.OPEN,
                 settings.ports().topologyOf(index),
-                NotifyOptions.NONE);
+                NotifyOptions.NONE,
+                Optional.of("quickstart"));
     }
 
     private AgentSettings agent(Topology.Member member) {

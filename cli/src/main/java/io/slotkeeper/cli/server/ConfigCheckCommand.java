@@ -38,8 +38,14 @@ public final class ConfigCheckCommand implements Callable<Integer> {
         loaded.command().setDefaultValueProvider(loaded.defaults());
         try {
             loaded.command().parseArgs();
+            if (loaded.command().getCommand() instanceof RunCoordinatorCommand coordinator) {
+                coordinator.notifications.requireKnownCodes();
+            }
             if (loaded.command().getCommand() instanceof ServerCommand server) {
                 server.start(new ValidatingLauncher());
+                server.contradiction().ifPresent(text -> {
+                    throw new CommandFailure(ExitCode.USAGE, text);
+                });
             }
         } catch (ParameterException e) {
             String origin = loaded.defaults()

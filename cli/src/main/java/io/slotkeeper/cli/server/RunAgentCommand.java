@@ -126,7 +126,7 @@ public final class RunAgentCommand extends ServerCommand {
     }
 
     private AgentSettings settings(String nodeZone) {
-        return new AgentSettings(
+        AgentSettings settings = new AgentSettings(
                 name,
                 membership.joinSettings(clusterPort),
                 new AgentSettings.Node(
@@ -136,6 +136,8 @@ public final class RunAgentCommand extends ServerCommand {
                 endpoints.access(),
                 new AgentSettings.HangTimeouts(hangAfter, busyAfter),
                 drills.permission());
+        ListenPorts.requireDistinct(settings);
+        return settings;
     }
 
     @Override

@@ -1,8 +1,8 @@
 package io.slotkeeper.cli.server;
 
 import io.slotkeeper.bus.access.AccessOptions;
-import io.slotkeeper.cli.config.EnumConverter;
 import io.slotkeeper.cli.config.CountConverter;
+import io.slotkeeper.cli.config.EnumConverter;
 import io.slotkeeper.cli.config.PortConverter;
 import io.slotkeeper.cli.process.BackupFile;
 import io.slotkeeper.cli.process.CoordinatorSettings;
@@ -18,6 +18,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -240,6 +241,9 @@ public final class RunCoordinatorCommand extends ServerCommand {
     List<String> restoreArguments = List.of();
 
     @Mixin
+    ClusterNameOption clusterName;
+
+    @Mixin
     MigrationFlags migration;
 
     @Mixin
@@ -280,7 +284,15 @@ public final class RunCoordinatorCommand extends ServerCommand {
 
     @Override
     StartingServer start(ProcessLauncher launcher) {
-        return launcher.startCoordinator(settings());
+        CoordinatorSettings settings = settings();
+        ListenPorts.requireDistinct(settings, peers.isEmpty() ? "--raft-port" : "the entry for " + id + " in --peers");
+        return launcher.startCoordinator(settings);
+    }
+
+    @Override
+    Optional<String> contradiction() {
+        Map<String, String> all = peersById();
+        return all.containsKey(id) ? OwnPeerAddress.contradiction(id, membership.host, all) : Optional.empty();
     }
 
     @Override
@@ -315,7 +327,8 @@ public final class RunCoordinatorCommand extends ServerCommand {
                 drills.permission(),
                 access,
                 topology.options(access),
-                notifications.options());
+                notifications.options(),
+                clusterName.value());
     }
 
     private Replacement replacement() {

@@ -1,15 +1,16 @@
 package io.slotkeeper.cli.server;
 
 import io.slotkeeper.cli.command.StandardOptions;
-import io.slotkeeper.cli.process.ServerLifecycle;
 import io.slotkeeper.cli.process.ProcessLauncher;
 import io.slotkeeper.cli.process.RunningServer;
+import io.slotkeeper.cli.process.ServerLifecycle;
 import io.slotkeeper.cli.process.StartingServer;
 import io.slotkeeper.commandline.CommandFailure;
 import io.slotkeeper.commandline.ExitCode;
 import io.slotkeeper.commandline.StopSignal;
 import io.slotkeeper.commandline.Terminal;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import picocli.CommandLine.Mixin;
@@ -39,11 +40,20 @@ abstract class ServerCommand implements Callable<Integer> {
     /** Returns the server's name for messages. */
     abstract String serverName();
 
+    /**
+     * Returns a message if two settings contradict each other. {@code config check} fails with it. A start only warns,
+     * because the combination can work on a host with several addresses, and an upgrade must not stop such a server.
+     */
+    Optional<String> contradiction() {
+        return Optional.empty();
+    }
+
     @Override
     public Integer call() {
         Terminal terminal = Terminal.of(spec);
         StopSignal signal = StopSignal.listen();
         StartingServer starting = start(launcher);
+        contradiction().ifPresent(text -> terminal.message("Warning: " + text));
         CompletableFuture.anyOf(starting.server().handle((server, failure) -> true), signal.received())
                 .join();
         if (signal.isStopped()) {

@@ -7,6 +7,7 @@ import io.slotkeeper.coordinator.group.GroupView;
 import io.slotkeeper.coordinator.membership.MemberStates;
 import io.slotkeeper.coordinator.publish.SlotMapPublisher;
 import java.util.Objects;
+import java.util.Optional;
 
 /**
  * The services behind the HTTP interface.
@@ -18,6 +19,7 @@ import java.util.Objects;
  * @param group the coordinators that clients can connect to
  * @param groupOperations adds and removes coordinators
  * @param memberStates the membership state of the agents
+ * @param clusterName the display name of the cluster
  */
 public record ApiServices(
         CoordinatorOperations operations,
@@ -26,7 +28,8 @@ public record ApiServices(
         Access access,
         GroupView group,
         GroupOperations groupOperations,
-        MemberStates memberStates) {
+        MemberStates memberStates,
+        Optional<String> clusterName) {
     public ApiServices {
         Objects.requireNonNull(operations);
         Objects.requireNonNull(publisher);
@@ -35,5 +38,18 @@ public record ApiServices(
         Objects.requireNonNull(group);
         Objects.requireNonNull(groupOperations);
         Objects.requireNonNull(memberStates);
+        Objects.requireNonNull(clusterName);
+    }
+
+    /** Creates the services for a cluster without a display name. */
+    public ApiServices(
+            CoordinatorOperations operations,
+            SlotMapPublisher publisher,
+            PrometheusMeterRegistry registry,
+            Access access,
+            GroupView group,
+            GroupOperations groupOperations,
+            MemberStates memberStates) {
+        this(operations, publisher, registry, access, group, groupOperations, memberStates, Optional.empty());
     }
 }

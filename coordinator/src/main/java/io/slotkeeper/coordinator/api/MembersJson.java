@@ -2,21 +2,25 @@ package io.slotkeeper.coordinator.api;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.slotkeeper.coordinator.group.MissingCoordinators;
 import io.slotkeeper.coordinator.group.GroupView;
+import io.slotkeeper.coordinator.group.MissingCoordinators;
 import io.vertx.ext.web.RoutingContext;
+import java.util.Optional;
 
-/** Adds the coordinators of the group and the caller's access level to a status response. */
+/** Adds the cluster name, the coordinators of the group and the caller's access level to a status response. */
 final class MembersJson {
     private final GroupView group;
     private final String scheme;
+    private final Optional<String> clusterName;
 
     MembersJson(ApiServices services) {
         group = services.group();
+        clusterName = services.clusterName();
         scheme = services.access().isEncrypted() ? "https://" : "http://";
     }
 
     ObjectNode addTo(ObjectNode status, RoutingContext ctx) {
+        clusterName.ifPresent(name -> status.put("clusterName", name));
         status.put("access", HttpAccess.isAdmin(ctx) ? "admin" : "read");
         ArrayNode coordinators = status.putArray("coordinators");
         group.members().forEach(member -> coordinators
