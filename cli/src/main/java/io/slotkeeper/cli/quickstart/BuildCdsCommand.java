@@ -86,6 +86,9 @@ public final class BuildCdsCommand implements Callable<Integer> {
             new CdsWorkload(cluster.client()).run();
         } catch (RedisProcessException e) {
             throw new CommandFailure(ExitCode.FAILED, e.getMessage(), e);
+        } catch (CommandFailure e) {
+            forkedAgent.flatMap(ForkedAgentLauncher::exitReport).ifPresent(console.terminal()::message);
+            throw e;
         } finally {
             cluster.close();
         }

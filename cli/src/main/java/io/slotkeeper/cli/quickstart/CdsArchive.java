@@ -21,11 +21,13 @@ final class CdsArchive {
 
     private final Path file;
     private final Path unfinished;
+    private final JvmOutput output;
     private final Process writer;
 
     private CdsArchive(Path file, ClassList classes, String classPath) throws IOException {
         this.file = file;
         this.unfinished = withSuffix(file, ".new");
+        this.output = new JvmOutput(file);
         Files.deleteIfExists(unfinished);
         Files.write(classListFile(file), classes.lines());
         List<String> command = JavaCommand.base();
@@ -36,9 +38,7 @@ final class CdsArchive {
                 "-XX:SharedArchiveFile=" + unfinished,
                 "-cp",
                 classPath));
-        this.writer = ProcessReaper.start(new ProcessBuilder(command)
-                .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-                .redirectError(ProcessBuilder.Redirect.DISCARD));
+        this.writer = ProcessReaper.start(output.capture(new ProcessBuilder(command)));
     }
 
     /**
@@ -77,11 +77,14 @@ final class CdsArchive {
                         null);
             }
             if (writer.exitValue() != 0) {
-                throw failure(file, "java -Xshare:dump failed; check that 100 MB of disk space are free", null);
+                Files.deleteIfExists(unfinished);
+                throw failure(
+                        file, "java -Xshare:dump exited with code " + writer.exitValue() + ". " + output.tail(), null);
             }
             flush();
             Files.move(unfinished, file, StandardCopyOption.REPLACE_EXISTING);
             Files.delete(classListFile(file));
+            output.delete();
         } catch (IOException e) {
             throw failure(file, e.toString(), e);
         } catch (InterruptedException e) {

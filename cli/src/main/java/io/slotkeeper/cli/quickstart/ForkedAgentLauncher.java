@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -77,9 +78,7 @@ final class ForkedAgentLauncher implements ProcessLauncher {
                 "--cluster-port=" + clusterPort,
                 "--seeds=" + String.join(",", agent.membership().seeds())));
         try {
-            process = ProcessReaper.start(new ProcessBuilder(command)
-                    .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-                    .redirectError(ProcessBuilder.Redirect.DISCARD));
+            process = ProcessReaper.start(new JvmOutput(archive).capture(new ProcessBuilder(command)));
         } catch (IOException e) {
             throw new CommandFailure(ExitCode.FAILED, "Cannot start the agent's JVM: " + e.getMessage(), e);
         }
@@ -96,6 +95,14 @@ final class ForkedAgentLauncher implements ProcessLauncher {
             throw new CommandFailure(ExitCode.INTERRUPTED, "Interrupted while waiting for the agent's JVM to exit.", e);
         }
         return CdsArchive.startDump(archive, ClassList.consume(classListFile()), classPath);
+    }
+
+    /** Returns the end of the agent's output if its JVM has exited. */
+    Optional<String> exitReport() {
+        return process == null || process.isAlive()
+                ? Optional.empty()
+                : Optional.of("The agent's JVM exited with code " + process.exitValue() + ". "
+                        + new JvmOutput(archive).tail());
     }
 
     private Path classListFile() {

@@ -7,6 +7,9 @@ import io.slotkeeper.commandline.StopSignal;
 import io.slotkeeper.commandline.Style;
 import io.slotkeeper.commandline.Terminal;
 import io.slotkeeper.local.RedisProcessException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -37,6 +40,7 @@ final class QuickstartSession {
         Runtime.getRuntime().addShutdownHook(shutdownHook);
         try {
             startUnlessStopped(signal).ifPresent(version -> {
+                markCdsArchiveUsable();
                 printReady();
                 // Pass the version, because a script that reads READY may kill a node before the stream is open.
                 show(version, signal);
@@ -88,6 +92,21 @@ final class QuickstartSession {
         } catch (RuntimeException | Error e) {
             LOG.debug("the start failed", e);
             done.completeExceptionally(e);
+        }
+    }
+
+    /**
+     * Tells the launcher that the CDS archive which this JVM writes at its exit will hold the classes of a running
+     * cluster. Without the marker file, the launcher deletes that archive.
+     */
+    private static void markCdsArchiveUsable() {
+        String marker = System.getProperty("slotkeeper.cds-marker");
+        if (marker != null) {
+            try {
+                Files.writeString(Path.of(marker), "");
+            } catch (IOException e) {
+                LOG.warn("Cannot write {}, so the next start will not be faster: {}", marker, e.toString());
+            }
         }
     }
 

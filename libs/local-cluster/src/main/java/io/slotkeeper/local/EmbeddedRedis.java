@@ -7,7 +7,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import redis.embedded.core.ExecutableProvider;
 import redis.embedded.model.OsArchitecture;
 
@@ -19,7 +21,7 @@ final class EmbeddedRedis {
      * Returns the extracted executable. An existing file is replaced only if its size differs from the library's copy.
      */
     static Path extract() {
-        return extract(cacheDirectory());
+        return extract(cacheDirectory(System.getenv()));
     }
 
     static Path extract(Path directory) {
@@ -76,14 +78,19 @@ final class EmbeddedRedis {
         Files.move(temporary, target, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
     }
 
-    /** Returns the cache directory, which the launcher script also uses. */
-    private static Path cacheDirectory() {
-        String configured = Objects.requireNonNullElse(System.getenv("SLOTKEEPER_CACHE_DIR"), "");
-        if (!configured.isBlank()) {
-            return Path.of(configured);
-        }
-        String cache = Objects.requireNonNullElse(System.getenv("XDG_CACHE_HOME"), "");
-        Path base = cache.isBlank() ? Path.of(System.getProperty("user.home"), ".cache") : Path.of(cache);
-        return base.resolve("slotkeeper");
+    /** Returns the cache directory, chosen in the same order as in the launcher script. */
+    static Path cacheDirectory(Map<String, String> environment) {
+        // The JVM takes user.home from the passwd entry, which may be missing or read-only for a service user.
+        Path home = path(environment, "HOME").orElseGet(() -> Path.of(System.getProperty("user.home")));
+        Path caches = path(environment, "XDG_CACHE_HOME").orElseGet(() -> home.resolve(".cache"));
+        return path(environment, "SLOTKEEPER_CACHE_DIR")
+                .or(() -> path(environment, "CACHE_DIRECTORY"))
+                .orElseGet(() -> caches.resolve("slotkeeper"));
+    }
+
+    private static Optional<Path> path(Map<String, String> environment, String variable) {
+        return Optional.ofNullable(environment.get(variable))
+                .filter(value -> !value.isBlank())
+                .map(Path::of);
     }
 }
