@@ -4,7 +4,7 @@
 #
 # The service slotkeeper-agent@NAME runs the agent NAME. Put per-agent settings in /etc/slotkeeper/agent-NAME.env:
 #   SLOTKEEPER_REDIS=10.0.0.1:6380
-#   SLOTKEEPER_CLUSTER_PORT=5712
+#   SLOTKEEPER_CLUSTER_PORT=5721
 
 # The systemd service overrides this with --name.
 name: a1
@@ -27,9 +27,11 @@ seeds:
 # cluster-cert-file: /etc/slotkeeper/agent.crt
 # cluster-key-file: /etc/slotkeeper/agent.key
 
-# The port for health and metrics. /metrics can use the coordinators' token file.
+# The port for health and metrics. Without a certificate, Prometheus sends its token in clear text.
 # http-port: 8081
-# api-tokens-file: /etc/slotkeeper/tokens
+# api-tokens-file: /etc/slotkeeper/agent-tokens
+# api-cert-file: /etc/slotkeeper/agent.crt
+# api-key-file: /etc/slotkeeper/agent.key
 
 # The failure domain. A primary and its replicas are spread across zones.
 # zone: a

@@ -5,6 +5,9 @@
 # The name of this coordinator. It must be unique.
 id: c1
 
+# The name that `slotkeeper status` and the dashboard show. Use the same name on all coordinators.
+# cluster-name: production
+
 # The directory for the Raft log. A separate disk keeps RDB and AOF writes from delaying the log.
 data-dir: /var/lib/slotkeeper/coordinator
 
@@ -44,3 +47,6 @@ replicas: 1
 # api-tokens-file: /etc/slotkeeper/tokens
 # api-cert-file: /etc/slotkeeper/api.crt
 # api-key-file: /etc/slotkeeper/api.key
+
+# The Redis passwords that the topology port accepts, one per line. Without this file, that port requires an API token, if there are any.
+# topology-passwords: /etc/slotkeeper/topology-passwords
