@@ -45,24 +45,24 @@ import org.junit.jupiter.api.Assumptions;
 /** Runs Redis processes with one agent each, and plays the coordinator: it receives heartbeats and sends commands. */
 final class AgentHarness implements AutoCloseable {
     /** A report and the time at which it was received. */
-    record Heard(AgentReport report, long atNanos) {}
+    record ReceivedReport(AgentReport report, long atNanos) {}
 
-    private static final Duration PATIENCE = Duration.ofSeconds(15);
-    private static final long ANSWER_MILLIS = 30_000;
+    private static final Duration TIMEOUT = Duration.ofSeconds(15);
+    private static final long REPLY_TIMEOUT_MILLIS = 30_000;
 
     final Vertx vertx = Vertx.vertx(new VertxOptions().setEventLoopPoolSize(2));
-    private final MessageTransport lines = new ConnectionManager(vertx).transport();
+    private final MessageTransport transport = new ConnectionManager(vertx).transport();
     final LocalRedisGroup redis;
     final List<Agent> agents = new ArrayList<>();
-    private final List<Heard> heard = new CopyOnWriteArrayList<>();
-    private final AtomicLong commands = new AtomicLong();
-    private final Map<String, AgentReport> guarding = new ConcurrentHashMap<>();
-    private final Map<String, DataReport> told = new ConcurrentHashMap<>();
+    private final List<ReceivedReport> received = new CopyOnWriteArrayList<>();
+    private final AtomicLong commandIds = new AtomicLong();
+    private final Map<String, AgentReport> latestReports = new ConcurrentHashMap<>();
+    private final Map<String, DataReport> dataReports = new ConcurrentHashMap<>();
     private final Map<String, NodeCondition> lastConditions = new ConcurrentHashMap<>();
     private final Map<String, Heartbeat> heartbeats = new ConcurrentHashMap<>();
     volatile long term = 1;
     /** Whether heartbeats are answered with a lease. */
-    volatile boolean granting = true;
+    volatile boolean grantingLeases = true;
 
     volatile LeaseTiming lease = LeaseTiming.defaults();
 
@@ -72,14 +72,14 @@ final class AgentHarness implements AutoCloseable {
     }
 
     private void listen() {
-        Heartbeats.listen(lines, heartbeat -> {
+        Heartbeats.listen(transport, heartbeat -> {
             long now = System.nanoTime();
             AgentReport report = heartbeat.report();
-            heartbeat.data().ifPresent(data -> told.put(data.agent(), data));
+            heartbeat.data().ifPresent(data -> dataReports.put(data.agent(), data));
             heartbeat.condition().ifPresent(condition -> lastConditions.put(condition.instance(), condition));
             heartbeats.put(report.identity().instance(), heartbeat);
-            heard.add(new Heard(report, now));
-            guarding.put(report.identity().instance(), report);
+            received.add(new ReceivedReport(report, now));
+            latestReports.put(report.identity().instance(), report);
             grant(report);
         });
     }
@@ -87,27 +87,27 @@ final class AgentHarness implements AutoCloseable {
     Heartbeat awaitHeartbeat(int index, Predicate<Heartbeat> wanted) {
         String instance = agents.get(index).identity().instance();
         return Awaitility.await()
-                .atMost(PATIENCE)
+                .atMost(TIMEOUT)
                 .pollInterval(Duration.ofMillis(10))
-                .until(() -> heartbeats.get(instance), last -> last != null && wanted.test(last));
+                .until(() -> heartbeats.get(instance), latest -> latest != null && wanted.test(latest));
     }
 
     /** Waits until the agent's latest data report matches, and returns that report. */
     DataReport awaitData(int index, Predicate<DataReport> condition) {
-        Awaitility.await().atMost(PATIENCE).until(() -> Optional.ofNullable(told.get("a" + index))
+        Awaitility.await().atMost(TIMEOUT).until(() -> Optional.ofNullable(dataReports.get("a" + index))
                 .filter(condition)
                 .isPresent());
-        return told.get("a" + index);
+        return dataReports.get("a" + index);
     }
 
     /**
      * Grants a lease for every heartbeat, as if the sender's node were the primary and all other nodes its replicas.
      */
     private void grant(AgentReport report) {
-        if (!granting || report.nodeState().isEmpty()) {
+        if (!grantingLeases || report.nodeState().isEmpty()) {
             return;
         }
-        List<LeasePeer> peers = guarding.values().stream()
+        List<LeasePeer> peers = latestReports.values().stream()
                 .filter(other ->
                         !other.identity().name().equals(report.identity().name()))
                 .filter(other -> other.nodeState().isPresent())
@@ -118,7 +118,7 @@ final class AgentHarness implements AutoCloseable {
                 .toList();
         LeaseGrant grant = new LeaseGrant(
                 term, "s1", report.sentNanos(), report.nodeState().get().runId(), lease, peers);
-        lines.send(report.identity().leaseAddress(), grant.encode());
+        transport.send(report.identity().leaseAddress(), grant.encode());
     }
 
     static AgentHarness of(RedisBinary binary, int nodes) {
@@ -146,7 +146,7 @@ final class AgentHarness implements AutoCloseable {
     }
 
     Agent startAgent(AgentOptions options) {
-        Agent agent = new Agent(vertx, lines, options);
+        Agent agent = new Agent(vertx, transport, options);
         get(agent.start());
         agents.add(agent);
         return agent;
@@ -154,31 +154,31 @@ final class AgentHarness implements AutoCloseable {
 
     /** Forms a shard: node 0 is the primary and owns all slots, and node 1 is its in-sync replica. */
     void formPair() {
-        acquaintPair();
-        done(0, new AgentCommand.AllowSync());
-        done(1, new AgentCommand.Follow(id(0)));
-        awaitView(1, view -> view.synced() && view.linkUp() && view.clusterOk());
-        awaitView(1, view -> view.viewDigest() == view(0).viewDigest());
+        meetPair();
+        expectDone(0, new AgentCommand.AllowSync());
+        expectDone(1, new AgentCommand.Follow(id(0)));
+        awaitState(1, state -> state.synced() && state.linkUp() && state.clusterOk());
+        awaitState(1, state -> state.viewDigest() == state(0).viewDigest());
     }
 
     /** Assigns all slots to node 0 and introduces it to node 1, which stays an empty primary. */
-    void acquaintPair() {
-        awaitView(0, view -> true);
-        awaitView(1, view -> true);
+    void meetPair() {
+        awaitState(0, state -> true);
+        awaitState(1, state -> true);
         for (int i = 0; i < 2; i++) {
-            done(i, new AgentCommand.Configure(NodeConfig.REQUIRED));
+            expectDone(i, new AgentCommand.Configure(NodeConfig.REQUIRED));
         }
-        done(0, new SlotCommand.AssignSlots(SlotSet.all(), 1));
+        expectDone(0, new SlotCommand.AssignSlots(SlotSet.all(), 1));
         AgentCommand.Meet meet = new AgentCommand.Meet(List.of(endpoint(0), endpoint(1)));
-        done(0, meet);
-        done(1, meet);
-        awaitView(0, view -> view.knownNodes() == 2 && view.clusterOk());
-        awaitView(1, view -> view.knownNodes() == 2);
+        expectDone(0, meet);
+        expectDone(1, meet);
+        awaitState(0, state -> state.knownNodes() == 2 && state.clusterOk());
+        awaitState(1, state -> state.knownNodes() == 2);
     }
 
     /** Kills the node if it is running, starts it again, and waits until it responds. */
     void restart(int index) {
-        redis.server(index).restart().awaitAnswering(PATIENCE);
+        redis.server(index).restart().awaitAnswering(TIMEOUT);
     }
 
     Endpoint endpoint(int index) {
@@ -187,31 +187,31 @@ final class AgentHarness implements AutoCloseable {
     }
 
     NodeId id(int index) {
-        return view(index).id();
+        return state(index).id();
     }
 
-    ReportedNodeState view(int index) {
-        return last(index).nodeState().orElseThrow();
+    ReportedNodeState state(int index) {
+        return lastReport(index).nodeState().orElseThrow();
     }
 
     /** Returns the newest report, from a heartbeat or from a command reply. */
-    AgentReport last(int index) {
+    AgentReport lastReport(int index) {
         return newest(index).orElseThrow().report();
     }
 
-    private Optional<Heard> newest(int index) {
-        return heard(index).stream()
+    private Optional<ReceivedReport> newest(int index) {
+        return received(index).stream()
                 .max(Comparator.comparingLong(h -> h.report().sequence()));
     }
 
-    List<Heard> heard(int index) {
+    List<ReceivedReport> received(int index) {
         String instance = agents.get(index).identity().instance();
-        return heard.stream()
+        return received.stream()
                 .filter(h -> h.report().identity().instance().equals(instance))
                 .toList();
     }
 
-    ReportedNodeState awaitView(int index, Predicate<ReportedNodeState> condition) {
+    ReportedNodeState awaitState(int index, Predicate<ReportedNodeState> condition) {
         return await(index, report -> report.nodeState().filter(condition).isPresent())
                 .report()
                 .nodeState()
@@ -219,15 +219,15 @@ final class AgentHarness implements AutoCloseable {
     }
 
     /** Waits until the newest report matches. */
-    Heard await(int index, Predicate<AgentReport> condition) {
+    ReceivedReport await(int index, Predicate<AgentReport> condition) {
         return Awaitility.await()
-                .atMost(PATIENCE)
+                .atMost(TIMEOUT)
                 .pollInterval((count, previous) -> Duration.ofMillis(Math.min(20, 1L + count)))
                 .until(() -> newest(index).orElse(null), h -> h != null && condition.test(h.report()));
     }
 
-    CommandReply done(int index, AgentCommand command) {
-        CommandReply reply = order(index, command);
+    CommandReply expectDone(int index, AgentCommand command) {
+        CommandReply reply = execute(index, command);
         if (reply.result() != CommandReply.Result.DONE) {
             throw new AssertionError(command.type() + " to agent " + index + ": " + reply.result() + " " + reply.text());
         }
@@ -235,38 +235,38 @@ final class AgentHarness implements AutoCloseable {
     }
 
     /** Promotes a node. Retries, because an agent that has just started refuses promotions at first. */
-    CommandReply promoted(int index, String harmlessRun) {
-        return promoted(index, SlotSet.all(), harmlessRun);
+    CommandReply promote(int index, String harmlessRunId) {
+        return promote(index, SlotSet.all(), harmlessRunId);
     }
 
-    CommandReply promoted(int index, SlotSet slots, String harmlessRun) {
-        return promoted(index, new AgentCommand.Promote(slots, 0, harmlessRun, LeaseTiming.defaults()));
+    CommandReply promote(int index, SlotSet slots, String harmlessRunId) {
+        return promote(index, new AgentCommand.Promote(slots, 0, harmlessRunId, LeaseTiming.defaults()));
     }
 
     /**
      * Repeats the command while a peer lease that the agent has granted blocks the promotion. The agent grants a peer
      * lease whenever the primary's lease renewal is late.
      */
-    CommandReply promoted(int index, AgentCommand command) {
+    CommandReply promote(int index, AgentCommand command) {
         return Awaitility.await()
-                .atMost(PATIENCE)
+                .atMost(TIMEOUT)
                 .pollInterval((count, previous) -> Duration.ofMillis(Math.min(50, 5L * count)))
-                .until(() -> order(index, command), reply -> reply.result() != CommandReply.Result.REFUSED_PROMISED);
+                .until(() -> execute(index, command), reply -> reply.result() != CommandReply.Result.REFUSED_PROMISED);
     }
 
-    CommandReply order(int index, AgentCommand command) {
+    CommandReply execute(int index, AgentCommand command) {
         return get(send(index, command, new Guard(term, "s1", 1, Long.MAX_VALUE)));
     }
 
-    CommandReply order(int index, AgentCommand command, Guard guard) {
+    CommandReply execute(int index, AgentCommand command, Guard guard) {
         return get(send(index, command, guard));
     }
 
     Future<CommandReply> send(int index, AgentCommand command, Guard guard) {
-        byte[] body = new GuardedCommand(commands.incrementAndGet(), guard, command).encode();
-        return lines.request(agents.get(index).identity().commandAddress(), body, ANSWER_MILLIS)
+        byte[] body = new GuardedCommand(commandIds.incrementAndGet(), guard, command).encode();
+        return transport.request(agents.get(index).identity().commandAddress(), body, REPLY_TIMEOUT_MILLIS)
                 .map(CommandReply::decode)
-                .onSuccess(reply -> heard.add(new Heard(reply.report(), System.nanoTime())));
+                .onSuccess(reply -> received.add(new ReceivedReport(reply.report(), System.nanoTime())));
     }
 
     static <T> T get(Future<T> future) {
@@ -287,7 +287,7 @@ final class AgentHarness implements AutoCloseable {
     NodeCondition awaitCondition(int index, Predicate<NodeCondition> wanted) {
         String instance = agents.get(index).identity().instance();
         return Awaitility.await()
-                .atMost(PATIENCE)
-                .until(() -> lastConditions.get(instance), last -> last != null && wanted.test(last));
+                .atMost(TIMEOUT)
+                .until(() -> lastConditions.get(instance), latest -> latest != null && wanted.test(latest));
     }
 }

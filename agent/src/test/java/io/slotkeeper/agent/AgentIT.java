@@ -42,33 +42,33 @@ class AgentIT {
         try (AgentHarness harness = AgentHarness.of(binary, 2)) {
             harness.formPair();
 
-            assertThat(harness.view(0).slots()).isEqualTo(SlotSet.all());
-            assertThat(harness.view(0).configEpoch()).isEqualTo(1);
-            assertThat(harness.view(1).primary()).contains(harness.id(0));
-            assertThat(harness.view(1).configured()).isTrue();
+            assertThat(harness.state(0).slots()).isEqualTo(SlotSet.all());
+            assertThat(harness.state(0).configEpoch()).isEqualTo(1);
+            assertThat(harness.state(1).primary()).contains(harness.id(0));
+            assertThat(harness.state(1).configured()).isTrue();
             // Every command can be repeated.
-            harness.done(0, new SlotCommand.AssignSlots(SlotSet.all(), 1));
-            harness.done(1, new AgentCommand.Follow(harness.id(0)));
-            assertThat(harness.order(0, new AgentCommand.Follow(harness.id(1))).text()).contains("owns slots 0-16383");
+            harness.expectDone(0, new SlotCommand.AssignSlots(SlotSet.all(), 1));
+            harness.expectDone(1, new AgentCommand.Follow(harness.id(0)));
+            assertThat(harness.execute(0, new AgentCommand.Follow(harness.id(1))).text()).contains("owns slots 0-16383");
         }
     }
 
     @ParameterizedTest
     @MethodSource("binaries")
-    void tellsADeathAtOnceAndPromotes(RedisBinary binary) {
+    void reportsACrashImmediatelyAndPromotesTheReplica(RedisBinary binary) {
         try (AgentHarness harness = AgentHarness.of(binary, 2)) {
             harness.formPair();
-            long epochBefore = harness.view(1).configEpoch();
+            long epochBefore = harness.state(1).configEpoch();
 
             long killed = harness.redis.server(0).kill9();
-            AgentHarness.Heard gone = harness.await(0, report -> report.process() == ProcessState.GONE);
-            long goneNanos = harness.heard(0).stream()
+            AgentHarness.ReceivedReport gone = harness.await(0, report -> report.process() == ProcessState.GONE);
+            long goneNanos = harness.received(0).stream()
                             .filter(h -> h.report().process() == ProcessState.GONE)
                             .findFirst()
                             .orElseThrow()
                             .atNanos()
                     - killed;
-            CommandReply promoted = harness.promoted(1, harness.view(0).runId());
+            CommandReply promoted = harness.promote(1, harness.state(0).runId());
 
             System.out.println(
                     "kill -9 to report " + goneNanos / 1000 + " us, promotion " + promoted.tookMicros() + " us");
@@ -80,23 +80,23 @@ class AgentIT {
             assertThat(promoted.report().nodeState().orElseThrow().role()).isEqualTo(NodeRole.PRIMARY);
             assertThat(promoted.report().nodeState().orElseThrow().slots()).isEqualTo(SlotSet.all());
             assertThat(promoted.report().nodeState().orElseThrow().configEpoch()).isGreaterThan(epochBefore);
-            assertThat(harness.promoted(1, "").result()).isEqualTo(Result.DONE);
+            assertThat(harness.promote(1, "").result()).isEqualTo(Result.DONE);
 
             harness.redis.server(0).restart();
-            harness.awaitView(
+            harness.awaitState(
                     0,
-                    view -> view.role() == NodeRole.REPLICA
-                            && !view.configured()
-                            && view.primary().equals(Optional.of(harness.id(1))));
+                    state -> state.role() == NodeRole.REPLICA
+                            && !state.configured()
+                            && state.primary().equals(Optional.of(harness.id(1))));
             harness.await(0, report -> report.process() == ProcessState.UP && report.downMicros() == 0);
         }
     }
 
     @ParameterizedTest
     @MethodSource("binaries")
-    void tellsSilence(RedisBinary binary) {
+    void reportsAStoppedNodeAsHung(RedisBinary binary) {
         try (AgentHarness harness = AgentHarness.of(binary, 1)) {
-            harness.awaitView(0, view -> true);
+            harness.awaitState(0, state -> true);
             harness.redis.server(0).sigstop();
             AgentReport silent = harness.await(0, report -> report.process() == ProcessState.HUNG)
                     .report();
@@ -120,7 +120,7 @@ class AgentIT {
                     primary = 1 - primary;
                     load.awaitMore(500, Duration.ofSeconds(20));
                     int replica = 1 - primary;
-                    harness.awaitView(replica, view -> view.synced() && view.linkUp());
+                    harness.awaitState(replica, state -> state.synced() && state.linkUp());
                 }
                 History history = load.stop();
                 System.out.println(history.errors() + " blocked " + history.blockedMillis());
@@ -134,18 +134,18 @@ class AgentIT {
 
     @ParameterizedTest
     @MethodSource("binaries")
-    void aPrimaryFeedsNobodyForAsLongAsItIsFenced(RedisBinary binary) {
+    void aFencedPrimaryBlocksFullSyncs(RedisBinary binary) {
         try (AgentHarness harness = AgentHarness.of(binary, 2);
                 RedisProbe primary = new RedisProbe(harness.redis.addresses().get(0))) {
             harness.formPair();
-            harness.done(0, new AgentCommand.Fence());
+            harness.expectDone(0, new AgentCommand.Fence());
             Awaitility.await().until(() -> primary.config("repl-diskless-sync-delay"), "999999997"::equals);
 
             harness.redis.server(1).restartEmpty();
             Awaitility.await()
                     .until(() ->
                             primary.command("INFO", "replication").toString().contains("wait_bgsave"));
-            assertThat(harness.done(0, new AgentCommand.Report())
+            assertThat(harness.expectDone(0, new AgentCommand.Report())
                             .report()
                             .nodeState()
                             .orElseThrow()
@@ -157,7 +157,7 @@ class AgentIT {
             // The agent refuses Unfence while the node has no lease.
             Awaitility.await()
                     .until(() ->
-                            harness.order(0, new AgentCommand.Unfence(), ofNextEpoch).result() == Result.DONE);
+                            harness.execute(0, new AgentCommand.Unfence(), ofNextEpoch).result() == Result.DONE);
             Awaitility.await()
                     .until(() ->
                             primary.command("INFO", "replication").toString().contains("state=online"));
@@ -167,32 +167,32 @@ class AgentIT {
 
     @ParameterizedTest
     @MethodSource("binaries")
-    void aLateOrderToFeedReplicasIsNotForTheNextProcess(RedisBinary binary) {
+    void aLateAllowSyncDoesNotApplyToARestartedNode(RedisBinary binary) {
         try (AgentHarness harness = AgentHarness.of(binary, 1)) {
-            String run = harness.awaitView(0, view -> true).runId();
-            Guard late = toFeed(harness);
+            String runId = harness.awaitState(0, state -> true).runId();
+            Guard late = allowSyncGuard(harness);
             harness.redis.server(0).restart();
-            harness.awaitView(0, view -> !view.runId().equals(run));
+            harness.awaitState(0, state -> !state.runId().equals(runId));
 
-            assertThat(harness.order(0, new AgentCommand.AllowSync(), late).result()).isEqualTo(Result.FAILED);
-            assertThat(harness.view(0).fullSyncBlocked()).isTrue();
-            assertThat(harness.order(0, new AgentCommand.AllowSync(), toFeed(harness)).result())
+            assertThat(harness.execute(0, new AgentCommand.AllowSync(), late).result()).isEqualTo(Result.FAILED);
+            assertThat(harness.state(0).fullSyncBlocked()).isTrue();
+            assertThat(harness.execute(0, new AgentCommand.AllowSync(), allowSyncGuard(harness)).result())
                     .isEqualTo(Result.DONE);
         }
     }
 
-    private static Guard toFeed(AgentHarness harness) {
-        long reported = harness.done(0, new AgentCommand.Report()).report().sentNanos();
+    private static Guard allowSyncGuard(AgentHarness harness) {
+        long reported = harness.expectDone(0, new AgentCommand.Report()).report().sentNanos();
         return new Guard(1, "s1", 1, reported + AgentCommand.AllowSync.VALIDITY_NANOS);
     }
 
     private static void switchOver(AgentHarness harness, int from, int to) {
         long start = System.nanoTime();
-        long offset = harness.done(from, new AgentCommand.PauseWrites(1000)).offset();
-        harness.done(
-                to, new AgentCommand.Promote(SlotSet.all(), offset, harness.view(from).runId(), LeaseTiming.defaults()));
+        long offset = harness.expectDone(from, new AgentCommand.PauseWrites(1000)).offset();
+        harness.expectDone(
+                to, new AgentCommand.Promote(SlotSet.all(), offset, harness.state(from).runId(), LeaseTiming.defaults()));
         long promoted = System.nanoTime();
-        CommandReply resumed = harness.done(from, new AgentCommand.ResumeWrites(true));
+        CommandReply resumed = harness.expectDone(from, new AgentCommand.ResumeWrites(true));
         System.out.println("switchover " + (promoted - start) / 1000 + " us to promotion, "
                 + (System.nanoTime() - start) / 1000 + " us in all");
         assertThat(resumed.report().nodeState().orElseThrow().role()).isEqualTo(NodeRole.REPLICA);
@@ -202,23 +202,23 @@ class AgentIT {
     @MethodSource("binaries")
     void fencesAndUnfences(RedisBinary binary) {
         try (AgentHarness harness = AgentHarness.of(binary, 1)) {
-            harness.awaitView(0, view -> true);
-            harness.done(0, new SlotCommand.AssignSlots(SlotSet.all(), 1));
-            harness.awaitView(0, ReportedNodeState::clusterOk);
+            harness.awaitState(0, state -> true);
+            harness.expectDone(0, new SlotCommand.AssignSlots(SlotSet.all(), 1));
+            harness.awaitState(0, ReportedNodeState::clusterOk);
             try (RedisProbe probe = new RedisProbe(harness.redis.server(0).address())) {
                 String before = probe.config("min-replicas-to-write");
-                assertThat(harness.done(0, new AgentCommand.Fence())
+                assertThat(harness.expectDone(0, new AgentCommand.Fence())
                                 .report()
                                 .nodeState()
                                 .orElseThrow()
                                 .fenced())
                         .isTrue();
-                harness.done(0, new AgentCommand.Fence());
+                harness.expectDone(0, new AgentCommand.Fence());
                 assertThat(probe.config("min-replicas-to-write")).isEqualTo("255");
                 // A command with the same epoch as the fence was sent before the fence.
-                assertThat(harness.order(0, new AgentCommand.Unfence()).result()).isEqualTo(Result.FAILED);
+                assertThat(harness.execute(0, new AgentCommand.Unfence()).result()).isEqualTo(Result.FAILED);
                 assertThat(probe.config("min-replicas-to-write")).isEqualTo("255");
-                assertThat(harness.order(0, new AgentCommand.Unfence(), new Guard(1, "s1", 2, Long.MAX_VALUE))
+                assertThat(harness.execute(0, new AgentCommand.Unfence(), new Guard(1, "s1", 2, Long.MAX_VALUE))
                                 .report()
                                 .nodeState()
                                 .orElseThrow()
@@ -231,71 +231,71 @@ class AgentIT {
 
     @ParameterizedTest
     @MethodSource("binaries")
-    void aPrimaryYieldsAndFollows(RedisBinary binary) {
+    void aPrimaryYieldsItsSlotsAndBecomesAReplica(RedisBinary binary) {
         try (AgentHarness harness = AgentHarness.of(binary, 2)) {
             harness.formPair();
             try (RedisProbe probe = new RedisProbe(harness.redis.server(0).address())) {
                 probe.command("SET", "foo", "bar");
-                harness.done(0, new AgentCommand.Fence());
+                harness.expectDone(0, new AgentCommand.Fence());
 
-                CommandReply followed = harness.order(0, new AgentCommand.Yield());
-                assertThat(followed.result()).isEqualTo(Result.FAILED);
-                assertThat(followed.text()).contains("the node has replicas");
+                CommandReply refused = harness.execute(0, new AgentCommand.Yield());
+                assertThat(refused.result()).isEqualTo(Result.FAILED);
+                assertThat(refused.text()).contains("the node has replicas");
                 assertThat(probe.command("CLUSTER", "COUNTKEYSINSLOT", "12182")).isEqualTo(1L);
 
                 harness.redis.server(1).kill9();
                 Awaitility.await().until(() -> probe.info("connected_slaves").equals("0"));
                 probe.command("CONFIG", "SET", "maxmemory", "1");
-                CommandReply yielded = harness.done(0, new AgentCommand.Yield());
+                CommandReply yielded = harness.expectDone(0, new AgentCommand.Yield());
                 probe.command("CONFIG", "SET", "maxmemory", "0");
 
                 ReportedNodeState after = yielded.report().nodeState().orElseThrow();
                 assertThat(after.slots()).isEqualTo(SlotSet.empty());
                 assertThat(after.keys()).isZero();
                 assertThat(after.fenced()).isTrue();
-                harness.done(0, new AgentCommand.Yield());
+                harness.expectDone(0, new AgentCommand.Yield());
                 assertThat(probe.command("CLUSTER", "COUNTKEYSINSLOT", "12182")).isEqualTo(0L);
             }
-            String before = harness.view(1).runId();
+            String before = harness.state(1).runId();
             harness.redis.server(1).start();
-            harness.awaitView(1, view -> !view.runId().equals(before) && view.role() == NodeRole.REPLICA);
+            harness.awaitState(1, state -> !state.runId().equals(before) && state.role() == NodeRole.REPLICA);
             // A replica has no slots to yield.
-            harness.done(1, new AgentCommand.Yield());
-            assertThat(harness.promoted(1, SlotSet.empty(), "").result()).isEqualTo(Result.DONE);
+            harness.expectDone(1, new AgentCommand.Yield());
+            assertThat(harness.promote(1, SlotSet.empty(), "").result()).isEqualTo(Result.DONE);
             // Redis refuses CLUSTER REPLICATE until the node has learned that node 1 is a primary.
             await().until(() ->
-                    harness.order(0, new AgentCommand.Follow(harness.id(1))).result() == Result.DONE);
+                    harness.execute(0, new AgentCommand.Follow(harness.id(1))).result() == Result.DONE);
         }
     }
 
     @ParameterizedTest
     @MethodSource("binaries")
-    void refusesWhatIsStaleOrLate(RedisBinary binary) {
+    void refusesStaleAndExpiredCommands(RedisBinary binary) {
         try (AgentHarness harness = AgentHarness.of(binary, 1)) {
-            harness.awaitView(0, view -> true);
+            harness.awaitState(0, state -> true);
             AgentCommand report = new AgentCommand.Report();
-            assertThat(harness.order(0, report, new Guard(5, "s2", 3, Long.MAX_VALUE))
+            assertThat(harness.execute(0, report, new Guard(5, "s2", 3, Long.MAX_VALUE))
                             .result())
                     .isEqualTo(Result.DONE);
-            CommandReply oldTerm = harness.order(0, report, new Guard(4, "s2", 9, Long.MAX_VALUE));
+            CommandReply oldTerm = harness.execute(0, report, new Guard(4, "s2", 9, Long.MAX_VALUE));
             assertThat(oldTerm.result()).isEqualTo(Result.REFUSED_STALE);
             assertThat(oldTerm.text()).contains("term 4", "term 5");
-            CommandReply oldEpoch = harness.order(0, report, new Guard(5, "s2", 2, Long.MAX_VALUE));
+            CommandReply oldEpoch = harness.execute(0, report, new Guard(5, "s2", 2, Long.MAX_VALUE));
             assertThat(oldEpoch.result()).isEqualTo(Result.REFUSED_STALE);
             assertThat(oldEpoch.text()).contains("epoch 2", "epoch 3");
-            CommandReply late = harness.order(0, report, new Guard(5, "s2", 3, System.nanoTime() - 1_000_000));
+            CommandReply late = harness.execute(0, report, new Guard(5, "s2", 3, System.nanoTime() - 1_000_000));
             assertThat(late.result()).isEqualTo(Result.REFUSED_LATE);
             // Promoting a primary that does not own the slots fails.
             harness.term = 5;
-            CommandReply notThere = harness.promoted(0, "");
-            assertThat(notThere.result()).isEqualTo(Result.FAILED);
-            assertThat(notThere.text()).contains("it owns none of the slots 0-16383");
+            CommandReply withoutSlots = harness.promote(0, "");
+            assertThat(withoutSlots.result()).isEqualTo(Result.FAILED);
+            assertThat(withoutSlots.text()).contains("it owns none of the slots 0-16383");
         }
     }
 
     @ParameterizedTest
     @MethodSource("binaries")
-    void keepsReplicasFromAnEmptyRestartedPrimary(RedisBinary binary) {
+    void protectsReplicasFromAnEmptyRestartedPrimary(RedisBinary binary) {
         try (AgentHarness harness = new AgentHarness(binary, 2, options -> options.withSyncGuard(false))) {
             harness.startAgent(harness.options(0));
             harness.startAgent(harness.options(1));
@@ -305,20 +305,20 @@ class AgentIT {
                 for (int i = 0; i < 100; i++) {
                     probe.command("SET", "key" + i, "value");
                 }
-                harness.awaitView(1, view -> view.keys() == 100);
+                harness.awaitState(1, state -> state.keys() == 100);
                 // Keep the replica disconnected: nothing protects a replica that reconnects before the primary's agent
                 // does.
                 replica.command("CONFIG", "SET", "masterauth", "not yet");
                 harness.redis.server(0).restartEmpty();
-                harness.awaitView(0, view -> view.role() == NodeRole.PRIMARY && view.keys() == 0 && view.fullSyncBlocked());
+                harness.awaitState(0, state -> state.role() == NodeRole.PRIMARY && state.keys() == 0 && state.fullSyncBlocked());
                 replica.command("CONFIG", "SET", "masterauth", "");
                 // The replica can log in again and requests a full sync, which the primary blocks.
-                harness.awaitView(1, view -> !view.linkUp());
+                harness.awaitState(1, state -> !state.linkUp());
                 Awaitility.await()
                         .during(Duration.ofSeconds(8))
                         .atMost(Duration.ofSeconds(20))
                         .until(() -> replica.dbSize() == 100);
-                CommandReply promoted = harness.promoted(1, harness.view(0).runId());
+                CommandReply promoted = harness.promote(1, harness.state(0).runId());
                 assertThat(promoted.report().nodeState().orElseThrow().keys()).isEqualTo(100);
             }
         }

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Test;
 @Tag("quick")
 class AgentNodeIT {
     @Test
-    void joinsReportsObeysAndLeaves() {
+    void joinsSendsHeartbeatsExecutesACommandAndLeaves() {
         int seed = FreePorts.reserve();
         int port = FreePorts.reserve();
         ClusterBus coordinator =

@@ -35,7 +35,7 @@ class AgentOptionsTest {
     @ValueSource(
             strings = {"", "7000", "host", "host:", "host:0", "host:65536", "host:x", "unix:", "unix:relative", ":7000"
             })
-    void refusesOtherAddresses(String text) {
+    void refusesInvalidAddresses(String text) {
         assertThatThrownBy(() -> RedisAddress.parse(text))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("'" + text + "'")
@@ -52,13 +52,13 @@ class AgentOptionsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "a b", "a/b", "é"})
-    void refusesOtherNames(String name) {
+    void refusesInvalidNames(String name) {
         assertThatThrownBy(() -> AgentOptions.of(name, RedisAddress.parse("h:1")))
                 .hasMessageContaining("is not an agent name");
     }
 
     @Test
-    void refusesBadPortsAndTimes() {
+    void refusesInvalidPortsAndDurations() {
         AgentOptions options = AgentOptions.of("a1", RedisAddress.parse("h:1"));
         assertThatThrownBy(() -> options.withHealthPort(70_000)).hasMessageContaining("70000");
         assertThatThrownBy(() -> new AgentOptions.Announce("h", 0, 0)).hasMessageContaining("1 to 65535");

@@ -38,11 +38,11 @@ class AtomicContractIT {
     private final AgentHarness harness = new AgentHarness(RedisBinary.find(), 2, UnaryOperator.identity());
     private final RedisProbe source = new RedisProbe(harness.redis.addresses().get(0));
     private final RedisProbe target = new RedisProbe(harness.redis.addresses().get(1));
-    private final ServerFront front = new ServerFront(harness.redis.addresses().get(0), this::answer);
-    private final List<String> heard = new CopyOnWriteArrayList<>();
+    private final ScriptedProxy proxy = new ScriptedProxy(harness.redis.addresses().get(0), this::answer);
+    private final List<String> received = new CopyOnWriteArrayList<>();
     private volatile Optional<String> refusal = Optional.empty();
     /** The state and the message of each migration that the server lists. */
-    private volatile List<List<String>> moves = List.of();
+    private volatile List<List<String>> migrations = List.of();
 
     private NodeId sourceId;
     private NodeId targetId;
@@ -54,11 +54,11 @@ class AtomicContractIT {
             return Optional.of(Arrays.asList(List.of("cluster|migrateslots", -4), null));
         }
         if (command.startsWith("CLUSTER MIGRATESLOTS")) {
-            heard.add(command);
+            received.add(command);
             return Optional.of(refusal.<Object>map(JedisDataException::new).orElse("OK"));
         }
         if (command.equals("CLUSTER GETSLOTMIGRATIONS")) {
-            return Optional.of(moves.stream().map(AtomicContractIT::entry).toList());
+            return Optional.of(migrations.stream().map(AtomicContractIT::entry).toList());
         }
         if (command.equals("CLIENT LIST")) {
             return Optional.of("""
@@ -67,14 +67,14 @@ class AtomicContractIT {
                     """);
         }
         if (command.startsWith("CLIENT KILL")) {
-            heard.add(command);
-            moves = List.of(List.of("failed", "Connection lost to target"));
+            received.add(command);
+            migrations = List.of(List.of("failed", "Connection lost to target"));
             return Optional.of(1);
         }
         return Optional.empty();
     }
 
-    private static List<Object> entry(List<String> move) {
+    private static List<Object> entry(List<String> migration) {
         return List.of(
                 "name",
                 "5d4f",
@@ -83,15 +83,15 @@ class AtomicContractIT {
                 "slot_ranges",
                 "100-102 400-400",
                 "state",
-                move.get(0),
+                migration.get(0),
                 "message",
-                move.get(1),
+                migration.get(1),
                 "cow_size",
                 0);
     }
 
     @BeforeEach
-    void begin() {
+    void setUp() {
         List<String> all = new ArrayList<>(List.of("CLUSTER", "ADDSLOTS"));
         IntStream.range(0, SlotSet.all().size()).mapToObj(Integer::toString).forEach(all::add);
         source.command(all.toArray(String[]::new));
@@ -99,64 +99,64 @@ class AtomicContractIT {
                 "CLUSTER", "MEET", "127.0.0.1", "" + harness.redis.server(1).port());
         sourceId = new NodeId((String) source.command("CLUSTER", "MYID"));
         targetId = new NodeId((String) target.command("CLUSTER", "MYID"));
-        harness.startAgent(AgentOptions.of("a0", RedisAddress.parse("127.0.0.1:" + front.port())));
-        harness.awaitView(0, view -> view.knownNodes() == 2 && view.clusterOk());
+        harness.startAgent(AgentOptions.of("a0", RedisAddress.parse("127.0.0.1:" + proxy.port())));
+        harness.awaitState(0, state -> state.knownNodes() == 2 && state.clusterOk());
     }
 
     @AfterEach
-    void end() {
+    void tearDown() {
         source.close();
         target.close();
-        front.close();
+        proxy.close();
         harness.close();
     }
 
     private CommandReply migrate() {
         Endpoint to =
                 new Endpoint(targetId, "127.0.0.1", harness.redis.server(1).port(), 0);
-        return harness.order(0, new SlotCommand.MigrateSlots(SLOTS, to, 50));
+        return harness.execute(0, new SlotCommand.MigrateSlots(SLOTS, to, 50));
     }
 
     @Test
-    void aMoveIsBegunOnceAndWaitedFor() {
-        assertThat(harness.done(0, new SlotCommand.CountKeys(SLOTS)).stats())
+    void aMigrationIsStartedOnceAndAwaited() {
+        assertThat(harness.expectDone(0, new SlotCommand.CountKeys(SLOTS)).stats())
                 .containsEntry(SlotCommand.CountKeys.ATOMIC, 1L);
-        moves = List.of(List.of("success", ""));
-        CommandReply vain = migrate();
-        assertThat(vain.result())
+        migrations = List.of(List.of("success", ""));
+        CommandReply failed = migrate();
+        assertThat(failed.result())
                 .as("an earlier migration of the same slots does not count as success")
                 .isEqualTo(Result.FAILED);
-        assertThat(heard).containsExactly("CLUSTER MIGRATESLOTS SLOTSRANGE 100 102 400 400 NODE " + targetId.hex());
+        assertThat(received).containsExactly("CLUSTER MIGRATESLOTS SLOTSRANGE 100 102 400 400 NODE " + targetId.hex());
 
-        moves = List.of(List.of("snapshotting", ""), List.of("success", ""));
+        migrations = List.of(List.of("snapshotting", ""), List.of("success", ""));
         assertThat(MoveStats.of(migrate().stats()).remaining()).isEqualTo(1);
-        assertThat(heard).as("the migration was already running").hasSize(1);
+        assertThat(received).as("the migration was already running").hasSize(1);
 
         SLOTS.stream().forEach(slot -> {
             target.command("CLUSTER", "SETSLOT", "" + slot, "NODE", targetId.hex());
             source.command("CLUSTER", "SETSLOT", "" + slot, "NODE", targetId.hex());
         });
-        moves = List.of(List.of("success", ""));
+        migrations = List.of(List.of("success", ""));
         CommandReply done = migrate();
         assertThat(done.result()).isEqualTo(Result.DONE);
         assertThat(MoveStats.of(done.stats()).remaining()).isZero();
-        assertThat(heard).hasSize(1);
+        assertThat(received).hasSize(1);
     }
 
     @Test
-    void whatTheServerSaysIsPassedOn() {
+    void serverErrorsArePassedOn() {
         refusal = Optional.of("ERR I am already migrating slot 100.");
         assertThat(migrate().text()).contains("the source refused the server-side slot migration", "already migrating slot 100");
         refusal = Optional.empty();
-        moves = List.of(List.of("failed", "Received error during handshake to target"));
+        migrations = List.of(List.of("failed", "Received error during handshake to target"));
         assertThat(migrate().text()).contains("but the target does not own the slots: Received error during handshake");
     }
 
     @Test
-    void aMoveEndsWithItsConnection() {
-        moves = List.of(List.of("replicating", ""));
-        CommandReply settled = harness.done(0, new SlotCommand.SettleSlots(SLOTS, sourceId, targetId, false));
+    void aMigrationIsCancelledByKillingItsConnection() {
+        migrations = List.of(List.of("replicating", ""));
+        CommandReply settled = harness.expectDone(0, new SlotCommand.SettleSlots(SLOTS, sourceId, targetId, false));
         assertThat(settled.stats()).containsEntry(SlotCommand.SettleSlots.TAKEN, 0L);
-        assertThat(heard).containsExactly("CLIENT KILL ID 8");
+        assertThat(received).containsExactly("CLIENT KILL ID 8");
     }
 }

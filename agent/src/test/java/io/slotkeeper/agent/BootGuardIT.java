@@ -32,13 +32,13 @@ class BootGuardIT {
     private final RedisBinary binary = RedisBinary.find();
 
     @Test
-    void aLaterAgentStillKnowsThatTheServerStartedWithTheGuard() {
+    void aRestartedAgentDetectsThatTheServerStartedWithTheGuard() {
         assumeTrue(binary.major() >= 7, "Redis 6.2 cannot store the marker");
         try (AgentHarness harness = AgentHarness.of(binary, 1, options -> options.withBootGuard(true));
                 RedisProbe node = new RedisProbe(harness.redis.server(0).address())) {
             harness.awaitCondition(0, condition -> condition.bootGuard() == BootGuard.PRESENT);
-            harness.done(0, new AgentCommand.Unfence());
-            harness.done(0, new AgentCommand.AllowSync());
+            harness.expectDone(0, new AgentCommand.Unfence());
+            harness.expectDone(0, new AgentCommand.AllowSync());
             harness.agents.get(0).stop().await();
 
             harness.startAgent(harness.options(0));
@@ -61,8 +61,8 @@ class BootGuardIT {
         try (AgentHarness harness = AgentHarness.of(binary, 1);
                 RedisProbe node = new RedisProbe(harness.redis.server(0).address())) {
             assumeTrue(Files.exists(Path.of("/proc/self/root")), "needs /proc");
-            harness.awaitView(0, view -> true);
-            harness.done(0, new AgentCommand.AllowSync());
+            harness.awaitState(0, state -> true);
+            harness.expectDone(0, new AgentCommand.AllowSync());
             node.command("CONFIG", "REWRITE");
 
             Path file = harness.redis.server(0).options().directory().resolve("redis.conf");
@@ -73,16 +73,16 @@ class BootGuardIT {
     }
 
     @Test
-    void aStateThatConfigRewriteHasSavedDoesNotMakeARestartedPrimaryElected() {
+    void aValueSavedByConfigRewriteDoesNotMakeARestartedPrimaryElected() {
         assumeTrue(binary.major() >= 7, "Redis 6.2 does not count CONFIG SET");
         try (AgentHarness harness =
                         AgentHarness.of(binary, 1, options -> options.withLine("repl-diskless-sync-delay 999999998"));
                 RedisProbe node = new RedisProbe(harness.redis.server(0).address())) {
-            harness.awaitView(0, view -> true);
+            harness.awaitState(0, state -> true);
 
-            assertThat(harness.heard(0))
-                    .allMatch(heard ->
-                            heard.report().nodeState().filter(ReportedNodeState::isElected).isEmpty());
+            assertThat(harness.received(0))
+                    .allMatch(received ->
+                            received.report().nodeState().filter(ReportedNodeState::isElected).isEmpty());
             Awaitility.await().atMost(SOON).until(() -> node.config(SyncGuard.SETTING)
                     .equals("999999999"));
         }
@@ -92,7 +92,7 @@ class BootGuardIT {
     void aReplicaThatIsInSyncSendsAnRdbToABackupTool() throws IOException {
         try (AgentHarness harness = AgentHarness.of(binary, 2)) {
             harness.formPair();
-            assertThat(harness.view(1).syncGuard()).isEqualTo(SyncGuard.UNVERIFIED);
+            assertThat(harness.state(1).syncGuard()).isEqualTo(SyncGuard.UNVERIFIED);
 
             try (Socket tool = new Socket(
                     InetAddress.getLoopbackAddress(), harness.redis.server(1).port())) {

@@ -58,12 +58,12 @@ class BusyCandidateIT {
     }
 
     @AfterEach
-    void end() {
+    void tearDown() {
         harness.close();
     }
 
     @Test
-    void itKeepsWhatItsDeadPrimaryHasSent() {
+    void theReplicaKeepsAllWritesOfItsDeadPrimary() {
         writeToAStoppedReplica(RedisBinary.find(), FEW_WRITES);
         killPrimaryOnceAllIsSent();
         Future<CommandReply> reply = promoteBefore(Long.MAX_VALUE);
@@ -76,9 +76,9 @@ class BusyCandidateIT {
     /** The replication link stays up. */
     @ParameterizedTest
     @MethodSource("binaries")
-    void itKeepsWhatItsFencedPrimaryHasSent(RedisBinary binary) {
+    void theReplicaKeepsAllWritesOfItsFencedPrimary(RedisBinary binary) {
         writeToAStoppedReplica(binary, MANY_WRITES);
-        harness.done(0, new AgentCommand.Fence());
+        harness.expectDone(0, new AgentCommand.Fence());
         Future<CommandReply> reply = promoteBefore(Long.MAX_VALUE);
 
         replica.sigcont();
@@ -88,7 +88,7 @@ class BusyCandidateIT {
 
     /** The leader repeats a command whose outcome is unknown. After a failure it would skip the replica. */
     @Test
-    void anOrderThatExpiresMeanwhileIsToBeRepeated() {
+    void aPromotionThatExpiresWhileWaitingHasAnUnknownOutcome() {
         writeToAStoppedReplica(RedisBinary.find(), FEW_WRITES);
         killPrimaryOnceAllIsSent();
         long deadline = System.nanoTime() + Duration.ofMillis(1500).toNanos();
@@ -109,14 +109,14 @@ class BusyCandidateIT {
      * chooses another replica.
      */
     @Test
-    void oneThatGoesOnWithALongScriptFails() {
+    void promotionFailsWhileTheReplicaRunsALongScript() {
         formPair(RedisBinary.find());
-        AgentCommand promotion = promotionOf(harness.view(1).runId());
+        AgentCommand promotion = promotionOf(harness.state(1).runId());
         LongScript script = new LongScript(replica.address());
         try (script) {
             write(0, FEW_WRITES);
-            harness.done(0, new AgentCommand.Fence());
-            CommandReply reply = harness.promoted(1, promotion);
+            harness.expectDone(0, new AgentCommand.Fence());
+            CommandReply reply = harness.promote(1, promotion);
             assertThat(reply.result()).isEqualTo(Result.FAILED);
             assertThat(reply.text()).contains("rejects INFO replication, so its replication offset is unknown");
         }
@@ -130,7 +130,7 @@ class BusyCandidateIT {
         primary = harness.redis.server(0);
         replica = harness.redis.server(1);
         // An agent that has just started refuses every promotion, so wait until that period is over.
-        assertThat(harness.promoted(1, promotionOf("another process")).result()).isEqualTo(Result.FAILED);
+        assertThat(harness.promote(1, promotionOf("another process")).result()).isEqualTo(Result.FAILED);
         // A primary whose replica is stopped gets no peer lease, so a late lease renewal would fence it during the
         // writes.
         harness.lease = LeaseTiming.ofLease(10_000);
@@ -139,7 +139,7 @@ class BusyCandidateIT {
     private void writeToAStoppedReplica(RedisBinary binary, int writes) {
         formPair(binary);
         write(0, 1);
-        harness.awaitView(1, view -> view.keys() == 1);
+        harness.awaitState(1, state -> state.keys() == 1);
         replica.sigstop();
         write(1, writes);
     }
@@ -174,8 +174,8 @@ class BusyCandidateIT {
      */
     private Future<CommandReply> promoteBefore(long deadline) {
         Future<CommandReply> reply =
-                harness.send(1, promotionOf(harness.view(1).runId()), new Guard(harness.term, "s1", 1, deadline));
-        harness.order(1, new AgentCommand.Report(), new Guard(harness.term - 1, "", 0, Long.MAX_VALUE));
+                harness.send(1, promotionOf(harness.state(1).runId()), new Guard(harness.term, "s1", 1, deadline));
+        harness.execute(1, new AgentCommand.Report(), new Guard(harness.term - 1, "", 0, Long.MAX_VALUE));
         return reply;
     }
 
@@ -185,14 +185,14 @@ class BusyCandidateIT {
                 SlotSet.empty(),
                 0,
                 runId,
-                harness.view(0).runId(),
+                harness.state(0).runId(),
                 LeaseTiming.defaults(),
                 List.of(),
                 List.of());
     }
 
-    private void assertPromotedWithAllKeys(Future<CommandReply> promised) {
-        CommandReply reply = AgentHarness.get(promised);
+    private void assertPromotedWithAllKeys(Future<CommandReply> pendingReply) {
+        CommandReply reply = AgentHarness.get(pendingReply);
         assertThat(reply.result()).as(reply.text()).isEqualTo(Result.DONE);
         assertThat(reply.report().nodeState().orElseThrow().keys()).isEqualTo(acknowledged);
     }

@@ -28,7 +28,7 @@ class BusyPauseIT {
     private static final RedisBinary BINARY = RedisBinary.find();
 
     @Test
-    void aPrimaryWithoutReplicasThatIsBusyBeyondItsPauseStaysAndRefusesTheWritesThatWaited() {
+    void aLonePrimaryThatIsBusyBeyondItsPauseSurvivesAndRejectsTheBlockedWrites() {
         try (AgentHarness harness = AgentHarness.of(BINARY, 1, options -> options.withLine(BINARY.debugLine()));
                 Jedis writer = new Jedis(
                         harness.redis.server(0).address(),
@@ -36,9 +36,9 @@ class BusyPauseIT {
                 Jedis reader = new Jedis(
                         harness.redis.server(0).address(),
                         DefaultJedisClientConfig.builder().timeoutMillis(20_000).build())) {
-            serveAlone(harness);
+            startLonePrimary(harness);
             writer.set("count", "1");
-            harness.done(0, new AgentCommand.PauseWrites(1500));
+            harness.expectDone(0, new AgentCommand.PauseWrites(1500));
             Future<Long> waiting = CompletableFuture.supplyAsync(() -> writer.incr("count"));
             Awaitility.await()
                     .until(() -> waiting.isDone() || reader.info("clients").contains("blocked_clients:1"));
@@ -62,11 +62,11 @@ class BusyPauseIT {
                 Socket slow = new Socket(
                         InetAddress.getLoopbackAddress(),
                         harness.redis.server(0).port())) {
-            serveAlone(harness);
-            harness.done(0, new AgentCommand.PauseWrites(60_000));
+            startLonePrimary(harness);
+            harness.expectDone(0, new AgentCommand.PauseWrites(60_000));
             slow.getOutputStream().write(SafeEncoder.encode("DEBUG SLEEP 1\r\n"));
             assumeTrue(
-                    harness.order(0, new AgentCommand.PauseWrites(100)).text().contains("too busy"),
+                    harness.execute(0, new AgentCommand.PauseWrites(100)).text().contains("too busy"),
                     "the machine is too busy to send the command during DEBUG SLEEP");
 
             Future<?> write = CompletableFuture.runAsync(() -> writer.command("SET", "k", "lost"));
@@ -78,10 +78,10 @@ class BusyPauseIT {
         }
     }
 
-    private static void serveAlone(AgentHarness harness) {
-        harness.awaitView(0, view -> true);
-        harness.done(0, new SlotCommand.AssignSlots(SlotSet.all(), 1));
-        harness.awaitView(0, ReportedNodeState::clusterOk);
+    private static void startLonePrimary(AgentHarness harness) {
+        harness.awaitState(0, state -> true);
+        harness.expectDone(0, new SlotCommand.AssignSlots(SlotSet.all(), 1));
+        harness.awaitState(0, ReportedNodeState::clusterOk);
         harness.await(0, report -> report.guardStatus().enforcesLease());
     }
 }

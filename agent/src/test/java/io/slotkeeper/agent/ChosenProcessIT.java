@@ -20,19 +20,19 @@ class ChosenProcessIT {
     void aReplicaThatHasRestartedSinceItWasChosenIsNotPromoted() {
         try (AgentHarness harness = AgentHarness.of(RedisBinary.find(), 2)) {
             harness.formPair();
-            String chosen = harness.view(1).runId();
+            String chosen = harness.state(1).runId();
             harness.redis.server(0).kill9();
             harness.redis.server(1).kill9();
             harness.redis.server(1).restart();
-            String present =
-                    harness.awaitView(1, view -> !view.runId().equals(chosen)).runId();
+            String current =
+                    harness.awaitState(1, state -> !state.runId().equals(chosen)).runId();
 
             CommandReply refused = promote(harness, chosen);
 
             assertThat(refused.result()).isEqualTo(CommandReply.Result.FAILED);
             assertThat(refused.text()).contains("may have restarted since it was chosen");
             assertThat(refused.report().nodeState().orElseThrow().role()).isEqualTo(NodeRole.REPLICA);
-            assertThat(promote(harness, present).result()).isEqualTo(CommandReply.Result.DONE);
+            assertThat(promote(harness, current).result()).isEqualTo(CommandReply.Result.DONE);
         }
     }
 
@@ -42,10 +42,10 @@ class ChosenProcessIT {
                 SlotSet.empty(),
                 0,
                 runId,
-                harness.view(0).runId(),
+                harness.state(0).runId(),
                 LeaseTiming.defaults(),
                 List.of(),
                 List.of());
-        return harness.promoted(1, command);
+        return harness.promote(1, command);
     }
 }

@@ -38,7 +38,7 @@ class ClientConnectionIT {
     }
 
     @Test
-    void everyCommandHasItsReplyOverAUnixSocket(@TempDir Path directory) {
+    void everyCommandGetsItsReplyOverAUnixSocket(@TempDir Path directory) {
         Path socket = directory.resolve("r%1.sock");
         start(server -> server.withUnixSocket(socket));
         connect(AgentOptions.of(
@@ -92,7 +92,7 @@ class ClientConnectionIT {
     }
 
     @Test
-    void theDefaultUserNeedsNoRights() {
+    void theDefaultUserNeedsNoPermissions() {
         start(UnaryOperator.identity());
         try (RedisProbe probe = new RedisProbe(harness.redis.server(0).address())) {
             probe.command("ACL", "SETUSER", "agent", "on", ">p@ss/word", "+ping");

@@ -33,33 +33,33 @@ class ConfigEpochIT {
 
     @ParameterizedTest
     @MethodSource("binaries")
-    void aFormerPrimaryWhoseClaimNobodyHeardDoesNotDemoteItsSuccessor(RedisBinary binary) {
+    void aFormerPrimaryWithAnUngossipedEpochDoesNotDemoteItsSuccessor(RedisBinary binary) {
         try (AgentHarness harness = AgentHarness.of(binary, 2)) {
             harness.formPair();
             NodeId former = harness.id(0);
-            claimUnheard(harness);
-            String run = harness.view(0).runId();
+            bumpEpochWithoutGossip(harness);
+            String runId = harness.state(0).runId();
             harness.redis.server(0).kill9();
             harness.redis.server(1).sigcont();
             harness.await(0, report -> report.process() == ProcessState.GONE);
             harness.await(1, report -> report.process() == ProcessState.UP);
-            promote(harness, run, new FormerPrimary(former, 3));
+            promote(harness, runId, new FormerPrimary(former, 3));
 
             harness.redis.server(0).restart();
-            harness.awaitView(
+            harness.awaitState(
                     0,
-                    view -> view.anomalies().disconnectedPeers().isEmpty()
-                            && !view.runId().equals(run));
-            harness.done(0, new AgentCommand.Yield());
+                    state -> state.anomalies().disconnectedPeers().isEmpty()
+                            && !state.runId().equals(runId));
+            harness.expectDone(0, new AgentCommand.Yield());
             AgentCommand.Meet meet = new AgentCommand.Meet(List.of(harness.endpoint(0), harness.endpoint(1)));
-            harness.done(0, meet);
-            harness.done(1, meet);
-            harness.awaitView(0, view -> view.knownNodes() == 2);
-            harness.done(0, new AgentCommand.Follow(harness.id(1)));
+            harness.expectDone(0, meet);
+            harness.expectDone(1, meet);
+            harness.awaitState(0, state -> state.knownNodes() == 2);
+            harness.expectDone(0, new AgentCommand.Follow(harness.id(1)));
 
-            assertThat(harness.awaitView(1, view -> view.knownNodes() == 2).role())
+            assertThat(harness.awaitState(1, state -> state.knownNodes() == 2).role())
                     .isEqualTo(NodeRole.PRIMARY);
-            assertThat(harness.view(1).slots()).isEqualTo(SlotSet.all());
+            assertThat(harness.state(1).slots()).isEqualTo(SlotSet.all());
         }
     }
 
@@ -69,11 +69,11 @@ class ConfigEpochIT {
      */
     @ParameterizedTest
     @MethodSource("binaries")
-    void aReplicaThatHasRestartedIsNotDemotedByThePrimaryBeforeIt(RedisBinary binary) {
+    void aRestartedReplicaIsNotDemotedByItsFormerPrimary(RedisBinary binary) {
         try (AgentHarness harness = AgentHarness.of(binary, 2)) {
             harness.formPair();
-            String run = harness.view(0).runId();
-            long epoch = harness.view(0).configEpoch();
+            String runId = harness.state(0).runId();
+            long epoch = harness.state(0).configEpoch();
             harness.redis.server(1).kill9();
             harness.await(1, report -> report.process() == ProcessState.GONE);
             harness.redis.server(1).restart();
@@ -82,11 +82,11 @@ class ConfigEpochIT {
                     1,
                     report -> report.process() == ProcessState.UP
                             && report.nodeState()
-                                    .filter(view -> view.linkUp() && view.synced())
+                                    .filter(state -> state.linkUp() && state.synced())
                                     .isPresent());
-            harness.done(0, new AgentCommand.Fence());
+            harness.expectDone(0, new AgentCommand.Fence());
 
-            promote(harness, run, new FormerPrimary(harness.id(0), epoch));
+            promote(harness, runId, new FormerPrimary(harness.id(0), epoch));
 
             try (RedisProbe promoted = probe(harness, 1)) {
                 String nodes = promoted.command("CLUSTER", "NODES").toString();
@@ -106,7 +106,7 @@ class ConfigEpochIT {
     @ParameterizedTest
     @MethodSource("binaries")
     void slotsDoNotGoToATargetBeforeItsEpochIsAboveTheirOwners(RedisBinary binary) {
-        try (AgentHarness harness = LooseEndsIT.formed(binary, 3, UnaryOperator.identity());
+        try (AgentHarness harness = TopologyAnomaliesIT.formCluster(binary, 3, UnaryOperator.identity());
                 RedisProbe source = probe(harness, 0);
                 RedisProbe target = probe(harness, 1);
                 RedisProbe other = probe(harness, 2)) {
@@ -130,11 +130,11 @@ class ConfigEpochIT {
                     "127.0.0.1",
                     Integer.toString(harness.redis.server(2).port()));
             SlotSet slots = SlotSet.parse("100-199");
-            harness.done(0, new SlotCommand.CutOverSlots(slots, harness.endpoint(1), false));
+            harness.expectDone(0, new SlotCommand.CutOverSlots(slots, harness.endpoint(1), false));
             assertThat(epoch(target)).isGreaterThan(epoch(source));
-            harness.awaitView(1, view -> view.slots().equals(slots));
-            harness.awaitView(2, view -> view.viewDigest() == harness.view(1).viewDigest());
-            assertThat(harness.view(1).slots()).isEqualTo(slots);
+            harness.awaitState(1, state -> state.slots().equals(slots));
+            harness.awaitState(2, state -> state.viewDigest() == harness.state(1).viewDigest());
+            assertThat(harness.state(1).slots()).isEqualTo(slots);
         }
     }
 
@@ -144,8 +144,8 @@ class ConfigEpochIT {
      */
     @ParameterizedTest
     @MethodSource("binaries")
-    void aFormerPrimaryThatFollowsTellsAllButItsPrimary(RedisBinary binary) {
-        try (AgentHarness harness = LooseEndsIT.formed(binary, 3, UnaryOperator.identity());
+    void aDemotedPrimaryNotifiesAllNodesExceptItsNewPrimary(RedisBinary binary) {
+        try (AgentHarness harness = TopologyAnomaliesIT.formCluster(binary, 3, UnaryOperator.identity());
                 RedisProbe former = probe(harness, 0);
                 RedisProbe successor = probe(harness, 1);
                 RedisProbe witness = probe(harness, 2)) {
@@ -154,8 +154,8 @@ class ConfigEpochIT {
             long atSuccessor = handshakes(successor);
             long atWitness = handshakes(witness);
 
-            harness.done(0, new AgentCommand.Yield());
-            harness.done(0, new AgentCommand.Follow(harness.id(1)));
+            harness.expectDone(0, new AgentCommand.Yield());
+            harness.expectDone(0, new AgentCommand.Follow(harness.id(1)));
 
             Awaitility.await().until(() -> handshakes(witness) > atWitness);
             assertThat(witness.command("CLUSTER", "NODES").toString()).doesNotContain("0-16383");
@@ -180,21 +180,21 @@ class ConfigEpochIT {
      * Raises the primary's config epoch to 3 while its replica is stopped. The caller kills the primary before the
      * replica resumes.
      */
-    private static void claimUnheard(AgentHarness harness) {
-        harness.done(1, new AgentCommand.BumpEpoch(1));
-        assertThat(harness.order(1, new AgentCommand.BumpEpoch(2)).result()).isEqualTo(Result.FAILED);
-        assertThat(harness.order(1, new AgentCommand.BumpEpoch(2)).text()).contains("above 2", "STILL 2");
+    private static void bumpEpochWithoutGossip(AgentHarness harness) {
+        harness.expectDone(1, new AgentCommand.BumpEpoch(1));
+        assertThat(harness.execute(1, new AgentCommand.BumpEpoch(2)).result()).isEqualTo(Result.FAILED);
+        assertThat(harness.execute(1, new AgentCommand.BumpEpoch(2)).text()).contains("above 2", "STILL 2");
         try (RedisProbe probe = new RedisProbe(harness.redis.server(0).address())) {
             Awaitility.await()
                     .until(() -> probe.clusterInfo("cluster_current_epoch").equals("2"));
         }
         harness.redis.server(1).sigstop();
-        harness.done(0, new AgentCommand.BumpEpoch(2));
+        harness.expectDone(0, new AgentCommand.BumpEpoch(2));
     }
 
-    private static void promote(AgentHarness harness, String run, FormerPrimary former) {
+    private static void promote(AgentHarness harness, String runId, FormerPrimary former) {
         AgentCommand command = new AgentCommand.Promote(
-                SlotSet.all(), SlotSet.empty(), 0, "", run, LeaseTiming.defaults(), List.of(), List.of(former));
-        assertThat(harness.promoted(1, command).result()).isEqualTo(Result.DONE);
+                SlotSet.all(), SlotSet.empty(), 0, "", runId, LeaseTiming.defaults(), List.of(), List.of(former));
+        assertThat(harness.promote(1, command).result()).isEqualTo(Result.DONE);
     }
 }

@@ -28,7 +28,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("quick")
 class CopyLimitsIT {
     private static final SlotSet SLOTS = SlotSet.parse("100-299");
-    private static final CopyOrders COPY = CopyOrders.of(SLOTS);
+    private static final CopyCommands COPY = CopyCommands.of(SLOTS);
     private static final String TAG = IntStream.range(0, 100_000)
             .mapToObj(i -> "{" + i + "}")
             .filter(tag -> SLOTS.contains(KeySlot.of(tag.getBytes(StandardCharsets.US_ASCII))))
@@ -46,28 +46,28 @@ class CopyLimitsIT {
     @ParameterizedTest
     @MethodSource("binaries")
     void aTargetThatIsNearlyFullEvictsNothingForCopies(RedisBinary binary) {
-        try (AgentHarness harness = LooseEndsIT.formed(binary);
+        try (AgentHarness harness = TopologyAnomaliesIT.formCluster(binary);
                 RedisProbe source = new RedisProbe(harness.redis.addresses().get(0));
                 RedisProbe target = new RedisProbe(harness.redis.addresses().get(1))) {
             for (int i = 0; i < KEYS; i++) {
                 source.command("SET", TAG + i, VALUE);
             }
-            long limit = figure(target, "memory", "used_memory") + (8 << 20);
+            long limit = infoValue(target, "memory", "used_memory") + (8 << 20);
             target.command("CONFIG", "SET", "maxmemory-policy", "allkeys-random");
             target.command("CONFIG", "SET", "maxmemory", Long.toString(limit));
             COPY.prepare(harness);
-            assertThat(harness.done(1, new SlotCommand.CountKeys(SLOTS)).stats().get(SlotCommand.CountKeys.MEMORY_LEFT))
+            assertThat(harness.expectDone(1, new SlotCommand.CountKeys(SLOTS)).stats().get(SlotCommand.CountKeys.MEMORY_LEFT))
                     .isBetween(1L << 20, 8L << 20);
 
             assertThat(firstFailure(harness))
                     .startsWith("TARGET_OUT_OF_MEMORY: ")
                     .contains("allkeys-random");
-            assertThat(figure(target, "stats", "evicted_keys")).isZero();
-            assertThat(figure(target, "memory", "used_memory")).isLessThan(limit);
+            assertThat(infoValue(target, "stats", "evicted_keys")).isZero();
+            assertThat(infoValue(target, "memory", "used_memory")).isLessThan(limit);
 
             target.command("CONFIG", "SET", "maxmemory", "0");
-            harness.done(0, COPY.command(harness, CopyStep.STOP));
-            harness.done(1, new SlotCommand.PurgeSlots(SLOTS, harness.id(0), 10_000));
+            harness.expectDone(0, COPY.command(harness, CopyStep.STOP));
+            harness.expectDone(1, new SlotCommand.PurgeSlots(SLOTS, harness.id(0), 10_000));
             COPY.prepare(harness);
             COPY.catchUp(harness);
             assertThat(target.command("DBSIZE")).isEqualTo((long) KEYS);
@@ -77,26 +77,26 @@ class CopyLimitsIT {
     /** The key's size was never measured, because the key was written after the slots were set to IMPORTING. */
     @Test
     void aBigKeyThatDoesNotFitEvictsNothing() {
-        try (AgentHarness harness = LooseEndsIT.formed(RedisBinary.find());
+        try (AgentHarness harness = TopologyAnomaliesIT.formCluster(RedisBinary.find());
                 RedisProbe source = new RedisProbe(harness.redis.addresses().get(0));
                 RedisProbe target = new RedisProbe(harness.redis.addresses().get(1))) {
             source.command("SET", TAG, "small");
             target.command("CONFIG", "SET", "maxmemory-policy", "allkeys-random");
             target.command(
-                    "CONFIG", "SET", "maxmemory", Long.toString(figure(target, "memory", "used_memory") + (8 << 20)));
+                    "CONFIG", "SET", "maxmemory", Long.toString(infoValue(target, "memory", "used_memory") + (8 << 20)));
             COPY.prepare(harness);
             COPY.catchUp(harness);
 
-            source.command("SET", TAG + "big", noise(5 << 20));
+            source.command("SET", TAG + "big", randomText(5 << 20));
 
-            assertThat(COPY.refusalToFinish(harness)).startsWith("TARGET_OUT_OF_MEMORY: a key of ");
-            assertThat(figure(target, "stats", "evicted_keys")).isZero();
+            assertThat(COPY.failureOfFinish(harness)).startsWith("TARGET_OUT_OF_MEMORY: a key of ");
+            assertThat(infoValue(target, "stats", "evicted_keys")).isZero();
         }
     }
 
     @Test
-    void copiesThatTheTargetHasEvictedAreMissed() {
-        try (AgentHarness harness = LooseEndsIT.formed(RedisBinary.find());
+    void detectsThatTheTargetHasEvictedCopiedKeys() {
+        try (AgentHarness harness = TopologyAnomaliesIT.formCluster(RedisBinary.find());
                 RedisProbe source = new RedisProbe(harness.redis.addresses().get(0));
                 RedisProbe target = new RedisProbe(harness.redis.addresses().get(1))) {
             source.command("SET", TAG, "kept");
@@ -109,31 +109,31 @@ class CopyLimitsIT {
             Awaitility.await().until(() -> target.dbSize() == 0);
             target.command("CONFIG", "SET", "maxmemory", "0");
 
-            assertThat(COPY.refusalToFinish(harness)).startsWith("TARGET_OUT_OF_MEMORY: ");
+            assertThat(COPY.failureOfFinish(harness)).startsWith("TARGET_OUT_OF_MEMORY: ");
             assertThat(source.command("SET", TAG, "writes go on")).isEqualTo("OK");
         }
     }
 
     @Test
-    void aKeyAboveTheTargetsQueryBufferIsNotTriedForEver() {
-        try (AgentHarness harness = LooseEndsIT.formed(RedisBinary.find());
+    void aKeyAboveTheTargetsQueryBufferLimitIsNotRetriedForever() {
+        try (AgentHarness harness = TopologyAnomaliesIT.formCluster(RedisBinary.find());
                 RedisProbe source = new RedisProbe(harness.redis.addresses().get(0));
                 RedisProbe target = new RedisProbe(harness.redis.addresses().get(1))) {
-            source.command("SET", TAG, noise(2 << 20));
+            source.command("SET", TAG, randomText(2 << 20));
             target.command("CONFIG", "SET", "client-query-buffer-limit", "1048576");
             COPY.prepare(harness);
 
-            List<String> answers =
+            List<String> replies =
                     Stream.generate(() -> firstFailure(harness)).limit(5).toList();
 
-            assertThat(answers.get(0)).doesNotContain("KEY_TOO_LARGE");
-            assertThat(answers.get(4)).startsWith("KEY_TOO_LARGE: ").contains("client-query-buffer-limit");
+            assertThat(replies.get(0)).doesNotContain("KEY_TOO_LARGE");
+            assertThat(replies.get(4)).startsWith("KEY_TOO_LARGE: ").contains("client-query-buffer-limit");
         }
     }
 
     @Test
-    void aKeyThatEndsAtTheEndOfTimeArrives() {
-        try (AgentHarness harness = LooseEndsIT.formed(RedisBinary.find());
+    void aKeyWithTheLargestExpiryTimeIsCopied() {
+        try (AgentHarness harness = TopologyAnomaliesIT.formCluster(RedisBinary.find());
                 RedisProbe source = new RedisProbe(harness.redis.addresses().get(0));
                 RedisProbe target = new RedisProbe(harness.redis.addresses().get(1))) {
             for (int i = 0; i < KEYS; i++) {
@@ -148,9 +148,9 @@ class CopyLimitsIT {
 
     /** Covers the Valkey-only commands that remove keys during a copy. */
     @Test
-    void aFlushedSlotOrAKeyInAnotherDatabaseEndsTheCopy() {
+    void aFlushedSlotOrAKeyInAnotherDatabaseFailsTheCopy() {
         RedisBinary valkey = AgentHarness.serverOrSkip("Valkey 9", server -> server.isValkey() && server.major() >= 9);
-        try (AgentHarness harness = LooseEndsIT.formed(valkey, 2, options -> options.withLine("cluster-databases 4"));
+        try (AgentHarness harness = TopologyAnomaliesIT.formCluster(valkey, 2, options -> options.withLine("cluster-databases 4"));
                 RedisProbe source = new RedisProbe(harness.redis.addresses().get(0));
                 RedisProbe target = new RedisProbe(harness.redis.addresses().get(1))) {
             String slot = Integer.toString(KeySlot.of(TAG.getBytes(StandardCharsets.US_ASCII)));
@@ -168,14 +168,14 @@ class CopyLimitsIT {
     /** The source receives the write pause only after the pause's deadline has passed. */
     @ParameterizedTest
     @MethodSource("binaries")
-    void aSourceThatIsBusyWhenItsWritesAreToWaitIsNotKilled(RedisBinary binary) {
-        try (AgentHarness harness = LooseEndsIT.formed(binary);
+    void aSourceThatIsBusyDuringTheWritePauseIsNotKilled(RedisBinary binary) {
+        try (AgentHarness harness = TopologyAnomaliesIT.formCluster(binary);
                 RedisProbe source = new RedisProbe(harness.redis.addresses().get(0))) {
             source.command("SET", TAG, "before");
             COPY.prepare(harness);
-            harness.done(0, COPY.command(harness, CopyStep.BEGIN));
-            harness.done(0, COPY.command(harness, CopyStep.GO_ON));
-            String run = harness.view(0).runId();
+            harness.expectDone(0, COPY.command(harness, CopyStep.BEGIN));
+            harness.expectDone(0, COPY.command(harness, CopyStep.GO_ON));
+            String runId = harness.state(0).runId();
 
             // Simulates a source that is blocked while it serializes a big key.
             harness.redis.server(0).sigstop();
@@ -184,17 +184,17 @@ class CopyLimitsIT {
             AgentHarness.get(harness.vertx.timer(3500));
             harness.redis.server(0).sigcont();
             String text = AgentHarness.get(reply).text();
-            harness.done(0, COPY.command(harness, CopyStep.STOP));
+            harness.expectDone(0, COPY.command(harness, CopyStep.STOP));
 
-            assertThat(harness.view(0).runId()).as("after %s", text).isEqualTo(run);
+            assertThat(harness.state(0).runId()).as("after %s", text).isEqualTo(runId);
             assertThat(source.command("SET", TAG, "after")).isEqualTo("OK");
         }
     }
 
     /** No leader sends a command for a while, and the names of the changed keys would exceed the agent's heap. */
     @Test
-    void aCopyThatFallsFarBehindBeginsAnew() {
-        try (AgentHarness harness = LooseEndsIT.formed(RedisBinary.find());
+    void aCopyThatFallsFarBehindRestarts() {
+        try (AgentHarness harness = TopologyAnomaliesIT.formCluster(RedisBinary.find());
                 RedisProbe source = new RedisProbe(harness.redis.addresses().get(0))) {
             COPY.prepare(harness);
             COPY.catchUp(harness);
@@ -203,17 +203,17 @@ class CopyLimitsIT {
                 source.command("SET", TAG + i + VALUE, "v", "PX", "1");
             }
 
-            Awaitility.await().until(() -> figure(source, "replication", "connected_slaves") == 0);
-            assertThat(COPY.refusalToFinish(harness)).contains("too many keys in slots " + SLOTS + " have changed");
-            harness.done(0, COPY.command(harness, CopyStep.BEGIN));
+            Awaitility.await().until(() -> infoValue(source, "replication", "connected_slaves") == 0);
+            assertThat(COPY.failureOfFinish(harness)).contains("too many keys in slots " + SLOTS + " have changed");
+            harness.expectDone(0, COPY.command(harness, CopyStep.BEGIN));
         }
     }
 
     /** Other arguments of this length are treated as values. */
     @Test
-    void veryLongKeysAreFollowedWhereverTheyStandInACommand() {
+    void veryLongKeysAreTrackedInAnyArgumentPosition() {
         String name = TAG + "k".repeat(70_000);
-        try (AgentHarness harness = LooseEndsIT.formed(RedisBinary.find());
+        try (AgentHarness harness = TopologyAnomaliesIT.formCluster(RedisBinary.find());
                 RedisProbe source = new RedisProbe(harness.redis.addresses().get(0));
                 RedisProbe target = new RedisProbe(harness.redis.addresses().get(1))) {
             source.command("MSET", name + "set", "old", name + "deleted", "old");
@@ -226,7 +226,7 @@ class CopyLimitsIT {
             source.command("SORT", TAG + "list", "STORE", name + "sorted");
             source.command("DEL", TAG + "list", name + "deleted");
             COPY.complete(harness, CopyStep.FINISH);
-            harness.done(0, new SlotCommand.CutOverSlots(SLOTS, harness.endpoint(1), false));
+            harness.expectDone(0, new SlotCommand.CutOverSlots(SLOTS, harness.endpoint(1), false));
 
             assertThat(target.get(name + "set")).contains("new");
             assertThat(target.get(name + "renamed")).contains("new");
@@ -235,29 +235,29 @@ class CopyLimitsIT {
         }
     }
 
-    private static String finishAfter(AgentHarness harness, RedisProbe source, Runnable meddling) {
+    private static String finishAfter(AgentHarness harness, RedisProbe source, Runnable interference) {
         source.command("SET", TAG, "v");
         COPY.catchUp(harness);
-        meddling.run();
-        return COPY.refusalToFinish(harness);
+        interference.run();
+        return COPY.failureOfFinish(harness);
     }
 
     private static String firstFailure(AgentHarness harness) {
-        CommandReply reply = harness.order(0, COPY.command(harness, CopyStep.BEGIN));
+        CommandReply reply = harness.execute(0, COPY.command(harness, CopyStep.BEGIN));
         for (int i = 0; i < 100 && reply.result() == Result.DONE; i++) {
-            reply = harness.order(0, COPY.command(harness, CopyStep.GO_ON));
+            reply = harness.execute(0, COPY.command(harness, CopyStep.GO_ON));
         }
         return reply.text();
     }
 
     /** Returns a string that cannot be compressed. */
-    private static String noise(int length) {
+    private static String randomText(int length) {
         byte[] bytes = new byte[length / 4 * 3];
         new SplittableRandom(length).nextBytes(bytes);
         return Base64.getEncoder().encodeToString(bytes);
     }
 
-    private static long figure(RedisProbe node, String section, String name) {
+    private static long infoValue(RedisProbe node, String section, String name) {
         return node.command("INFO", section)
                 .toString()
                 .lines()

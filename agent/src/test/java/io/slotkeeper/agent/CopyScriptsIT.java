@@ -1,6 +1,6 @@
 package io.slotkeeper.agent;
 
-import static io.slotkeeper.agent.CopySlotsIT.ask;
+import static io.slotkeeper.agent.CopySlotsIT.runCommand;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -16,21 +16,21 @@ import org.junit.jupiter.api.Test;
 @Tag("quick")
 class CopyScriptsIT {
     private static final String COUNTER = "{queue}:count";
-    private static final CopyOrders COPY = CopyOrders.of(SlotSet.parse(Integer.toString(KeySlot.of(COUNTER))));
+    private static final CopyCommands COPY = CopyCommands.of(SlotSet.parse(Integer.toString(KeySlot.of(COUNTER))));
 
     @Test
-    void writesOfScriptsArriveThoughTheStreamDoesNotNameTheirKeys() {
-        try (AgentHarness harness = LooseEndsIT.formed(RedisBinary.embedded())) {
-            count(harness);
+    void writesOfScriptsAreCopiedAlthoughTheStreamDoesNotNameTheirKeys() {
+        try (AgentHarness harness = TopologyAnomaliesIT.formCluster(RedisBinary.embedded())) {
+            increment(harness);
             COPY.prepare(harness);
             COPY.catchUp(harness);
-            ask(harness, 0, "CONFIG", "SET", "lua-replicate-commands", "no");
-            count(harness);
-            assertThat(COPY.refusalToFinish(harness)).contains("lua-replicate-commands");
-            harness.done(0, COPY.command(harness, CopyStep.STOP));
+            runCommand(harness, 0, "CONFIG", "SET", "lua-replicate-commands", "no");
+            increment(harness);
+            assertThat(COPY.failureOfFinish(harness)).contains("lua-replicate-commands");
+            harness.expectDone(0, COPY.command(harness, CopyStep.STOP));
 
             COPY.catchUp(harness);
-            count(harness);
+            increment(harness);
             COPY.complete(harness, CopyStep.FINISH);
 
             try (RedisProbe target = new RedisProbe(harness.redis.addresses().get(1))) {
@@ -41,29 +41,29 @@ class CopyScriptsIT {
     }
 
     @Test
-    void nothingIsCopiedWhileALibraryCannotComeAlong() {
+    void nothingIsCopiedWhileAFunctionLibraryCannotBeCopied() {
         assumeTrue(RedisBinary.find().major() >= 7, "functions came with Redis 7");
-        try (AgentHarness harness = LooseEndsIT.formed(RedisBinary.find())) {
-            ask(harness, 0, "FUNCTION", "LOAD", CopySlotsIT.FUNCTION);
-            ask(harness, 1, "FUNCTION", "LOAD", CopySlotsIT.FUNCTION.replace("name=answers", "name=former"));
+        try (AgentHarness harness = TopologyAnomaliesIT.formCluster(RedisBinary.find())) {
+            runCommand(harness, 0, "FUNCTION", "LOAD", CopySlotsIT.FUNCTION);
+            runCommand(harness, 1, "FUNCTION", "LOAD", CopySlotsIT.FUNCTION.replace("name=answers", "name=former"));
             COPY.prepare(harness);
 
-            assertThat(harness.order(0, COPY.command(harness, CopyStep.BEGIN)).text())
+            assertThat(harness.execute(0, COPY.command(harness, CopyStep.BEGIN)).text())
                     .startsWith("TARGET_REFUSES: ")
                     .contains("Function answer already exists");
 
-            ask(harness, 1, "FUNCTION", "DELETE", "former");
-            ask(harness, 0, "ACL", "SETUSER", "default", "-function");
-            assertThat(harness.order(0, COPY.command(harness, CopyStep.BEGIN)).text())
+            runCommand(harness, 1, "FUNCTION", "DELETE", "former");
+            runCommand(harness, 0, "ACL", "SETUSER", "default", "-function");
+            assertThat(harness.execute(0, COPY.command(harness, CopyStep.BEGIN)).text())
                     .startsWith("SOURCE_REFUSES: ");
 
-            ask(harness, 0, "ACL", "SETUSER", "default", "+function");
+            runCommand(harness, 0, "ACL", "SETUSER", "default", "+function");
             COPY.catchUp(harness);
-            assertThat(ask(harness, 1, "FCALL", "answer", "0")).isEqualTo(42L);
+            assertThat(runCommand(harness, 1, "FCALL", "answer", "0")).isEqualTo(42L);
         }
     }
 
-    private static void count(AgentHarness harness) {
-        ask(harness, 0, "EVAL", "redis.call('INCR', KEYS[1] .. ':count')", "1", "{queue}");
+    private static void increment(AgentHarness harness) {
+        runCommand(harness, 0, "EVAL", "redis.call('INCR', KEYS[1] .. ':count')", "1", "{queue}");
     }
 }

@@ -25,21 +25,21 @@ import org.junit.jupiter.api.Test;
  */
 @Tag("quick")
 class DeclaredAppendOnlyIT {
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
-    private static final Declared APPENDS = Declared.NONE.with(Declared.APPEND_ONLY, Optional.of("yes"));
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
+    private static final Declared AOF_ENABLED = Declared.NONE.with(Declared.APPEND_ONLY, Optional.of("yes"));
 
     private final AgentHarness harness = AgentHarness.of(RedisBinary.find(), 1);
 
     @BeforeEach
     void writeAndRestart() {
-        harness.awaitView(0, view -> true);
-        harness.done(0, new SlotCommand.AssignSlots(SlotSet.all(), 1));
-        String former = harness.awaitView(0, ReportedNodeState::clusterOk).runId();
+        harness.awaitState(0, state -> true);
+        harness.expectDone(0, new SlotCommand.AssignSlots(SlotSet.all(), 1));
+        String former = harness.awaitState(0, ReportedNodeState::clusterOk).runId();
         command("SET", "key", "value");
-        harness.done(0, new AgentCommand.Declare(APPENDS, true));
-        awaitFile();
+        harness.expectDone(0, new AgentCommand.Declare(AOF_ENABLED, true));
+        awaitAof();
         harness.restart(0);
-        harness.awaitView(0, view -> !view.runId().equals(former));
+        harness.awaitState(0, state -> !state.runId().equals(former));
     }
 
     @AfterEach
@@ -48,32 +48,32 @@ class DeclaredAppendOnlyIT {
     }
 
     @Test
-    void theFileIsLeftUntilTheServerHasReadIt() {
-        CommandReply toldAgain = harness.order(0, new AgentCommand.Declare(APPENDS, false));
-        assertThat(toldAgain.text()).contains("without loading its AOF");
+    void theAofIsUntouchedUntilTheServerHasLoadedIt() {
+        CommandReply reply = harness.execute(0, new AgentCommand.Declare(AOF_ENABLED, false));
+        assertThat(reply.text()).contains("without loading its AOF");
         // The problem does not block other managed settings.
-        harness.done(0, new AgentCommand.Declare(APPENDS.with(Declared.SETTING + "hz", Optional.of("20")), true));
+        harness.expectDone(0, new AgentCommand.Declare(AOF_ENABLED.with(Declared.SETTING + "hz", Optional.of("20")), true));
 
         RedisServer plain = harness.redis.server(0);
         plain.close();
-        try (RedisServer mended =
+        try (RedisServer reconfigured =
                 new RedisServer(plain.binary(), plain.options().withPersistence(true))) {
-            mended.start().awaitAnswering(PATIENCE);
+            reconfigured.start().awaitAnswering(TIMEOUT);
             assertThat(command("DBSIZE")).isEqualTo(1L);
         }
     }
 
     @Test
-    void whoSwitchesItOnByHandEndsTheComplaint() {
-        assertThat(harness.order(0, new AgentCommand.Declare(APPENDS, false)).text()).isNotEmpty();
+    void enablingTheAofManuallyClearsTheWarning() {
+        assertThat(harness.execute(0, new AgentCommand.Declare(AOF_ENABLED, false)).text()).isNotEmpty();
 
         command("CONFIG", "SET", "appendonly", "yes");
 
-        assertThat(harness.order(0, new AgentCommand.Declare(APPENDS, false)).text()).isEmpty();
+        assertThat(harness.execute(0, new AgentCommand.Declare(AOF_ENABLED, false)).text()).isEmpty();
     }
 
-    private void awaitFile() {
-        await().atMost(PATIENCE).untilAsserted(() -> assertThat((String) command("INFO", "persistence"))
+    private void awaitAof() {
+        await().atMost(TIMEOUT).untilAsserted(() -> assertThat((String) command("INFO", "persistence"))
                 .contains("aof_enabled:1", "aof_rewrite_in_progress:0", "aof_rewrite_scheduled:0"));
     }
 

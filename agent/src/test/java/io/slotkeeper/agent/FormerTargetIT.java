@@ -29,63 +29,63 @@ class FormerTargetIT {
 
     @BeforeEach
     void form() {
-        harness = LooseEndsIT.formedWithReplicas(AgentHarness.serverOrSkip("Valkey", RedisBinary::isValkey));
-        harness.done(0, new SlotCommand.CutOverSlots(OWN, harness.endpoint(1), false));
-        harness.awaitView(1, view -> view.clusterOk() && !view.fenced());
+        harness = TopologyAnomaliesIT.formClusterWithReplicas(AgentHarness.serverOrSkip("Valkey", RedisBinary::isValkey));
+        harness.expectDone(0, new SlotCommand.CutOverSlots(OWN, harness.endpoint(1), false));
+        harness.awaitState(1, state -> state.clusterOk() && !state.fenced());
         try (RedisProbe target = new RedisProbe(harness.redis.server(1).address())) {
             target.command("SET", "{" + HashTags.forSlot(8) + "}", "own");
             target.command("CLUSTER", "SETSLOT", "7", "IMPORTING", harness.id(0).hex());
             target.command("ASKING");
             target.command("SET", "{" + HashTags.forSlot(7) + "}", "copied");
         }
-        harness.awaitView(1, view -> view.keys() == 2 && !isUnmarked(view));
+        harness.awaitState(1, state -> state.keys() == 2 && !hasNoOpenSlots(state));
     }
 
     @AfterEach
-    void end() {
+    void tearDown() {
         if (harness != null) {
             harness.close();
         }
     }
 
     @Test
-    void oneThatStaysFencedStopsImportingWithoutItsReplica() {
+    void aFencedPrimaryStopsImportingWithoutItsReplica() {
         harness.redis.server(3).sigstop();
-        harness.granting = false;
-        harness.done(1, new AgentCommand.Fence());
+        harness.grantingLeases = false;
+        harness.expectDone(1, new AgentCommand.Fence());
 
-        ReportedNodeState after = harness.awaitView(1, FormerTargetIT::isUnmarked);
+        ReportedNodeState after = harness.awaitState(1, FormerTargetIT::hasNoOpenSlots);
 
         assertThat(after.slots()).isEqualTo(OWN);
         assertThat(after.keys()).isEqualTo(2);
     }
 
     @Test
-    void oneThatWasTakenOutGivesUpSlotsAndMarksForItsOwnClusterOnly() {
-        AgentCommand ofAnother = new AgentCommand.DropSlotClaims(List.of(new NodeId("f".repeat(40))));
-        assertThat(harness.order(1, ofAnother).result()).isEqualTo(Result.FAILED);
-        assertThat(harness.view(1).slots()).isEqualTo(OWN);
+    void aRemovedNodeDropsItsSlotClaimsOnlyForItsOwnCluster() {
+        AgentCommand forOtherCluster = new AgentCommand.DropSlotClaims(List.of(new NodeId("f".repeat(40))));
+        assertThat(harness.execute(1, forOtherCluster).result()).isEqualTo(Result.FAILED);
+        assertThat(harness.state(1).slots()).isEqualTo(OWN);
 
-        harness.done(1, new AgentCommand.DropSlotClaims(List.of(harness.id(0))));
-        harness.done(1, new AgentCommand.DropSlotClaims(List.of(harness.id(0))));
+        harness.expectDone(1, new AgentCommand.DropSlotClaims(List.of(harness.id(0))));
+        harness.expectDone(1, new AgentCommand.DropSlotClaims(List.of(harness.id(0))));
 
-        ReportedNodeState after = harness.awaitView(1, view -> view.slots().isEmpty() && isUnmarked(view));
+        ReportedNodeState after = harness.awaitState(1, state -> state.slots().isEmpty() && hasNoOpenSlots(state));
         assertThat(after.keys()).isEqualTo(2);
     }
 
     @Test
-    void oneThatDisownsASlotKeepsItsKeys() {
+    void aNodeThatDisownsASlotKeepsItsKeys() {
         AgentCommand disown = new SlotCommand.DisownSlots(SlotSet.parse("8,9000"));
 
-        harness.done(1, disown);
-        harness.done(1, disown);
+        harness.expectDone(1, disown);
+        harness.expectDone(1, disown);
 
-        ReportedNodeState after = harness.awaitView(1, view -> !view.slots().contains(8));
+        ReportedNodeState after = harness.awaitState(1, state -> !state.slots().contains(8));
         assertThat(after.slots()).isEqualTo(OWN.minus(SlotSet.parse("8")));
         assertThat(after.keys()).isEqualTo(2);
     }
 
-    private static boolean isUnmarked(ReportedNodeState view) {
-        return view.anomalies().open().isEmpty();
+    private static boolean hasNoOpenSlots(ReportedNodeState state) {
+        return state.anomalies().open().isEmpty();
     }
 }

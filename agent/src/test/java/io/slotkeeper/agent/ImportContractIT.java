@@ -47,8 +47,8 @@ class ImportContractIT {
     /** A simulated Redis 8.4 server with at most one migration task. */
     private static final class Server implements AutoCloseable {
         final RedisProbe real;
-        final ServerFront front;
-        final List<String> heard = new CopyOnWriteArrayList<>();
+        final ScriptedProxy proxy;
+        final List<String> received = new CopyOnWriteArrayList<>();
         volatile String operation;
         /** The task's state and last error. */
         volatile Optional<List<String>> task = Optional.empty();
@@ -58,7 +58,7 @@ class ImportContractIT {
         Server(HostAndPort address, String operation) {
             this.operation = operation;
             this.real = new RedisProbe(address);
-            this.front = new ServerFront(address, this::answer);
+            this.proxy = new ScriptedProxy(address, this::answer);
         }
 
         private Optional<Object> answer(List<String> words) {
@@ -71,7 +71,7 @@ class ImportContractIT {
                 return Optional.of(task.stream().map(this::entry).toList());
             }
             if (command.startsWith("CLUSTER MIGRATION IMPORT")) {
-                heard.add(command);
+                received.add(command);
                 if (refusal.isPresent()) {
                     return refusal.<Object>map(JedisDataException::new);
                 }
@@ -79,7 +79,7 @@ class ImportContractIT {
                 return Optional.of(ID);
             }
             if (command.startsWith("CLUSTER MIGRATION CANCEL")) {
-                heard.add(command);
+                received.add(command);
                 task = Optional.of(List.of("canceled", "Cancelled due to user request"));
                 return Optional.of(1);
             }
@@ -109,12 +109,12 @@ class ImportContractIT {
         @Override
         public void close() {
             real.close();
-            front.close();
+            proxy.close();
         }
     }
 
     @BeforeEach
-    void begin() {
+    void setUp() {
         List<String> all = new ArrayList<>(List.of("CLUSTER", "ADDSLOTS"));
         IntStream.range(0, SlotSet.all().size()).mapToObj(Integer::toString).forEach(all::add);
         source.real.command(all.toArray(String[]::new));
@@ -124,14 +124,14 @@ class ImportContractIT {
         targetId = new NodeId((String) target.real.command("CLUSTER", "MYID"));
         for (Server server : List.of(source, target)) {
             String name = "a" + harness.agents.size();
-            harness.startAgent(AgentOptions.of(name, RedisAddress.parse("127.0.0.1:" + server.front.port())));
+            harness.startAgent(AgentOptions.of(name, RedisAddress.parse("127.0.0.1:" + server.proxy.port())));
         }
-        harness.awaitView(0, view -> view.knownNodes() == 2 && view.clusterOk());
-        harness.awaitView(1, view -> view.knownNodes() == 2 && view.clusterOk());
+        harness.awaitState(0, state -> state.knownNodes() == 2 && state.clusterOk());
+        harness.awaitState(1, state -> state.knownNodes() == 2 && state.clusterOk());
     }
 
     @AfterEach
-    void end() {
+    void tearDown() {
         source.close();
         target.close();
         harness.close();
@@ -140,11 +140,11 @@ class ImportContractIT {
     private CommandReply migrate(int agent) {
         Endpoint to =
                 new Endpoint(targetId, "127.0.0.1", harness.redis.server(1).port(), 0);
-        return harness.order(agent, new SlotCommand.MigrateSlots(SLOTS, to, 50));
+        return harness.execute(agent, new SlotCommand.MigrateSlots(SLOTS, to, 50));
     }
 
     private long taken(int agent) {
-        return harness.done(agent, new SlotCommand.SettleSlots(SLOTS, sourceId, targetId, false))
+        return harness.expectDone(agent, new SlotCommand.SettleSlots(SLOTS, sourceId, targetId, false))
                 .stats()
                 .get(SlotCommand.SettleSlots.TAKEN);
     }
@@ -165,22 +165,22 @@ class ImportContractIT {
         });
     }
 
-    private String marks() {
+    private String targetClusterNodes() {
         return (String) target.real.command("CLUSTER", "NODES");
     }
 
     @Test
     void theTargetTakesTheSlots() {
-        assertThat(harness.done(1, new SlotCommand.CountKeys(SLOTS)).stats())
+        assertThat(harness.expectDone(1, new SlotCommand.CountKeys(SLOTS)).stats())
                 .containsEntry(SlotCommand.CountKeys.ATOMIC, 1L);
         assertThat(migrate(0).stats())
                 .containsEntry(SlotCommand.MigrateSlots.BY_TARGET, 1L)
                 .containsEntry("left", 1L);
-        assertThat(source.heard).isEmpty();
+        assertThat(source.received).isEmpty();
 
         assertThat(MoveStats.of(migrate(1).stats()).remaining()).isEqualTo(1);
         assertThat(MoveStats.of(migrate(1).stats()).remaining()).isEqualTo(1);
-        assertThat(target.heard).as("started once").containsExactly("CLUSTER MIGRATION IMPORT 100 102 400 400");
+        assertThat(target.received).as("started once").containsExactly("CLUSTER MIGRATION IMPORT 100 102 400 400");
 
         handOver();
         target.task = Optional.of(List.of("completed", ""));
@@ -188,11 +188,11 @@ class ImportContractIT {
         assertThat(done.result()).isEqualTo(Result.DONE);
         assertThat(MoveStats.of(done.stats()).remaining()).isZero();
         // The handover above may take so long that the agent, which receives no command meanwhile, cancels the task.
-        assertThat(target.heard).filteredOn(command -> !command.equals(CANCEL)).hasSize(1);
+        assertThat(target.received).filteredOn(command -> !command.equals(CANCEL)).hasSize(1);
     }
 
     @Test
-    void whatTheServerSaysIsPassedOn() {
+    void serverErrorsArePassedOn() {
         target.refusal = Optional.of("ERR all slot states must be STABLE to start a slot migration task.");
         assertThat(migrate(1).text()).contains("the target refused the server-side slot import", "must be STABLE");
         target.task = Optional.of(List.of("failed", "RDB channel - Connection is closed"));
@@ -201,7 +201,7 @@ class ImportContractIT {
 
     /** A server runs one migration task at a time. */
     @Test
-    void slotsWaitForTheirTurn() {
+    void anImportWaitsForTheRunningTask() {
         target.refusal = Optional.of("ERR another ASM task is already in progress");
         assertThat(MoveStats.of(migrate(1).stats()).remaining()).isEqualTo(1);
         target.task = Optional.of(List.of(
@@ -212,35 +212,35 @@ class ImportContractIT {
     }
 
     @Test
-    void whatHasFailedAsASourceKeepsNobodyWaiting() {
+    void aFailedOutgoingTaskDoesNotBlockAnImport() {
         target.operation = "migrate";
         target.task = Optional.of(List.of("failed", "Main and RDB channel clients are disconnected."));
         migrate(1);
-        assertThat(target.heard).containsExactly("CLUSTER MIGRATION IMPORT 100 102 400 400");
+        assertThat(target.received).containsExactly("CLUSTER MIGRATION IMPORT 100 102 400 400");
     }
 
     /** The target may be partitioned, and its shard may already have another primary. */
     @Test
-    void aTargetThatNobodyAsksGivesUp() {
+    void aTargetCancelsItsImportWhenCommandsStop() {
         migrate(1);
-        assertThat(target.heard).doesNotContain(CANCEL);
-        Awaitility.await().until(() -> target.heard.contains(CANCEL));
+        assertThat(target.received).doesNotContain(CANCEL);
+        Awaitility.await().until(() -> target.received.contains(CANCEL));
     }
 
     @Test
     void aTargetThatRefusesTakesNoSlotsLater() {
         target.task = Optional.of(List.of("wait-stream-eof", ""));
         assertThat(taken(1)).isZero();
-        assertThat(target.heard).containsExactly(CANCEL);
-        assertThat(marks()).contains("[100-<-" + sourceId.hex());
+        assertThat(target.received).containsExactly(CANCEL);
+        assertThat(targetClusterNodes()).contains("[100-<-" + sourceId.hex());
     }
 
     /** The source's agent connects directly to the target's server, not through the proxy. */
     @Test
-    void theSourceTellsATargetWhoseAgentIsGone() {
+    void theSourceBlocksTheImportOfATargetWhoseAgentIsDown() {
         source.task = Optional.of(List.of("stream-eof", ""));
         assertThat(taken(0)).isZero();
-        assertThat(marks()).contains("[100-<-" + sourceId.hex());
-        assertThat(source.heard).as("the source's write pause ends").containsExactly(CANCEL);
+        assertThat(targetClusterNodes()).contains("[100-<-" + sourceId.hex());
+        assertThat(source.received).as("the source's write pause ends").containsExactly(CANCEL);
     }
 }

@@ -39,21 +39,21 @@ class ImportGateIT {
 
     @BeforeAll
     static void start() {
-        harness = LooseEndsIT.formed(RedisBinary.find());
-        harness.awaitView(1, ReportedNodeState::clusterOk);
+        harness = TopologyAnomaliesIT.formCluster(RedisBinary.find());
+        harness.awaitState(1, ReportedNodeState::clusterOk);
         source = new Jedis(harness.redis.addresses().get(0));
         target = new Jedis(harness.redis.addresses().get(1));
     }
 
     @AfterAll
-    static void end() {
+    static void tearDown() {
         source.close();
         target.close();
         harness.close();
     }
 
     @Test
-    void aKeyThatComesLateIsNotTakenForALeftover() throws IOException {
+    void aLateKeyIsNotMistakenForALeftoverKey() throws IOException {
         try (Sender late = new Sender("same", "first")) {
             migrate("same", "first");
 
@@ -64,7 +64,7 @@ class ImportGateIT {
     }
 
     @Test
-    void norDoesItReplaceANewerValue() throws IOException {
+    void aLateKeyDoesNotReplaceANewerValue() throws IOException {
         try (Sender late = new Sender("changed", "first")) {
             migrate("changed", "second");
 
@@ -75,7 +75,7 @@ class ImportGateIT {
     }
 
     @Test
-    void norDoesItComeBackWhenItWasDeleted() throws IOException {
+    void aLateKeyDoesNotUndoADeletion() throws IOException {
         try (Sender late = new Sender("deleted", "first")) {
             migrate("deleted", "first");
             target.asking();
@@ -89,7 +89,7 @@ class ImportGateIT {
 
     @ParameterizedTest
     @ValueSource(ints = {0, 60_000})
-    void norWhenItsNameIsEmptyOrLong(int length) throws IOException {
+    void aLateKeyWithAnEmptyOrLongNameDoesNotReplaceANewerValue(int length) throws IOException {
         String key = "n".repeat(length);
         try (Sender late = new Sender(key, "first")) {
             migrate(key, "second");
@@ -99,7 +99,7 @@ class ImportGateIT {
     }
 
     @Test
-    void copiesWithLongNamesAreToldApart() throws IOException {
+    void keysWithLongNamesAreDistinguished() throws IOException {
         String name = "{long}" + "n".repeat(60_000);
         migrate(name + 1, "first");
         migrate(name + 2, "newer");
@@ -127,7 +127,7 @@ class ImportGateIT {
     }
 
     @Test
-    void aFenceWaitsForWhatTheNodeHasYetToExecute() throws IOException {
+    void aFenceWaitsForPendingCommandsOfTheNode() throws IOException {
         try (Sender early = new Sender("fenced", "first");
                 Sender fence = new Sender("fenced", "first")) {
             target.clientPause(300, ClientPauseMode.WRITE);
@@ -136,7 +136,7 @@ class ImportGateIT {
                     .pollInterval(Duration.ofMillis(5))
                     .until(() -> target.info("clients").contains("blocked_clients:1") || atTarget("fenced") != null);
             early.socket.close();
-            assertThat(fence.ask(new RespWriter().command("RESTORE-ASKING", "fenced")))
+            assertThat(fence.request(new RespWriter().command("RESTORE-ASKING", "fenced")))
                     .startsWith("-ERR");
             assertThat(atTarget("fenced")).isEqualTo("first");
         }
@@ -159,13 +159,13 @@ class ImportGateIT {
      * client write.
      */
     @Test
-    void aKeyThatTheSourceWasToldToKeepIsTheSources() throws IOException {
+    void theSourcesValueWinsAfterATryAgainReply() throws IOException {
         AtomicInteger tries = new AtomicInteger();
-        try (Socket mute = new Socket(
+        try (Socket silentReplica = new Socket(
                 InetAddress.getLoopbackAddress(), harness.redis.server(1).port())) {
-            mute.getOutputStream().write("REPLCONF listening-port 7\r\n".getBytes(US_ASCII));
-            assertThat(mute.getInputStream().readNBytes(5)).asString(US_ASCII).isEqualTo("+OK\r\n");
-            mute.getOutputStream().write("PSYNC ? -1\r\n".getBytes(US_ASCII));
+            silentReplica.getOutputStream().write("REPLCONF listening-port 7\r\n".getBytes(US_ASCII));
+            assertThat(silentReplica.getInputStream().readNBytes(5)).asString(US_ASCII).isEqualTo("+OK\r\n");
+            silentReplica.getOutputStream().write("PSYNC ? -1\r\n".getBytes(US_ASCII));
             // For a moment the gate may still assume that its node has no replicas.
             Awaitility.await().until(() -> {
                 try (Sender first = new Sender("{kept}" + tries.incrementAndGet(), hashTable("first"))) {
@@ -189,7 +189,7 @@ class ImportGateIT {
      * writes the key there.
      */
     @Test
-    void whenNobodyCanTellWhetherClientsHaveChangedTheCopyPeopleDecide() throws IOException {
+    void aCopyThatClientsMayHaveChangedIsLeftToTheOperator() throws IOException {
         try (Sender first = new Sender("unclear", hashTable("first"))) {
             assertThat(first.send()).isEqualTo("+OK");
         }
@@ -200,7 +200,7 @@ class ImportGateIT {
     }
 
     @Test
-    void aCopyThatAClientHasChangedCounts() throws IOException {
+    void aCopyThatAClientHasChangedWins() throws IOException {
         migrate("written", "first");
         target.asking();
         target.set("written", "newer");
@@ -220,8 +220,8 @@ class ImportGateIT {
         };
     }
 
-    private static int gate() {
-        return harness.last(1).guardStatus().importPort();
+    private static int gatePort() {
+        return harness.lastReport(1).guardStatus().importPort();
     }
 
     private static void migrate(String key, String text) throws IOException {
@@ -237,8 +237,8 @@ class ImportGateIT {
 
     /** A connection to the gate that sends one key of the source. The target imports the key's slot. */
     private static final class Sender implements AutoCloseable {
-        private final Socket socket = new Socket(InetAddress.getLoopbackAddress(), gate());
-        private final BufferedReader answers =
+        private final Socket socket = new Socket(InetAddress.getLoopbackAddress(), gatePort());
+        private final BufferedReader replies =
                 new BufferedReader(new InputStreamReader(socket.getInputStream(), US_ASCII));
         private final String key;
         private final byte[] value;
@@ -253,12 +253,12 @@ class ImportGateIT {
             this.value = source.dump(key);
             target.clusterSetSlotImporting(KeySlot.of(key), harness.id(0).hex());
             socket.setSoTimeout(30_000);
-            assertThat(ask(new RespWriter().command("SELECT", "0"))).isEqualTo("+OK");
+            assertThat(request(new RespWriter().command("SELECT", "0"))).isEqualTo("+OK");
         }
 
         /** Returns the reply, or null if the gate closes the connection. */
         String send(String... options) throws IOException {
-            return ask(restore(options));
+            return request(restore(options));
         }
 
         RespWriter restore(String... options) {
@@ -269,9 +269,9 @@ class ImportGateIT {
             return restore;
         }
 
-        private String ask(RespWriter command) throws IOException {
+        private String request(RespWriter command) throws IOException {
             socket.getOutputStream().write(command.toArray());
-            return answers.readLine();
+            return replies.readLine();
         }
 
         @Override

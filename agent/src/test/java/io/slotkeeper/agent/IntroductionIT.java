@@ -16,21 +16,21 @@ import org.junit.jupiter.api.Test;
 class IntroductionIT {
     /** The first handshake only introduces the nodes. Slot ownership is exchanged in the next message. */
     @Test
-    void aNewPrimaryTellsWhomItMeetsOfItsSlotsWithoutWaitingForAHeartbeat() {
+    void aNewPrimaryAnnouncesItsSlotsWithoutWaitingForGossip() {
         try (AgentHarness harness = AgentHarness.of(RedisBinary.find(), 2);
                 RedisProbe met = new RedisProbe(harness.redis.server(1).address())) {
-            harness.awaitView(0, view -> true);
-            harness.awaitView(1, view -> true);
-            harness.done(0, new SlotCommand.AssignSlots(SlotSet.all(), 1));
+            harness.awaitState(0, state -> true);
+            harness.awaitState(1, state -> true);
+            harness.expectDone(0, new SlotCommand.AssignSlots(SlotSet.all(), 1));
 
-            harness.done(0, new AgentCommand.Meet(List.of(harness.endpoint(1))));
+            harness.expectDone(0, new AgentCommand.Meet(List.of(harness.endpoint(1))));
 
             Awaitility.await()
                     .ignoreException(IllegalArgumentException.class)
                     .until(() -> met.clusterInfo("cluster_stats_messages_meet_received"), "2"::equals);
-            assertThat(harness.awaitView(
+            assertThat(harness.awaitState(
                                     1,
-                                    view -> view.viewDigest() == harness.view(0).viewDigest())
+                                    state -> state.viewDigest() == harness.state(0).viewDigest())
                             .knownNodes())
                     .isEqualTo(2);
         }

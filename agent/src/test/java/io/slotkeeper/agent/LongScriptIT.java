@@ -27,39 +27,39 @@ class LongScriptIT {
     private static final SlotSet SLOTS = SlotSet.parse("100-109");
 
     static Stream<RedisBinary> binaries() {
-        return ReplicaCopiesIT.binaries();
+        return ReplicaLeftoversIT.binaries();
     }
 
     @ParameterizedTest
     @MethodSource("binaries")
-    void aNodeThatRunsOneIsNotAskedFurther(RedisBinary binary) {
-        try (AgentHarness harness = LooseEndsIT.formed(binary)) {
+    void commandsStopAtTheFirstBusyReply(RedisBinary binary) {
+        try (AgentHarness harness = TopologyAnomaliesIT.formCluster(binary)) {
             List<AgentCommand> commands = List.of(
                     new SlotCommand.PurgeSlots(SLOTS, harness.id(1), 250),
                     new AgentCommand.Configure(Map.of("maxmemory-samples", "7")),
                     new AgentCommand.Release(NodeConfig.DEFAULTS));
             LongScript script = new LongScript(harness.redis.server(0).address());
             try (script) {
-                assertThat(harness.order(0, new AgentCommand.ResumeWrites(true)).text())
+                assertThat(harness.execute(0, new AgentCommand.ResumeWrites(true)).text())
                         .contains("the node is still a primary");
                 assertThat(commands)
                         .allSatisfy(command ->
-                                assertThat(harness.order(0, command).text()).startsWith("the node is not serving commands: BUSY"));
-                assertThat(harness.order(0, new AgentCommand.Report()).stats()).containsKey(AgentCommand.Report.OUTDATED);
+                                assertThat(harness.execute(0, command).text()).startsWith("the node is not serving commands: BUSY"));
+                assertThat(harness.execute(0, new AgentCommand.Report()).stats()).containsKey(AgentCommand.Report.OUTDATED);
             }
-            assertThat(harness.done(0, new AgentCommand.Report()).stats()).isEmpty();
+            assertThat(harness.expectDone(0, new AgentCommand.Report()).stats()).isEmpty();
         }
     }
 
     @Test
-    void oneOnAReplicaIsStoppedByOrderAndOneOnAPrimaryIsNot() {
+    void stopScriptKillsAScriptOnAReplicaButNotOnAPrimary() {
         try (AgentHarness harness = AgentHarness.of(RedisBinary.find(), 2)) {
             harness.formPair();
             LongScript onPrimary = new LongScript(harness.redis.server(0).address());
             LongScript onReplica = new LongScript(harness.redis.server(1).address());
             try (onPrimary) {
-                assertThat(harness.order(0, new AgentCommand.StopScript()).text()).contains("not a replica");
-                harness.done(1, new AgentCommand.StopScript());
+                assertThat(harness.execute(0, new AgentCommand.StopScript()).text()).contains("not a replica");
+                harness.expectDone(1, new AgentCommand.StopScript());
 
                 Awaitility.await().until(onReplica::hasEnded);
                 assertThat(onPrimary.hasEnded()).isFalse();
@@ -71,14 +71,14 @@ class LongScriptIT {
 
     /** Otherwise the target would be mistaken for a node without a memory limit. */
     @Test
-    void oneAtTheTargetEndsACopy() {
-        try (AgentHarness harness = LooseEndsIT.formed(RedisBinary.find())) {
-            CopyOrders copy = CopyOrders.of(SLOTS);
+    void aLongScriptOnTheTargetFailsACopy() {
+        try (AgentHarness harness = TopologyAnomaliesIT.formCluster(RedisBinary.find())) {
+            CopyCommands copy = CopyCommands.of(SLOTS);
             copy.prepare(harness);
             copy.catchUp(harness);
             LongScript script = new LongScript(harness.redis.server(1).address());
             try (script) {
-                Awaitility.await().untilAsserted(() -> assertThat(harness.order(0, copy.command(harness, CopyStep.GO_ON))
+                Awaitility.await().untilAsserted(() -> assertThat(harness.execute(0, copy.command(harness, CopyStep.GO_ON))
                                 .text())
                         .contains("the target is running a long script"));
             }

@@ -26,7 +26,7 @@ class MigrationTraitsIT {
                         AgentHarness.of(binary, 1, options -> options.withLine("rename-command TIME FT._LIST")
                                 .withLine("rename-command DUMP \"\""));
                 RedisProbe node = new RedisProbe(harness.redis.addresses().get(0))) {
-            harness.awaitView(0, view -> true);
+            harness.awaitState(0, state -> true);
             assertThat(traits(harness).indexes()).hasSize(2);
             assertThat(traits(harness).indexesHidden()).isFalse();
             assertThat(traits(harness).refusedCommands()).containsExactly("DUMP");
@@ -43,7 +43,7 @@ class MigrationTraitsIT {
     }
 
     private static MigrationTraits traits(AgentHarness harness) {
-        CommandReply reply = harness.done(0, new SlotCommand.CountKeys(SlotSet.empty()));
+        CommandReply reply = harness.expectDone(0, new SlotCommand.CountKeys(SlotSet.empty()));
         return MigrationTraits.of(reply.stats()).orElseThrow();
     }
 }

@@ -33,7 +33,7 @@ class MisleadingServerIT {
 
     /** The forked child inherits the dead server's connections, including the agent's, and keeps them open. */
     @Test
-    void aServerThatDiesWhileItSavesIsGone() {
+    void aServerThatDiesDuringBgsaveIsReportedAsDown() {
         try (AgentHarness harness = AgentHarness.of(RedisBinary.find(), 2)) {
             harness.formPair();
             RedisServer server = harness.redis.server(0);
@@ -48,12 +48,12 @@ class MisleadingServerIT {
             try {
                 server.kill9();
 
-                AgentHarness.Heard gone = harness.await(0, report -> report.process() == ProcessState.GONE);
+                AgentHarness.ReceivedReport gone = harness.await(0, report -> report.process() == ProcessState.GONE);
 
                 assertThat(child.isAlive()).isTrue();
-                assertThat(harness.heard(0))
-                        .filteredOn(heard -> heard.atNanos() <= gone.atNanos())
-                        .extracting(heard -> heard.report().process())
+                assertThat(harness.received(0))
+                        .filteredOn(received -> received.atNanos() <= gone.atNanos())
+                        .extracting(received -> received.report().process())
                         .doesNotContain(ProcessState.SILENT);
             } finally {
                 child.destroyForcibly();
@@ -67,23 +67,23 @@ class MisleadingServerIT {
      */
     @Test
     @EnabledOnOs(value = OS.LINUX, disabledReason = "the agent sees processes in /proc")
-    void aLargeServerIsGoneWhileItsPortStillTakesConnections() {
-        assertThat(IntStream.range(0, 8).anyMatch(attempt -> isGoneBeforeItsPortCloses()))
+    void aLargeServerIsReportedAsDownWhileItsPortStillAcceptsConnections() {
+        assertThat(IntStream.range(0, 8).anyMatch(attempt -> isDownBeforeItsPortCloses()))
                 .isTrue();
     }
 
-    private static boolean isGoneBeforeItsPortCloses() {
+    private static boolean isDownBeforeItsPortCloses() {
         try (AgentHarness harness = new AgentHarness(RedisBinary.find(), 1, UnaryOperator.identity())) {
-            AgentTiming usual = AgentTiming.defaults();
+            AgentTiming defaults = AgentTiming.defaults();
             harness.startAgent(harness.options(0)
                     .withTiming(new AgentTiming(
                             Duration.ofMillis(5),
-                            usual.reconnect(),
-                            usual.retry(),
-                            usual.connectTimeout(),
-                            usual.hangAfter(),
-                            usual.busyAfter(),
-                            usual.answerTimeout())));
+                            defaults.reconnect(),
+                            defaults.retry(),
+                            defaults.connectTimeout(),
+                            defaults.hangAfter(),
+                            defaults.busyAfter(),
+                            defaults.answerTimeout())));
             harness.await(0, report -> report.guardStatus().canKill());
             RedisServer server = harness.redis.server(0);
             Ballast ballast = Ballast.on(server.address(), 1024);
@@ -91,8 +91,8 @@ class MisleadingServerIT {
                 ProcessHandle.of(server.pid()).orElseThrow().destroyForcibly();
                 await().pollDelay(Duration.ZERO)
                         .pollInterval(Duration.ofMillis(1))
-                        .until(() -> harness.last(0).process() == ProcessState.GONE);
-                return takesConnections(server);
+                        .until(() -> harness.lastReport(0).process() == ProcessState.GONE);
+                return acceptsConnections(server);
             }
         }
     }
@@ -101,15 +101,15 @@ class MisleadingServerIT {
     @ParameterizedTest
     @ValueSource(strings = {"600000", "50"})
     @EnabledOnOs(value = OS.LINUX, disabledReason = "the agent sees processes in /proc")
-    void aServerThatSpinsIsHungWhetherItIsSilentOrSaysThatItIsBusy(String silentMillis) throws IOException {
+    void aServerInAnEndlessScriptIsHungWhetherItIsSilentOrRepliesBusy(String silentMillis) throws IOException {
         try (AgentHarness harness = new AgentHarness(RedisBinary.find(), 1, UnaryOperator.identity())) {
-            AgentTiming usual = AgentTiming.defaults();
+            AgentTiming defaults = AgentTiming.defaults();
             harness.startAgent(harness.options(0)
                     .withTiming(new AgentTiming(
-                            usual.heartbeat(),
-                            usual.reconnect(),
-                            usual.retry(),
-                            usual.connectTimeout(),
+                            defaults.heartbeat(),
+                            defaults.reconnect(),
+                            defaults.retry(),
+                            defaults.connectTimeout(),
                             Duration.ofMillis(100),
                             Duration.ofSeconds(2),
                             Duration.ofMillis(500))));
@@ -136,7 +136,7 @@ class MisleadingServerIT {
         }
     }
 
-    private static boolean takesConnections(RedisServer server) {
+    private static boolean acceptsConnections(RedisServer server) {
         try (Socket socket = new Socket(server.address().getHost(), server.port())) {
             return socket.isConnected();
         } catch (IOException refused) {
@@ -147,12 +147,12 @@ class MisleadingServerIT {
     /** Redis 6.2 reports offset 1 after that, so the replica would be mistaken for an empty one. */
     @ParameterizedTest
     @MethodSource("binaries")
-    void aReplicaKeepsItsOffsetWhenThePrimaryThatHoldsItsCopyBackDies(RedisBinary binary) {
+    void aReplicaKeepsItsOffsetWhenThePrimaryThatBlocksItsFullSyncDies(RedisBinary binary) {
         try (AgentHarness harness = AgentHarness.of(binary, 2, options -> options.withPersistence(false))) {
             harness.formPair();
             RedisServer primary = harness.redis.server(0);
             command(primary, "SET", "k", "1");
-            long offset = harness.awaitView(1, view -> view.keys() == 1 && view.offset() > 1)
+            long offset = harness.awaitState(1, state -> state.keys() == 1 && state.offset() > 1)
                     .offset();
             harness.restart(0);
             await().atMost(Duration.ofSeconds(30))
@@ -161,9 +161,9 @@ class MisleadingServerIT {
             primary.kill9();
 
             harness.await(0, report -> report.process() == ProcessState.GONE);
-            int reports = harness.heard(1).size();
-            await().atMost(Duration.ofSeconds(30)).until(() -> harness.heard(1).size() > reports + 3);
-            ReportedNodeState replica = harness.view(1);
+            int reports = harness.received(1).size();
+            await().atMost(Duration.ofSeconds(30)).until(() -> harness.received(1).size() > reports + 3);
+            ReportedNodeState replica = harness.state(1);
             assertThat(replica.keys()).isEqualTo(1);
             assertThat(replica.offset()).isGreaterThanOrEqualTo(offset);
         }

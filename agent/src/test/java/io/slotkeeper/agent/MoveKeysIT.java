@@ -27,21 +27,21 @@ import org.junit.jupiter.api.Test;
 @Tag("quick")
 class MoveKeysIT {
     private static final SlotSet SLOTS = SlotSet.parse("0-40");
-    private static final int MOST_ORDERS = 200;
+    private static final int MAX_COMMANDS = 200;
 
-    private final AgentHarness harness = LooseEndsIT.formed(RedisBinary.find());
+    private final AgentHarness harness = TopologyAnomaliesIT.formCluster(RedisBinary.find());
     private final RedisProbe source = new RedisProbe(harness.redis.addresses().get(0));
     private final RedisProbe target = new RedisProbe(harness.redis.addresses().get(1));
 
     @AfterEach
-    void end() {
+    void tearDown() {
         source.close();
         target.close();
         harness.close();
     }
 
     @Test
-    void allArriveThoughTheirListsAreCut() {
+    void allKeysArriveAlthoughTheKeyListsAreTruncated() {
         source.command("SET", key(0, 0, 1), "a short name first");
         for (int i = 0; i < 300; i++) {
             source.command("SET", key(1 + i % 3, i, 10_000), "v");
@@ -56,7 +56,7 @@ class MoveKeysIT {
 
     /** The leader has measured only the first keys of the slot. */
     @Test
-    void aBigKeyThatNobodyExpectsGoesAloneWithMoreTime() {
+    void anUnexpectedBigKeyIsSentAloneWithALongerTimeout() {
         for (int i = 0; i < 20; i++) {
             source.command("SET", key(1, i, 0), i == 10 ? "v".repeat(3_000_000) : "v");
         }
@@ -65,12 +65,12 @@ class MoveKeysIT {
         moveAll(openSlots());
 
         assertThat(target.dbSize()).isEqualTo(20);
-        assertWentAloneWithMoreTime(key(1, 10, 0));
+        assertSentAloneWithLongerTimeout(key(1, 10, 0));
     }
 
     /** Otherwise every retry would get the timeout of a small key. */
     @Test
-    void aKeyThatLooksSmallIsWeighedCloselyWhenItHasNotArrivedInTime() {
+    void aKeyThatLooksSmallIsMeasuredExactlyAfterATimeout() {
         String key = key(1, 0, 0);
         for (int i = 0; i < 20; i++) {
             source.command("RPUSH", key, "v".repeat(i == 19 ? 3_000_000 : 10_000));
@@ -80,13 +80,13 @@ class MoveKeysIT {
                 "this server measures the size of lists exactly, as Redis 8.8 does");
         AgentCommand move = openSlots();
         target.command("CLIENT", "PAUSE", "60000", "WRITE");
-        assertThat(harness.order(0, move).text()).contains("IOERR");
+        assertThat(harness.execute(0, move).text()).contains("IOERR");
         target.command("CLIENT", "UNPAUSE");
 
         moveAll(move);
 
         assertThat(target.dbSize()).isEqualTo(1);
-        assertWentAloneWithMoreTime(key);
+        assertSentAloneWithLongerTimeout(key);
     }
 
     /**
@@ -101,7 +101,7 @@ class MoveKeysIT {
         openSlots();
         try (LostRepliesProxy proxy = new LostRepliesProxy(gatePort())) {
             AgentCommand move = moveThrough(proxy.port());
-            CompletableFuture<CommandReply> attempt = CompletableFuture.supplyAsync(() -> harness.order(0, move));
+            CompletableFuture<CommandReply> attempt = CompletableFuture.supplyAsync(() -> harness.execute(0, move));
             Awaitility.await().pollInterval(Duration.ofMillis(5)).until(() -> target.dbSize() == 2 || attempt.isDone());
             assertThat(source.command("DEL", key)).isEqualTo(1L);
             assertThat(attempt.join().text()).contains("IOERR");
@@ -114,12 +114,12 @@ class MoveKeysIT {
 
     /** A {@code REPLACE} that timed out could overwrite what clients write on the target later. */
     @Test
-    void aRetryBringsTheNewestValueWithoutReplace() throws IOException {
+    void aRetrySendsTheNewestValueWithoutReplace() throws IOException {
         String key = key(1, 0, 0);
         source.command("SET", key, "old");
         openSlots();
         try (LostRepliesProxy proxy = new LostRepliesProxy(gatePort())) {
-            assertThat(harness.order(0, moveThrough(proxy.port())).text()).contains("IOERR");
+            assertThat(harness.execute(0, moveThrough(proxy.port())).text()).contains("IOERR");
             source.command("SET", key, "new");
             moveAll(moveThrough(proxy.port()));
         }
@@ -140,7 +140,7 @@ class MoveKeysIT {
         atTarget("SET", unknown, "of the target");
 
         AgentCommand move = moveThrough(gatePort());
-        Awaitility.await().until(() -> harness.order(0, move).text().startsWith("BUSY_KEY: "));
+        Awaitility.await().until(() -> harness.execute(0, move).text().startsWith("BUSY_KEY: "));
         assertThat(atTarget("GET", unknown)).isEqualTo("of the target");
         atTarget("DEL", unknown);
         moveAll(move);
@@ -152,17 +152,17 @@ class MoveKeysIT {
         source.command("SET", key(1, 0, 0), "v");
         AgentCommand move = openSlots();
         source.command("ACL", "SETUSER", "default", "-migrate");
-        assertThat(harness.order(0, move).text()).startsWith("SOURCE_REFUSES: ");
+        assertThat(harness.execute(0, move).text()).startsWith("SOURCE_REFUSES: ");
         source.command("ACL", "SETUSER", "default", "+migrate");
         source.command("SLOWLOG", "RESET");
-        if (harness.order(0, move).text().isEmpty()) {
+        if (harness.execute(0, move).text().isEmpty()) {
             assertThat(source.command("SLOWLOG", "GET", "10000").toString()).doesNotContain("PAUSE");
         }
         moveAll(move);
     }
 
     private int gatePort() {
-        return harness.last(1).guardStatus().importPort();
+        return harness.lastReport(1).guardStatus().importPort();
     }
 
     private AgentCommand moveThrough(int port) {
@@ -174,7 +174,7 @@ class MoveKeysIT {
         return target.command(command);
     }
 
-    private void assertWentAloneWithMoreTime(String key) {
+    private void assertSentAloneWithLongerTimeout(String key) {
         assertThat(source.command("SLOWLOG", "GET", "10000").toString())
                 .containsPattern(", 0, 2[0-9]{3}, KEYS, " + Pattern.quote(key + "]"));
     }
@@ -185,8 +185,8 @@ class MoveKeysIT {
 
     /** Sets the slots to IMPORTING and MIGRATING, and returns the command that moves their keys. */
     private AgentCommand openSlots() {
-        mark(1, SlotStateChange.Kind.IMPORTING);
-        mark(0, SlotStateChange.Kind.MIGRATING);
+        setSlotState(1, SlotStateChange.Kind.IMPORTING);
+        setSlotState(0, SlotStateChange.Kind.MIGRATING);
         source.command("CONFIG", "SET", "slowlog-max-len", "10000");
         source.command("CONFIG", "SET", "slowlog-log-slower-than", "0");
         return moveTo(harness.endpoint(1));
@@ -200,13 +200,13 @@ class MoveKeysIT {
      * Repeats the command until the source is empty. A command fails if a busy target does not accept a batch in time.
      */
     private void moveAll(AgentCommand command) {
-        for (int orders = 0; source.dbSize() > 0; orders++) {
-            CommandReply reply = harness.order(0, command);
-            assertThat(orders).as("commands sent; the last reply was: %s", reply.text()).isLessThan(MOST_ORDERS);
+        for (int attempts = 0; source.dbSize() > 0; attempts++) {
+            CommandReply reply = harness.execute(0, command);
+            assertThat(attempts).as("commands sent; the last reply was: %s", reply.text()).isLessThan(MAX_COMMANDS);
         }
     }
 
-    private void mark(int node, SlotStateChange.Kind kind) {
-        harness.done(node, new SlotCommand.SetSlots(List.of(new SlotStateChange(kind, SLOTS, harness.id(1 - node)))));
+    private void setSlotState(int node, SlotStateChange.Kind kind) {
+        harness.expectDone(node, new SlotCommand.SetSlots(List.of(new SlotStateChange(kind, SLOTS, harness.id(1 - node)))));
     }
 }

@@ -45,7 +45,7 @@ class NodeProblemIT {
     private static final String PASSWORD = "s3cret-for-test";
 
     @Test
-    void wrongPasswordIsToldAndHealedByTheRightOne() {
+    void aWrongPasswordIsReportedAndTheRightOneWorks() {
         try (AgentHarness harness =
                 new AgentHarness(RedisBinary.find(), 1, options -> options.withPassword(PASSWORD))) {
             harness.startAgent(
@@ -73,7 +73,7 @@ class NodeProblemIT {
             }
             harness.formPair();
             AgentHarness.get(harness.agents.get(0).restoreSettings());
-            assertThat(harness.order(1, new AgentCommand.Configure(Map.of("maxmemory", PASSWORD)))
+            assertThat(harness.execute(1, new AgentCommand.Configure(Map.of("maxmemory", PASSWORD)))
                             .text())
                     .contains("maxmemory")
                     .doesNotContain(PASSWORD);
@@ -85,7 +85,7 @@ class NodeProblemIT {
     }
 
     @Test
-    void userWithoutRightsIsTold() {
+    void aUserWithoutPermissionsIsReported() {
         try (AgentHarness harness = new AgentHarness(
                 RedisBinary.find(), 1, options -> options.withLine("user small on >" + PASSWORD + " +ping +info"))) {
             harness.startAgent(
@@ -96,7 +96,7 @@ class NodeProblemIT {
 
     /** Without CONFIG the agent could neither fence the node nor disable its built-in failover. */
     @Test
-    void aServerWithoutConfigIsTold() {
+    void aServerWithoutConfigIsReported() {
         try (AgentHarness harness =
                 AgentHarness.of(RedisBinary.find(), 1, options -> options.withLine("rename-command CONFIG \"\""))) {
             harness.await(0, report -> report.problem().text().contains("rename-command"));
@@ -105,7 +105,7 @@ class NodeProblemIT {
 
     /** The agent sends its first PING before it logs in. */
     @Test
-    void aDefaultUserWithoutRightsIsNoObstacle() {
+    void theDefaultUserNeedsNoPermissions() {
         try (AgentHarness harness = new AgentHarness(
                         RedisBinary.find(),
                         1,
@@ -121,7 +121,7 @@ class NodeProblemIT {
     /** A loading server answers a client's first PING with an error. */
     @ParameterizedTest
     @MethodSource("io.slotkeeper.local.RedisBinary#all")
-    void serverThatLoadsItsDataIsLoading(RedisBinary binary) {
+    void aServerThatLoadsItsDataIsReportedAsLoading(RedisBinary binary) {
         assumeTrue(binary.major() >= 7, "a small data set keeps this server from answering while it loads it");
         try (AgentHarness harness = new AgentHarness(binary, 1, options -> options.withLine("key-load-delay 200000")
                 .withLine("loading-process-events-interval-bytes 1024"))) {
@@ -146,7 +146,7 @@ class NodeProblemIT {
     }
 
     @Test
-    void serverWithoutClusterModeIsTold() {
+    void aServerWithoutClusterModeIsReported() {
         try (AgentHarness harness =
                 new AgentHarness(RedisBinary.find(), 1, options -> options.withLine("cluster-enabled no"))) {
             harness.startAgent(harness.options(0));
@@ -155,7 +155,7 @@ class NodeProblemIT {
     }
 
     @Test
-    void dataWithoutSlotsIsToldAndHealed() {
+    void dataWithoutSlotsIsReportedUntilItIsFlushed() {
         try (AgentHarness harness = new AgentHarness(RedisBinary.find(), 1, UnaryOperator.identity());
                 RedisProbe probe = new RedisProbe(harness.redis.server(0).address())) {
             probe.command("CLUSTER", "ADDSLOTS", "12182");
@@ -163,7 +163,7 @@ class NodeProblemIT {
             probe.command("CLUSTER", "DELSLOTS", "12182");
             harness.startAgent(harness.options(0));
             harness.await(0, report -> report.problem() == NodeProblem.DATA_WITHOUT_SLOTS);
-            assertThat(harness.order(0, new SlotCommand.AssignSlots(SlotSet.all(), 1))
+            assertThat(harness.execute(0, new SlotCommand.AssignSlots(SlotSet.all(), 1))
                             .text())
                     .contains("FLUSHALL");
             probe.command("FLUSHALL");
@@ -172,7 +172,7 @@ class NodeProblemIT {
     }
 
     @Test
-    void anOldVersionIsTold() {
+    void anOldVersionIsReported() {
         try (AgentHarness harness = new AgentHarness(RedisBinary.find(), 1, UnaryOperator.identity())) {
             int port = FreePorts.reserve();
             int real = harness.redis.server(0).port();
@@ -185,7 +185,7 @@ class NodeProblemIT {
                         client.connect(real, "127.0.0.1").onSuccess(redis -> {
                             // Split by lines, because a read may end in the middle of the version.
                             redis.handler(RecordParser.newDelimited(
-                                    "\n", line -> agent.write(aged(line).appendString("\n"))));
+                                    "\n", line -> agent.write(withOldVersion(line).appendString("\n"))));
                             redis.closeHandler(end -> agent.close());
                             agent.closeHandler(end -> redis.close());
                             agent.handler(redis::write);
@@ -202,20 +202,20 @@ class NodeProblemIT {
     }
 
     /** Rewrites the version in a reply to Redis 5, and leaves everything else unchanged. */
-    private static Buffer aged(Buffer answer) {
-        String text = answer.toString(StandardCharsets.ISO_8859_1);
+    private static Buffer withOldVersion(Buffer reply) {
+        String text = reply.toString(StandardCharsets.ISO_8859_1);
         return Buffer.buffer(
                 text.replaceAll("redis_version:\\d\\.", "redis_version:5."), StandardCharsets.ISO_8859_1.name());
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"HTTP/1.1 400 Bad\r\n\r\n", ""})
-    void anotherKindOfServerIsTold(String answer) {
+    void aServerThatIsNotRedisIsReported(String reply) {
         try (AgentHarness harness = new AgentHarness(RedisBinary.find(), 1, UnaryOperator.identity())) {
             int port = FreePorts.reserve();
             AgentHarness.get(harness.vertx
                     .createNetServer()
-                    .connectHandler(socket -> socket.handler(request -> socket.end(Buffer.buffer(answer))))
+                    .connectHandler(socket -> socket.handler(request -> socket.end(Buffer.buffer(reply))))
                     .listen(port, "127.0.0.1"));
             harness.startAgent(AgentOptions.of("x", RedisAddress.parse("127.0.0.1:" + port)));
             harness.await(0, report -> report.problem() == NodeProblem.NOT_REDIS);
@@ -224,7 +224,7 @@ class NodeProblemIT {
     }
 
     @Test
-    void nodeThatComesLaterIsFoundAndEitherMayRestart(@TempDir Path directory) {
+    void aNodeThatStartsLaterIsFoundAndNodeOrAgentMayRestart(@TempDir Path directory) {
         Path socket = directory.resolve("r.sock");
         try (AgentHarness harness =
                 new AgentHarness(RedisBinary.find(), 1, options -> options.withUnixSocket(socket))) {
@@ -238,12 +238,12 @@ class NodeProblemIT {
                     report -> report.process() == ProcessState.GONE
                             && report.nodeState().isEmpty());
             harness.redis.server(0).start();
-            String run = harness.awaitView(0, view -> true).runId();
+            String runId = harness.awaitState(0, state -> true).runId();
             harness.redis.server(0).restart();
-            harness.awaitView(0, view -> !view.runId().equals(run));
+            harness.awaitState(0, state -> !state.runId().equals(runId));
             AgentHarness.get(first.stop());
             harness.startAgent(options);
-            harness.awaitView(1, view -> true);
+            harness.awaitState(1, state -> true);
         }
     }
 
@@ -252,8 +252,8 @@ class NodeProblemIT {
         try (AgentHarness harness = new AgentHarness(RedisBinary.find(), 1, UnaryOperator.identity())) {
             int port = FreePorts.reserve();
             Agent agent = harness.startAgent(harness.options(0).withHealthPort(port));
-            harness.awaitView(0, view -> true);
-            harness.done(0, new AgentCommand.Configure(Map.of("no-such-setting", "1", "maxmemory", "0")));
+            harness.awaitState(0, state -> true);
+            harness.expectDone(0, new AgentCommand.Configure(Map.of("no-such-setting", "1", "maxmemory", "0")));
             assertThat(body(port, "/health/live")).contains("live");
             assertThat(body(port, "/health/ready")).contains("ready");
             assertThat(body(port, "/metrics"))
@@ -262,8 +262,8 @@ class NodeProblemIT {
             harness.redis.server(0).kill9();
             harness.await(0, report -> report.process() == ProcessState.GONE);
             assertThat(body(port, "/health/ready")).contains("GONE");
-            assertThat(harness.order(0, new AgentCommand.Fence()).text()).contains("no connection");
-            harness.done(0, new AgentCommand.Dismiss("DUPLICATE_NAME", "two agents are called a0; rename one"));
+            assertThat(harness.execute(0, new AgentCommand.Fence()).text()).contains("no connection");
+            harness.expectDone(0, new AgentCommand.Dismiss("DUPLICATE_NAME", "two agents are called a0; rename one"));
             assertThat(agent.dismissed().await(1, TimeUnit.SECONDS).code()).isEqualTo("DUPLICATE_NAME");
             FreePorts.release(port);
         }

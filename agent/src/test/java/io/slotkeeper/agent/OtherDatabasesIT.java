@@ -28,7 +28,7 @@ class OtherDatabasesIT {
     private final RedisBinary valkey =
             AgentHarness.serverOrSkip("Valkey 9", server -> server.isValkey() && server.major() >= 9);
     private final AgentHarness harness =
-            LooseEndsIT.formed(valkey, 2, options -> options.withLine("cluster-databases 4"));
+            TopologyAnomaliesIT.formCluster(valkey, 2, options -> options.withLine("cluster-databases 4"));
     private final RedisProbe source = new RedisProbe(harness.redis.addresses().get(0));
     private final RedisProbe target = new RedisProbe(harness.redis.addresses().get(1));
 
@@ -37,12 +37,12 @@ class OtherDatabasesIT {
         source.command("SELECT", "2");
         target.command("SELECT", "2");
         source.command("SET", KEY, "v");
-        harness.done(1, mark(SlotStateChange.Kind.IMPORTING, 0));
-        harness.done(0, mark(SlotStateChange.Kind.MIGRATING, 1));
+        harness.expectDone(1, setSlotState(SlotStateChange.Kind.IMPORTING, 0));
+        harness.expectDone(0, setSlotState(SlotStateChange.Kind.MIGRATING, 1));
     }
 
     @AfterEach
-    void end() {
+    void tearDown() {
         source.close();
         target.close();
         harness.close();
@@ -50,31 +50,31 @@ class OtherDatabasesIT {
 
     /** A replica that is mistaken for empty would be overwritten by a primary that has lost its data. */
     @Test
-    void neitherTheSourceNorItsSlotPassesForEmpty() {
-        assertThat(harness.view(0).keys()).isEqualTo(1);
-        assertThat(harness.order(0, move(SLOTS)).text())
+    void neitherTheSourceNorItsSlotIsMistakenForEmpty() {
+        assertThat(harness.state(0).keys()).isEqualTo(1);
+        assertThat(harness.execute(0, move(SLOTS)).text())
                 .startsWith("OTHER_DATABASES: ")
                 .contains("slots 7 ");
-        harness.done(0, move(SlotSet.parse("6,8")));
+        harness.expectDone(0, move(SlotSet.parse("6,8")));
     }
 
     @Test
-    void theTargetKeepsItsMarkForThem() {
+    void theTargetKeepsTheImportingStateOfASlotWithSuchKeys() {
         target.command("ASKING");
         target.command("SET", "{" + KEY + "}new", "v");
 
-        assertThat(harness.done(1, new SlotCommand.CountKeys(SLOTS)).offset()).isEqualTo(1);
-        harness.order(1, mark(SlotStateChange.Kind.STABLE, 0));
-        harness.order(1, new SlotCommand.CloseSlots(SLOTS));
+        assertThat(harness.expectDone(1, new SlotCommand.CountKeys(SLOTS)).offset()).isEqualTo(1);
+        harness.execute(1, setSlotState(SlotStateChange.Kind.STABLE, 0));
+        harness.execute(1, new SlotCommand.CloseSlots(SLOTS));
 
-        assertThat(harness.view(1).anomalies().open()).isEqualTo(SlotSet.parse("7"));
+        assertThat(harness.state(1).anomalies().open()).isEqualTo(SlotSet.parse("7"));
     }
 
     private AgentCommand move(SlotSet slots) {
         return new SlotCommand.MoveKeys(slots, harness.endpoint(1), new MoveLimits(0, 500, 20, 0));
     }
 
-    private AgentCommand mark(SlotStateChange.Kind kind, int peer) {
+    private AgentCommand setSlotState(SlotStateChange.Kind kind, int peer) {
         return new SlotCommand.SetSlots(List.of(new SlotStateChange(kind, SLOTS, harness.id(peer))));
     }
 }

@@ -23,17 +23,17 @@ class OwnAddressIT {
 
     @Test
     void aNodeThatListsItsOldAddressLearnsTheNewOneDuringAnIntroduction() throws Exception {
-        String before = harness.awaitView(0, view -> true).runId();
+        String before = harness.awaitState(0, state -> true).runId();
         RedisServer server = harness.redis.server(0);
         server.stop();
         Path file = server.options().directory().resolve("nodes.conf");
         Files.writeString(file, Files.readString(file).replaceFirst(" [0-9.]*:", " 127.0.0.9:"));
         harness.restart(0);
-        harness.awaitView(0, view -> !view.runId().equals(before));
+        harness.awaitState(0, state -> !state.runId().equals(before));
         try (RedisProbe probe = new RedisProbe(server.address())) {
             assertThat(probe.command("CLUSTER", "NODES").toString()).contains("127.0.0.9:");
 
-            harness.order(0, new AgentCommand.Meet(List.of(harness.endpoint(0))));
+            harness.execute(0, new AgentCommand.Meet(List.of(harness.endpoint(0))));
 
             await().untilAsserted(
                             () -> assertThat(probe.command("CLUSTER", "NODES").toString())

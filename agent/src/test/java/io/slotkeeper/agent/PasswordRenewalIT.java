@@ -24,7 +24,7 @@ class PasswordRenewalIT {
     private static final String NEW = "new-for-test";
 
     @Test
-    void aNewPasswordIsUsedOnceTheNodeTakesIt(@TempDir Path dir) throws IOException {
+    void aNewPasswordIsUsedOnceTheNodeAcceptsIt(@TempDir Path dir) throws IOException {
         Path file = Files.writeString(dir.resolve("password"), OLD + "\n");
         try (AgentHarness harness = new AgentHarness(RedisBinary.find(), 1, options -> options.withPassword(OLD));
                 RedisProbe probe = new RedisProbe(harness.redis.server(0).address(), Optional.of(OLD))) {
@@ -32,23 +32,23 @@ class PasswordRenewalIT {
                     harness.options(0).withCredentials(new Credentials(Optional.empty(), Secret.ofFile(file))));
             harness.await(0, report -> report.process() == ProcessState.UP && report.problem() == NodeProblem.NONE);
 
-            harness.done(0, new AgentCommand.Configure(NodeConfig.REQUIRED));
+            harness.expectDone(0, new AgentCommand.Configure(NodeConfig.REQUIRED));
 
             Files.writeString(file, NEW + "\r\n");
             Awaitility.await()
                     .until(() -> hasRefusedALogin(probe) || masterauth(probe).contains(NEW));
             assertThat(masterauth(probe)).doesNotContain(NEW);
-            logsInAgain(harness, probe);
+            assertLogsInAgain(harness, probe);
 
             probe.command("ACL", "SETUSER", "default", ">" + NEW);
             Awaitility.await().until(() -> masterauth(probe).contains(NEW));
             probe.command("ACL", "SETUSER", "default", "<" + OLD);
-            logsInAgain(harness, probe);
+            assertLogsInAgain(harness, probe);
         }
     }
 
     @Test
-    void anAgentThatIsLockedOutTakesTheCorrectedPassword(@TempDir Path dir) throws IOException {
+    void aLockedOutAgentUsesTheCorrectedPassword(@TempDir Path dir) throws IOException {
         Path file = Files.writeString(dir.resolve("password"), OLD);
         try (AgentHarness harness = new AgentHarness(RedisBinary.find(), 1, options -> options.withPassword(NEW))) {
             harness.startAgent(
@@ -60,7 +60,7 @@ class PasswordRenewalIT {
     }
 
     @Test
-    void aNodeKeepsItsOwnLoginUntilItGetsAllOfTheAgents(@TempDir Path dir) throws IOException {
+    void aNodeKeepsItsOwnReplicationLoginUntilItIsConfigured(@TempDir Path dir) throws IOException {
         Path file = Files.writeString(dir.resolve("password"), OLD);
         Secret password = Secret.ofFile(file);
         try (AgentHarness harness = new AgentHarness(RedisBinary.find(), 1, options -> options.withPassword(OLD));
@@ -68,15 +68,15 @@ class PasswordRenewalIT {
             probe.command("CONFIG", "SET", "masteruser", "replicator");
             probe.command("CONFIG", "SET", "masterauth", "own-for-test");
             harness.startAgent(harness.options(0).withCredentials(new Credentials(Optional.empty(), password)));
-            harness.awaitView(0, view -> true);
+            harness.awaitState(0, state -> true);
 
             probe.command("ACL", "SETUSER", "default", ">" + NEW);
             Files.writeString(file, NEW);
             Awaitility.await().until(() -> password.reveal().equals(NEW));
-            harness.done(0, new AgentCommand.Report());
+            harness.expectDone(0, new AgentCommand.Report());
             assertThat(probe.config("masterauth")).isEqualTo("own-for-test");
 
-            harness.done(0, new AgentCommand.Configure(NodeConfig.REQUIRED));
+            harness.expectDone(0, new AgentCommand.Configure(NodeConfig.REQUIRED));
             assertThat(probe.config("masteruser")).isEmpty();
             assertThat(probe.config("masterauth")).isEqualTo(NEW);
         }
@@ -90,12 +90,12 @@ class PasswordRenewalIT {
         return String.valueOf(probe.command("CONFIG", "GET", "masterauth"));
     }
 
-    private static void logsInAgain(AgentHarness harness, RedisProbe probe) {
+    private static void assertLogsInAgain(AgentHarness harness, RedisProbe probe) {
         probe.command("CLIENT", "KILL", "TYPE", "normal", "SKIPME", "yes");
-        long broken = harness.last(0).sequence();
+        long sequenceAtKill = harness.lastReport(0).sequence();
         harness.await(
                 0,
-                report -> report.sequence() > broken + 5
+                report -> report.sequence() > sequenceAtKill + 5
                         && report.process() == ProcessState.UP
                         && report.problem() == NodeProblem.NONE);
     }

@@ -46,14 +46,14 @@ class PromoteIT {
                             SlotSet.all().stream().mapToObj(Integer::toString))
                     .toArray(String[]::new);
             assertThat(replica.command(forget)).isEqualTo("OK");
-            harness.done(1, new AgentCommand.Report());
-            harness.done(0, new AgentCommand.Fence());
+            harness.expectDone(1, new AgentCommand.Report());
+            harness.expectDone(0, new AgentCommand.Fence());
 
-            CommandReply promoted = harness.promoted(1, harness.view(0).runId());
+            CommandReply promoted = harness.promote(1, harness.state(0).runId());
 
             assertThat(promoted.text()).isEmpty();
-            assertThat(harness.view(1).slots()).isEqualTo(SlotSet.all());
-            harness.awaitView(0, view -> view.role() == NodeRole.REPLICA);
+            assertThat(harness.state(1).slots()).isEqualTo(SlotSet.all());
+            harness.awaitState(0, state -> state.role() == NodeRole.REPLICA);
         }
     }
 
@@ -63,27 +63,27 @@ class PromoteIT {
      */
     @ParameterizedTest
     @MethodSource("binaries")
-    void aFormerPrimaryThatHasDeletedItsKeysCopiesAllAgain(RedisBinary binary) {
+    void aFormerPrimaryThatHasDeletedItsKeysGetsAFullSync(RedisBinary binary) {
         try (AgentHarness harness = AgentHarness.of(binary, 2);
                 RedisProbe former = new RedisProbe(harness.redis.addresses().get(0));
-                RedisProbe heir = new RedisProbe(harness.redis.addresses().get(1))) {
+                RedisProbe successor = new RedisProbe(harness.redis.addresses().get(1))) {
             harness.formPair();
             Awaitility.await().ignoreExceptions().until(() -> former.command("SET", "key", "v")
                     .equals("OK"));
-            harness.done(0, new AgentCommand.Fence());
-            Awaitility.await().until(() -> heir.dbSize() == 1);
-            heir.command("MULTI");
-            heir.command("CLUSTER", "DELSLOTS", "0");
-            heir.command("CLUSTER", "FAILOVER", "TAKEOVER");
-            heir.command("CLUSTER", "ADDSLOTS", "0");
-            heir.command("EXEC");
-            harness.awaitView(0, view -> view.slots().isEmpty());
-            harness.order(0, new AgentCommand.PauseWrites(10_000));
+            harness.expectDone(0, new AgentCommand.Fence());
+            Awaitility.await().until(() -> successor.dbSize() == 1);
+            successor.command("MULTI");
+            successor.command("CLUSTER", "DELSLOTS", "0");
+            successor.command("CLUSTER", "FAILOVER", "TAKEOVER");
+            successor.command("CLUSTER", "ADDSLOTS", "0");
+            successor.command("EXEC");
+            harness.awaitState(0, state -> state.slots().isEmpty());
+            harness.execute(0, new AgentCommand.PauseWrites(10_000));
 
-            harness.done(0, new AgentCommand.Follow(harness.id(1)));
-            heir.command("CONFIG", "SET", "repl-diskless-sync-delay", "0");
+            harness.expectDone(0, new AgentCommand.Follow(harness.id(1)));
+            successor.command("CONFIG", "SET", "repl-diskless-sync-delay", "0");
 
-            harness.awaitView(0, view -> view.synced() && view.linkUp());
+            harness.awaitState(0, state -> state.synced() && state.linkUp());
             assertThat(former.dbSize()).isEqualTo(1);
         }
     }
@@ -94,28 +94,28 @@ class PromoteIT {
     void aReplicaTakesTheSlotsOfAnEarlierPrimaryAndNoneOfAnotherShards(RedisBinary binary) {
         try (AgentHarness harness = AgentHarness.of(binary, 3)) {
             harness.formPair();
-            harness.done(2, new AgentCommand.Meet(List.of(harness.endpoint(0), harness.endpoint(1))));
-            harness.awaitView(1, view -> view.knownNodes() == 3);
-            harness.done(1, new AgentCommand.Follow(harness.id(2)));
-            String run = harness.view(0).runId();
+            harness.expectDone(2, new AgentCommand.Meet(List.of(harness.endpoint(0), harness.endpoint(1))));
+            harness.awaitState(1, state -> state.knownNodes() == 3);
+            harness.expectDone(1, new AgentCommand.Follow(harness.id(2)));
+            String runId = harness.state(0).runId();
             harness.redis.server(0).kill9();
             harness.redis.server(2).kill9();
 
-            AgentCommand beside = new AgentCommand.Promote(
+            AgentCommand partialPromotion = new AgentCommand.Promote(
                     SlotSet.parse("0-99"),
                     SlotSet.parse("100-199"),
                     0,
                     "",
-                    run,
+                    runId,
                     LeaseTiming.defaults(),
                     List.of(),
                     List.of());
             Awaitility.await()
-                    .until(() -> harness.order(1, beside).text().contains("has not learned yet that slots 0-99"));
-            assertThat(harness.view(1).role()).isEqualTo(NodeRole.REPLICA);
+                    .until(() -> harness.execute(1, partialPromotion).text().contains("has not learned yet that slots 0-99"));
+            assertThat(harness.state(1).role()).isEqualTo(NodeRole.REPLICA);
 
-            assertThat(harness.promoted(1, run).text()).isEmpty();
-            assertThat(harness.view(1).slots()).isEqualTo(SlotSet.all());
+            assertThat(harness.promote(1, runId).text()).isEmpty();
+            assertThat(harness.state(1).slots()).isEqualTo(SlotSet.all());
         }
     }
 
@@ -125,29 +125,29 @@ class PromoteIT {
      */
     @ParameterizedTest
     @MethodSource("binaries")
-    void aReplicaTakesTheFirstSlotsOfItsShardUnheard(RedisBinary binary) {
+    void aReplicaTakesTheFirstSlotsOfItsShardWithoutGossip(RedisBinary binary) {
         SlotSet first = SlotSet.parse("0-99");
         String key = "{" + HashTags.forSlot(7) + "}";
-        try (AgentHarness harness = LooseEndsIT.formedWithReplicas(binary);
+        try (AgentHarness harness = TopologyAnomaliesIT.formClusterWithReplicas(binary);
                 RedisProbe target = new RedisProbe(harness.redis.addresses().get(1));
-                RedisProbe heir = new RedisProbe(harness.redis.addresses().get(3))) {
+                RedisProbe successor = new RedisProbe(harness.redis.addresses().get(3))) {
             target.command("CLUSTER", "SETSLOT", "7", "IMPORTING", harness.id(0).hex());
             target.command("ASKING");
             target.command("SET", key, "copied");
             Awaitility.await().until(() -> target.command("WAIT", "1", "100").equals(1L));
-            String run = harness.view(1).runId();
+            String runId = harness.state(1).runId();
             // Also kill the source's nodes, which simulates that the source has given up the slots.
             List.of(0, 1, 2).forEach(node -> harness.redis.server(node).kill9());
-            List<SlotStateChange> given = List.of(new SlotStateChange(SlotStateChange.Kind.NODE, first, harness.id(3)));
+            List<SlotStateChange> ownerChanges = List.of(new SlotStateChange(SlotStateChange.Kind.NODE, first, harness.id(3)));
 
-            CommandReply reply = harness.promoted(
+            CommandReply reply = harness.promote(
                     3,
                     new AgentCommand.Promote(
-                            first, SlotSet.all().minus(first), 0, "", run, LeaseTiming.defaults(), given, List.of()));
+                            first, SlotSet.all().minus(first), 0, "", runId, LeaseTiming.defaults(), ownerChanges, List.of()));
 
             assertThat(reply.text()).isEmpty();
-            assertThat(harness.view(3).slots()).isEqualTo(first);
-            assertThat(heir.dbSize()).isOne();
+            assertThat(harness.state(3).slots()).isEqualTo(first);
+            assertThat(successor.dbSize()).isOne();
         }
     }
 
@@ -160,22 +160,22 @@ class PromoteIT {
         Assumptions.assumeFalse(binary.isValkey(), "Valkey does not allow a replica of a replica");
         try (AgentHarness harness = AgentHarness.of(binary, 3)) {
             harness.formPair();
-            harness.done(2, new AgentCommand.Meet(List.of(harness.endpoint(0), harness.endpoint(1))));
-            harness.awaitView(1, view -> view.knownNodes() == 3);
-            harness.done(1, new AgentCommand.Follow(harness.id(2)));
-            harness.awaitView(2, view -> view.viewDigest() == harness.view(0).viewDigest());
-            harness.done(2, new AgentCommand.Follow(harness.id(0)));
+            harness.expectDone(2, new AgentCommand.Meet(List.of(harness.endpoint(0), harness.endpoint(1))));
+            harness.awaitState(1, state -> state.knownNodes() == 3);
+            harness.expectDone(1, new AgentCommand.Follow(harness.id(2)));
+            harness.awaitState(2, state -> state.viewDigest() == harness.state(0).viewDigest());
+            harness.expectDone(2, new AgentCommand.Follow(harness.id(0)));
             try (RedisProbe replica = new RedisProbe(harness.redis.addresses().get(1))) {
                 Awaitility.await().until(() -> replica.clusterNodes().stream()
                         .anyMatch(node -> node.id().equals(harness.id(2).hex()) && !node.primary()));
             }
-            harness.done(1, new AgentCommand.Report());
-            assertThat(harness.view(1).primary()).contains(harness.id(2));
+            harness.expectDone(1, new AgentCommand.Report());
+            assertThat(harness.state(1).primary()).contains(harness.id(2));
 
-            CommandReply promoted = harness.promoted(1, harness.view(0).runId());
+            CommandReply promoted = harness.promote(1, harness.state(0).runId());
 
             assertThat(promoted.text()).isEmpty();
-            assertThat(harness.view(1).slots()).isEqualTo(SlotSet.all());
+            assertThat(harness.state(1).slots()).isEqualTo(SlotSet.all());
         }
     }
 
@@ -185,27 +185,27 @@ class PromoteIT {
      */
     @ParameterizedTest
     @MethodSource("binaries")
-    void isNotPromotedWithTheSlotsOfAnotherShardNorByTheOffsetOfAnotherHistory(RedisBinary binary) {
+    void aReplicaIsNotPromotedWithSlotsOfAnotherShardOrAnOffsetOfAnotherHistory(RedisBinary binary) {
         try (AgentHarness harness = AgentHarness.of(binary, 2)) {
             harness.formPair();
             try (RedisProbe primary = new RedisProbe(harness.redis.addresses().get(0))) {
                 primary.command("SET", "k", "1");
             }
-            harness.awaitView(1, view -> view.offset() > 1);
-            CommandReply greedy = harness.order(1, promotion(harness, SlotSet.parse("100-200"), 0, ""));
-            assertThat(greedy.result()).isEqualTo(Result.FAILED);
-            assertThat(greedy.text()).contains("has not learned yet that slots 100-200 belong to another shard");
+            harness.awaitState(1, state -> state.offset() > 1);
+            CommandReply withForeignSlots = harness.execute(1, promotion(harness, SlotSet.parse("100-200"), 0, ""));
+            assertThat(withForeignSlots.result()).isEqualTo(Result.FAILED);
+            assertThat(withForeignSlots.text()).contains("has not learned yet that slots 100-200 belong to another shard");
 
-            CommandReply other = harness.order(
+            CommandReply withForeignHistory = harness.execute(
                     1,
                     promotion(harness, SlotSet.empty(), 1, "0".repeat(40)),
                     new Guard(harness.term, "s1", 1, System.nanoTime() + 2_000_000_000L));
-            assertThat(other.result()).isEqualTo(Result.FAILED);
-            assertThat(other.text()).contains("of replication ID 000");
-            assertThat(harness.view(1).role()).isEqualTo(NodeRole.REPLICA);
+            assertThat(withForeignHistory.result()).isEqualTo(Result.FAILED);
+            assertThat(withForeignHistory.text()).contains("of replication ID 000");
+            assertThat(harness.state(1).role()).isEqualTo(NodeRole.REPLICA);
 
-            String history = harness.view(0).replicationId();
-            assertThat(harness.order(1, promotion(harness, SlotSet.empty(), 1, history))
+            String history = harness.state(0).replicationId();
+            assertThat(harness.execute(1, promotion(harness, SlotSet.empty(), 1, history))
                             .result())
                     .isEqualTo(Result.DONE);
         }
@@ -221,7 +221,7 @@ class PromoteIT {
                 others,
                 offset,
                 history,
-                harness.view(0).runId(),
+                harness.state(0).runId(),
                 LeaseTiming.defaults(),
                 List.of(),
                 List.of());

@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 @Tag("quick")
 class ReplicaAcksIT {
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     private AgentHarness harness;
     private RedisProbe primary;
@@ -39,7 +39,7 @@ class ReplicaAcksIT {
     }
 
     @AfterEach
-    void end() {
+    void tearDown() {
         primary.close();
         replica.close();
         harness.close();
@@ -47,16 +47,16 @@ class ReplicaAcksIT {
 
     /** Each slow command delays the replica's timer, which then acknowledges only every few seconds. */
     @Test
-    void replicaThatServesSlowCommandsStaysInTime() {
+    void aReplicaThatRunsSlowCommandsStaysAGoodReplica() {
         start(RedisBinary.find());
         harness.formPair();
-        harness.done(0, new AgentCommand.RequireReplicas(1));
+        harness.expectDone(0, new AgentCommand.RequireReplicas(1));
         replica.command("CONFIG", "SET", "hz", "100");
 
         await("writes that are all accepted")
                 .pollInterval(Duration.ofMillis(1))
                 .during(Duration.ofSeconds(4))
-                .atMost(PATIENCE)
+                .atMost(TIMEOUT)
                 .ignoreExceptionsMatching(refusal -> refusal.getMessage().contains("NOREPLICAS"))
                 .until(() -> {
                     replica.command("DEBUG", "SLEEP", "0.1");
@@ -66,22 +66,22 @@ class ReplicaAcksIT {
 
     @ParameterizedTest
     @MethodSource("binaries")
-    void writesReachAReplicaThatAcknowledgedItsCopyTooEarly(RedisBinary binary) throws IOException {
+    void writesReachAReplicaThatAcknowledgedItsFullSyncTooEarly(RedisBinary binary) throws IOException {
         start(binary);
-        long child = copyByAChildThatIsStoppedBeforeItsEnd();
+        long child = startFullSyncAndStopChild();
         try {
-            harness.awaitView(1, ReportedNodeState::linkUp);
+            harness.awaitState(1, ReportedNodeState::linkUp);
             replica.command("DEBUG", "PAUSE-CRON", "1");
             primary.command("SET", "after", "the copy");
         } finally {
             Signals.send("CONT", child);
         }
 
-        harness.awaitView(1, view -> view.keys() == 2);
-        await("the agent to stop requesting acknowledgements").atMost(PATIENCE).until(() -> !isAsked());
+        harness.awaitState(1, state -> state.keys() == 2);
+        await("the agent to stop requesting acknowledgements").atMost(TIMEOUT).until(() -> !isAckRequested());
     }
 
-    private boolean isAsked() {
+    private boolean isAckRequested() {
         return replica.command("CLIENT", "LIST", "TYPE", "normal").toString().contains("cmd=replconf");
     }
 
@@ -89,15 +89,15 @@ class ReplicaAcksIT {
      * Starts a full sync, stops the RDB child just before it exits, and returns the child's PID. The child exits once
      * the server has read all its output, so the child can be caught while the server is stopped.
      */
-    private long copyByAChildThatIsStoppedBeforeItsEnd() throws IOException {
+    private long startFullSyncAndStopChild() throws IOException {
         RedisServer server = harness.redis.server(0);
         Path log = server.options().directory().resolve("redis.log");
-        harness.acquaintPair();
+        harness.meetPair();
         primary.command("SET", "before", "the copy");
         primary.command("CONFIG", "SET", "rdb-key-save-delay", "900000");
-        harness.done(0, new AgentCommand.AllowSync());
-        harness.done(1, new AgentCommand.Follow(harness.id(0)));
-        await("a full sync").atMost(PATIENCE).until(() -> !primary.info("total_forks")
+        harness.expectDone(0, new AgentCommand.AllowSync());
+        harness.expectDone(1, new AgentCommand.Follow(harness.id(0)));
+        await("a full sync").atMost(TIMEOUT).until(() -> !primary.info("total_forks")
                 .equals("0"));
         server.sigstop();
         try {
@@ -108,7 +108,7 @@ class ReplicaAcksIT {
                     .findAny()
                     .orElseThrow()
                     .pid();
-            await("the child's last log line").atMost(PATIENCE).until(() -> Files.readString(log)
+            await("the child's last log line").atMost(TIMEOUT).until(() -> Files.readString(log)
                     .contains(child + ":C"));
             Signals.send("STOP", child);
             return child;
@@ -122,7 +122,7 @@ class ReplicaAcksIT {
         harness = new AgentHarness(
                 binary, 2, options -> options.withPersistence(false).withLine(debugging));
         // An agent that never had a lease fences nothing, however busy the machine is.
-        harness.granting = false;
+        harness.grantingLeases = false;
         harness.startAgent(harness.options(0));
         harness.startAgent(harness.options(1));
         primary = new RedisProbe(harness.redis.server(0).address());

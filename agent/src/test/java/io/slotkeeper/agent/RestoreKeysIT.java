@@ -48,7 +48,7 @@ class RestoreKeysIT {
      */
     private static final long NO_TIME = 0;
 
-    private static final int MOST_ORDERS = 200;
+    private static final int MAX_COMMANDS = 200;
 
     static Stream<RedisBinary> binaries() {
         return AgentIT.binaries();
@@ -59,16 +59,16 @@ class RestoreKeysIT {
 
     @ParameterizedTest
     @MethodSource("binaries")
-    void theOwnerGetsWhatItLacksAndKeepsWhatItHas(RedisBinary binary) {
-        try (AgentHarness harness = LooseEndsIT.formed(binary);
+    void theOwnerGetsMissingKeysAndKeepsExistingOnes(RedisBinary binary) {
+        try (AgentHarness harness = TopologyAnomaliesIT.formCluster(binary);
                 RedisProbe source = new RedisProbe(harness.redis.addresses().get(0));
                 RedisProbe target = new RedisProbe(harness.redis.addresses().get(1))) {
-            give(harness, source);
+            copyAndCutOver(harness, source);
             assertThat(target.command("FLUSHALL")).isEqualTo("OK");
             assertThat(target.command("SET", KEYS.get(0), "new")).isEqualTo("OK");
 
             repeat(harness, restore(harness, SLOTS, LOST));
-            harness.done(0, new SlotCommand.PurgeSlots(SLOTS, harness.id(1), NO_TIME));
+            harness.expectDone(0, new SlotCommand.PurgeSlots(SLOTS, harness.id(1), NO_TIME));
             assertThat(source.command("DBSIZE"))
                     .as("after a purge without a time budget")
                     .isEqualTo((long) KEYS.size());
@@ -79,7 +79,7 @@ class RestoreKeysIT {
             assertThat(target.command("GET", KEYS.get(0))).isEqualTo("new");
             assertThat(target.command("GET", KEYS.get(1))).isEqualTo("old");
             assertThat((Long) target.command("PTTL", KEYS.get(2))).isPositive();
-            harness.awaitView(0, view -> view.anomalies().openSlots().isEmpty());
+            harness.awaitState(0, state -> state.anomalies().openSlots().isEmpty());
         }
     }
 
@@ -89,17 +89,17 @@ class RestoreKeysIT {
      */
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void whatClientsHaveDeletedStaysDeleted(boolean told) {
-        try (AgentHarness harness = LooseEndsIT.formed(RedisBinary.find());
+    void keysThatClientsHaveDeletedStayDeleted(boolean positionGiven) {
+        try (AgentHarness harness = TopologyAnomaliesIT.formCluster(RedisBinary.find());
                 RedisProbe source = new RedisProbe(harness.redis.addresses().get(0));
                 RedisProbe target = new RedisProbe(harness.redis.addresses().get(1))) {
-            Optional<ReplicationPosition> reached = give(harness, source);
+            Optional<ReplicationPosition> reached = copyAndCutOver(harness, source);
             assertThat(reached).isPresent();
             assertThat(target.command("DEL", KEYS.get(0))).isEqualTo(1L);
 
             repeat(
                     harness,
-                    new SlotCommand.RestoreKeys(SLOTS, harness.endpoint(1), 20, told ? reached : Optional.empty()));
+                    new SlotCommand.RestoreKeys(SLOTS, harness.endpoint(1), 20, positionGiven ? reached : Optional.empty()));
 
             assertThat(target.get(KEYS.get(0))).isEmpty();
             assertThat(target.get(KEYS.get(1))).contains("old");
@@ -113,16 +113,16 @@ class RestoreKeysIT {
      */
     @Test
     void anOwnerWithoutAnyKeyGetsThemAll() {
-        try (AgentHarness harness = LooseEndsIT.formed(RedisBinary.find());
+        try (AgentHarness harness = TopologyAnomaliesIT.formCluster(RedisBinary.find());
                 RedisProbe source = new RedisProbe(harness.redis.addresses().get(0));
                 RedisProbe target = new RedisProbe(harness.redis.addresses().get(1))) {
-            AgentCommand first = restore(harness, SLOTS, give(harness, source));
+            AgentCommand first = restore(harness, SLOTS, copyAndCutOver(harness, source));
             assertThat(target.command("FLUSHALL")).isEqualTo("OK");
             restoreSome(harness, first, target);
 
-            assertThat(isOver(harness.done(0, restore(harness, SLOTS, Optional.empty()))))
+            assertThat(isComplete(harness.expectDone(0, restore(harness, SLOTS, Optional.empty()))))
                     .isFalse();
-            cutOff(harness, first, target);
+            breakConnections(harness, first, target);
             repeat(harness, first);
 
             assertThat(target.command("DBSIZE")).isEqualTo((long) KEYS.size());
@@ -131,16 +131,16 @@ class RestoreKeysIT {
 
     /** An owner also refuses the count while it runs a long script. */
     @Test
-    void anOwnerThatRefusesToCountIsNotTakenForEmpty() {
+    void anOwnerThatRefusesToCountIsNotMistakenForEmpty() {
         RedisBinary binary = RedisBinary.find();
         assumeTrue(binary.major() >= 7, "needs Redis 7 or later, to deny a subcommand");
-        try (AgentHarness harness = LooseEndsIT.formed(binary);
+        try (AgentHarness harness = TopologyAnomaliesIT.formCluster(binary);
                 RedisProbe source = new RedisProbe(harness.redis.addresses().get(0));
                 RedisProbe target = new RedisProbe(harness.redis.addresses().get(1))) {
-            AgentCommand command = restore(harness, SLOTS, give(harness, source));
+            AgentCommand command = restore(harness, SLOTS, copyAndCutOver(harness, source));
             target.command("DEL", KEYS.get(0));
             target.command("ACL", "SETUSER", "default", "-cluster|countkeysinslot");
-            harness.order(0, command);
+            harness.execute(0, command);
             target.command("ACL", "SETUSER", "default", "+@all");
 
             repeat(harness, command);
@@ -152,16 +152,16 @@ class RestoreKeysIT {
     /** Simulates a restart from an older file. */
     @Test
     void anOwnerThatLosesKeysAgainGetsThemAgain() {
-        try (AgentHarness harness = LooseEndsIT.formed(RedisBinary.find());
+        try (AgentHarness harness = TopologyAnomaliesIT.formCluster(RedisBinary.find());
                 RedisProbe source = new RedisProbe(harness.redis.addresses().get(0));
                 RedisProbe target = new RedisProbe(harness.redis.addresses().get(1))) {
-            give(harness, source);
+            copyAndCutOver(harness, source);
             AgentCommand command = restore(harness, SLOTS, LOST);
             assertThat(target.command("FLUSHALL")).isEqualTo("OK");
             restoreSome(harness, command, target);
 
             assertThat(target.command("FLUSHALL")).isEqualTo("OK");
-            cutOff(harness, command, target);
+            breakConnections(harness, command, target);
             repeat(harness, command);
 
             assertThat(target.command("DBSIZE")).isEqualTo((long) KEYS.size());
@@ -169,18 +169,18 @@ class RestoreKeysIT {
     }
 
     @Test
-    void twoWindowsTakeTurns() {
-        try (AgentHarness harness = LooseEndsIT.formed(RedisBinary.find());
+    void twoSlotBatchesAreRestoredAlternately() {
+        try (AgentHarness harness = TopologyAnomaliesIT.formCluster(RedisBinary.find());
                 RedisProbe source = new RedisProbe(harness.redis.addresses().get(0));
                 RedisProbe target = new RedisProbe(harness.redis.addresses().get(1))) {
-            Optional<ReplicationPosition> reached = give(harness, source);
+            Optional<ReplicationPosition> reached = copyAndCutOver(harness, source);
             assertThat(target.command("FLUSHALL")).isEqualTo("OK");
             List<AgentCommand> open = new ArrayList<>(List.of(
                     restore(harness, SlotSet.parse("100-119"), reached),
                     restore(harness, SlotSet.parse("120-139"), reached)));
 
-            for (int i = 0; i < MOST_ORDERS; i++) {
-                open.removeIf(command -> isOver(harness.done(0, command)));
+            for (int i = 0; i < MAX_COMMANDS; i++) {
+                open.removeIf(command -> isComplete(harness.expectDone(0, command)));
             }
 
             assertThat(open).isEmpty();
@@ -189,17 +189,17 @@ class RestoreKeysIT {
     }
 
     private static void restoreSome(AgentHarness harness, AgentCommand command, RedisProbe target) {
-        for (int i = 0; i < MOST_ORDERS && target.command("DBSIZE").equals(0L); i++) {
-            harness.done(0, command);
+        for (int i = 0; i < MAX_COMMANDS && target.command("DBSIZE").equals(0L); i++) {
+            harness.expectDone(0, command);
         }
         assertThat((Long) target.command("DBSIZE")).isBetween(1L, KEYS.size() - 1L);
     }
 
     /** Kills the connections to the owner, and repeats the command until it fails because of that. */
-    private static void cutOff(AgentHarness harness, AgentCommand command, RedisProbe target) {
+    private static void breakConnections(AgentHarness harness, AgentCommand command, RedisProbe target) {
         target.command("CLIENT", "KILL", "TYPE", "normal");
-        assertThat(IntStream.range(0, MOST_ORDERS)
-                        .anyMatch(i -> harness.order(0, command).result() != CommandReply.Result.DONE))
+        assertThat(IntStream.range(0, MAX_COMMANDS)
+                        .anyMatch(i -> harness.execute(0, command).result() != CommandReply.Result.DONE))
                 .isTrue();
     }
 
@@ -207,7 +207,7 @@ class RestoreKeysIT {
         return new SlotCommand.RestoreKeys(slots, harness.endpoint(1), NO_TIME, copied);
     }
 
-    private static boolean isOver(CommandReply reply) {
+    private static boolean isComplete(CommandReply reply) {
         return MoveStats.of(reply.stats()).remaining() == 0;
     }
 
@@ -215,21 +215,21 @@ class RestoreKeysIT {
      * Copies all keys and cuts the slots over; the source keeps its leftover keys. Returns the target's replication
      * position at the end of the copy.
      */
-    private static Optional<ReplicationPosition> give(AgentHarness harness, RedisProbe source) {
+    private static Optional<ReplicationPosition> copyAndCutOver(AgentHarness harness, RedisProbe source) {
         KEYS.forEach(key -> source.command("SET", key, "old"));
         source.command("PEXPIRE", KEYS.get(2), "100000000");
-        CopyOrders copy = CopyOrders.of(SLOTS);
+        CopyCommands copy = CopyCommands.of(SLOTS);
         copy.prepare(harness);
         copy.catchUp(harness);
         CommandReply finished = copy.complete(harness, CopyStep.FINISH);
-        harness.done(0, new SlotCommand.CutOverSlots(SLOTS, harness.endpoint(1), false));
+        harness.expectDone(0, new SlotCommand.CutOverSlots(SLOTS, harness.endpoint(1), false));
         return ReplicationPosition.of(finished.stats());
     }
 
     private static CommandReply repeat(AgentHarness harness, AgentCommand command) {
-        return IntStream.range(0, MOST_ORDERS)
-                .mapToObj(i -> harness.done(0, command))
-                .filter(RestoreKeysIT::isOver)
+        return IntStream.range(0, MAX_COMMANDS)
+                .mapToObj(i -> harness.expectDone(0, command))
+                .filter(RestoreKeysIT::isComplete)
                 .findFirst()
                 .orElseThrow(() -> new AssertionError(command.toString()));
     }

@@ -32,18 +32,18 @@ class RetireIT {
                     RedisProbe replica =
                             new RedisProbe(harness.redis.addresses().get(1))) {
                 primary.command("SET", "foo", "of the former shard");
-                harness.awaitView(1, view -> view.keys() == 1);
+                harness.awaitState(1, state -> state.keys() == 1);
                 Awaitility.await()
                         .ignoreExceptions()
                         .until(() -> replica.command("SAVE") != null
                                 && replica.info("aof_rewrite_in_progress").equals("0"));
-                harness.done(1, new AgentCommand.Fence());
+                harness.expectDone(1, new AgentCommand.Fence());
 
-                assertThat(harness.order(0, new AgentCommand.Retire()).result()).isEqualTo(CommandReply.Result.FAILED);
-                harness.done(1, new AgentCommand.Retire());
+                assertThat(harness.execute(0, new AgentCommand.Retire()).result()).isEqualTo(CommandReply.Result.FAILED);
+                harness.expectDone(1, new AgentCommand.Retire());
 
                 assertThat(primary.dbSize()).isOne();
-                assertThat(harness.view(1).fenced()).isTrue();
+                assertThat(harness.state(1).fenced()).isTrue();
             }
             harness.redis.server(1).kill9();
             harness.redis.server(1).start().awaitAnswering(Duration.ofSeconds(30));
@@ -54,11 +54,11 @@ class RetireIT {
     }
 
     @Test
-    void aNodeThatCannotEraseItsFilesSaysSo() {
+    void aNodeThatCannotEraseItsFilesReportsIt() {
         try (AgentHarness harness =
                 AgentHarness.of(RedisBinary.find(), 1, options -> options.withLine("rename-command SAVE \"\""))) {
-            harness.awaitView(0, view -> true);
-            CommandReply reply = harness.order(0, new AgentCommand.Retire());
+            harness.awaitState(0, state -> true);
+            CommandReply reply = harness.execute(0, new AgentCommand.Retire());
             assertThat(reply.result()).isEqualTo(CommandReply.Result.FAILED);
             assertThat(reply.text()).contains("RDB file", "unknown command").doesNotContain("AOF", "functions");
         }
@@ -66,13 +66,13 @@ class RetireIT {
 
     /** The agent's connection outlives the replication history of its last write. */
     @Test
-    void aNodeDeletesCopiesInAShorterHistoryThanItsFormerOne() {
+    void aNodePurgesKeysAfterItsReplicationOffsetHasDecreased() {
         RedisBinary binary = AgentHarness.serverOrSkip("Redis 8", server -> server.major() >= 8 && !server.isValkey());
-        try (AgentHarness harness = LooseEndsIT.formed(binary);
+        try (AgentHarness harness = TopologyAnomaliesIT.formCluster(binary);
                 RedisProbe owner = new RedisProbe(harness.redis.addresses().get(0));
                 RedisProbe node = new RedisProbe(harness.redis.addresses().get(1))) {
             AgentCommand purge = new SlotCommand.PurgeSlots(SlotSet.parse("12182"), harness.id(0), 500);
-            harness.awaitView(1, ReportedNodeState::clusterOk);
+            harness.awaitState(1, ReportedNodeState::clusterOk);
             node.command("CONFIG", "SET", "appendonly", "yes");
             Awaitility.await().until(() -> node.info("aof_rewrite_in_progress").equals("0"));
             node.command("CLUSTER", "SETSLOT", "12182", "IMPORTING", owner.nodeId());
@@ -80,23 +80,23 @@ class RetireIT {
                 node.command("ASKING");
                 node.command("SET", "foo", "a copy");
             }
-            harness.done(1, purge);
+            harness.expectDone(1, purge);
             long former = node.role().offset();
             follow(harness, 1, 0);
             node.command("CLUSTER", "FAILOVER", "TAKEOVER");
             follow(harness, 0, 1);
             assertThat(node.role().offset()).isLessThan(former);
 
-            assertThat(MoveStats.of(harness.done(1, purge).stats()).remaining()).isZero();
+            assertThat(MoveStats.of(harness.expectDone(1, purge).stats()).remaining()).isZero();
         }
     }
 
     private static void follow(AgentHarness harness, int replica, int primary) {
         NodeId followed = harness.id(primary);
         Awaitility.await().untilAsserted(() -> {
-            harness.done(primary, new AgentCommand.AllowSync());
-            harness.done(replica, new AgentCommand.Follow(followed));
+            harness.expectDone(primary, new AgentCommand.AllowSync());
+            harness.expectDone(replica, new AgentCommand.Follow(followed));
         });
-        harness.awaitView(replica, view -> view.primary().equals(Optional.of(followed)) && view.linkUp());
+        harness.awaitState(replica, state -> state.primary().equals(Optional.of(followed)) && state.linkUp());
     }
 }

@@ -41,8 +41,8 @@ class ShutdownIT {
     @BeforeEach
     void fill() {
         assumeTrue(Files.exists(Path.of("/proc/self/root")), "needs /proc");
-        harness.awaitView(0, view -> true);
-        harness.done(0, new SlotCommand.AssignSlots(SlotSet.all(), 1));
+        harness.awaitState(0, state -> true);
+        harness.expectDone(0, new SlotCommand.AssignSlots(SlotSet.all(), 1));
         harness.await(
                 0,
                 report -> report.guardStatus().canKill()
@@ -59,7 +59,7 @@ class ShutdownIT {
     }
 
     @Test
-    void itCountsAsGoneWhileItSavesAndTheSaveCompletes() throws Exception {
+    void theServerIsReportedAsDownWhileItSavesAndTheSaveCompletes() throws Exception {
         terminate();
 
         harness.await(0, report -> report.process() == ProcessState.GONE);
@@ -69,7 +69,7 @@ class ShutdownIT {
     }
 
     @Test
-    void afterAFailedSaveItAcknowledgesNoWrite() throws IOException {
+    void theServerAcknowledgesNoWriteAfterAFailedSave() throws IOException {
         Files.createDirectory(rdb);
         try (Socket client = connect()) {
             terminate();
@@ -85,13 +85,13 @@ class ShutdownIT {
     }
 
     @Test
-    void aPlainSaveIsNoShutdown() throws IOException {
+    void aPlainSaveIsNotAShutdown() throws IOException {
         try (Socket client = connect()) {
             send(client, "SAVE");
 
             assertThat(firstReply(client)).isEqualTo("+OK");
         }
-        assertThat(harness.heard(0)).noneMatch(heard -> heard.report().process() == ProcessState.GONE);
+        assertThat(harness.received(0)).noneMatch(received -> received.report().process() == ProcessState.GONE);
     }
 
     private void terminate() {

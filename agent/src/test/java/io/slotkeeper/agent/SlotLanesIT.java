@@ -26,14 +26,14 @@ class SlotLanesIT {
     private final RedisBinary valkey = AgentHarness.serverOrSkip("Valkey", RedisBinary::isValkey);
 
     @Test
-    void allSlotsAreMarkedAndTheConnectionsClosedAgain() {
-        try (AgentHarness harness = LooseEndsIT.formedWithReplicas(valkey);
+    void allSlotStatesAreSetAndTheConnectionsClosedAgain() {
+        try (AgentHarness harness = TopologyAnomaliesIT.formClusterWithReplicas(valkey);
                 RedisProbe target = new RedisProbe(harness.redis.server(1).address())) {
             assertThat(connectionsFor(harness, importing(harness, SLOTS), target))
                     .isGreaterThan(20);
 
-            assertMarked(harness, 1);
-            assertMarked(harness, 3);
+            assertImporting(harness, 1);
+            assertImporting(harness, 3);
             Awaitility.await().until(() -> clients(target) < 10);
 
             SlotStateChange closed = new SlotStateChange(SlotStateChange.Kind.STABLE, SLOTS, harness.id(1));
@@ -46,8 +46,8 @@ class SlotLanesIT {
      * A primary replicates a slot state before applying it, and gives up if its replica does not acknowledge in time.
      */
     @Test
-    void aMarkThatOnlyTheReplicaHasIsClosedByItsPrimary() {
-        try (AgentHarness harness = LooseEndsIT.formedWithReplicas(valkey);
+    void aSlotStateThatOnlyTheReplicaHasIsClearedByItsPrimary() {
+        try (AgentHarness harness = TopologyAnomaliesIT.formClusterWithReplicas(valkey);
                 RedisProbe target = new RedisProbe(harness.redis.server(1).address())) {
             awaitReplica(target);
             harness.redis.server(3).sigstop();
@@ -61,22 +61,22 @@ class SlotLanesIT {
                             "1"))
                     .hasMessageContaining("NOREPLICAS");
             harness.redis.server(3).sigcont();
-            harness.awaitView(3, view -> view.anomalies().open().contains(7));
+            harness.awaitState(3, state -> state.anomalies().open().contains(7));
             assertThat((String) target.command("CLUSTER", "NODES")).doesNotContain("-<-");
 
-            harness.done(1, new SlotCommand.CloseSlots(SlotSet.parse("7")));
+            harness.expectDone(1, new SlotCommand.CloseSlots(SlotSet.parse("7")));
 
-            harness.awaitView(3, view -> view.anomalies().open().isEmpty());
+            harness.awaitState(3, state -> state.anomalies().open().isEmpty());
         }
     }
 
     /** Setting all these slots to IMPORTING takes longer than one command may run. */
     @Test
-    void copiesInManySlotsAreDeleted() {
-        try (AgentHarness harness = LooseEndsIT.formedWithReplicas(valkey);
+    void leftoverKeysInManySlotsAreDeleted() {
+        try (AgentHarness harness = TopologyAnomaliesIT.formClusterWithReplicas(valkey);
                 RedisProbe target = new RedisProbe(harness.redis.server(1).address())) {
             awaitReplica(target);
-            tellTarget(harness, importing(harness, SLOTS));
+            executeOnTarget(harness, importing(harness, SLOTS));
             SLOTS.stream().forEach(slot -> {
                 target.command("ASKING");
                 target.command("SET", "{" + HashTags.forSlot(slot) + "}", "copy");
@@ -85,7 +85,7 @@ class SlotLanesIT {
             SlotCommand purge = new SlotCommand.PurgeSlots(SLOTS, harness.id(0), 100);
             Awaitility.await()
                     .until(() ->
-                            MoveStats.of(harness.done(1, purge).stats()).remaining() == 0);
+                            MoveStats.of(harness.expectDone(1, purge).stats()).remaining() == 0);
 
             assertThat(target.dbSize()).isZero();
             // Check the replica, because the primary counts a command twice if the command has waited for the replica.
@@ -99,44 +99,44 @@ class SlotLanesIT {
 
     @Test
     void aRefusalNamesItsSlot() {
-        try (AgentHarness harness = LooseEndsIT.formedWithReplicas(valkey);
+        try (AgentHarness harness = TopologyAnomaliesIT.formClusterWithReplicas(valkey);
                 RedisProbe source = new RedisProbe(harness.redis.server(0).address())) {
             source.command("SET", "{" + HashTags.forSlot(177) + "}", "");
             SlotStateChange given = new SlotStateChange(SlotStateChange.Kind.NODE, SLOTS, harness.id(1));
 
-            assertThat(harness.order(0, new SlotCommand.SetSlots(List.of(given))).text())
+            assertThat(harness.execute(0, new SlotCommand.SetSlots(List.of(given))).text())
                     .isEqualTo(KeysLeft.message(177));
         }
     }
 
     @Test
-    void aNodeWithLittleRoomForClientsKeepsIt() {
+    void aNodeWithALowMaxclientsGetsFewConnections() {
         try (AgentHarness harness =
-                        LooseEndsIT.formedWithReplicas(valkey, options -> options.withLine("maxclients 60"));
+                        TopologyAnomaliesIT.formClusterWithReplicas(valkey, options -> options.withLine("maxclients 60"));
                 RedisProbe target = new RedisProbe(harness.redis.server(1).address())) {
             SlotSet some = SlotSet.parse("100-199");
 
             assertThat(connectionsFor(harness, importing(harness, some), target))
                     .isLessThan(10);
-            harness.awaitView(
-                    1, view -> OpenSlotGroup.all(view.anomalies().openSlots()).equals(some));
+            harness.awaitState(
+                    1, state -> OpenSlotGroup.all(state.anomalies().openSlots()).equals(some));
         }
     }
 
     @Test
-    void aNodeThatTakesNoFurtherConnectionIsToldOverTheUsualOne() {
-        try (AgentHarness harness = LooseEndsIT.formedWithReplicas(valkey);
+    void aNodeThatAcceptsNoNewConnectionGetsTheCommandsOverTheExistingOne() {
+        try (AgentHarness harness = TopologyAnomaliesIT.formClusterWithReplicas(valkey);
                 RedisProbe target = new RedisProbe(harness.redis.server(1).address())) {
             awaitReplica(target);
-            harness.done(1, importing(harness, SlotSet.parse("100")));
+            harness.expectDone(1, importing(harness, SlotSet.parse("100")));
             target.command("CONFIG", "SET", "bind", "");
             SlotSet some = SlotSet.parse("100-149");
 
             assertThat(connectionsFor(harness, importing(harness, some), target))
                     .isZero();
 
-            harness.awaitView(
-                    1, view -> OpenSlotGroup.all(view.anomalies().openSlots()).equals(some));
+            harness.awaitState(
+                    1, state -> OpenSlotGroup.all(state.anomalies().openSlots()).equals(some));
         }
     }
 
@@ -144,15 +144,15 @@ class SlotLanesIT {
         return new SlotCommand.SetSlots(List.of(new SlotStateChange(SlotStateChange.Kind.IMPORTING, slots, harness.id(0))));
     }
 
-    private static void assertMarked(AgentHarness harness, int node) {
-        harness.awaitView(
-                node, view -> OpenSlotGroup.all(view.anomalies().openSlots()).equals(SLOTS));
+    private static void assertImporting(AgentHarness harness, int node) {
+        harness.awaitState(
+                node, state -> OpenSlotGroup.all(state.anomalies().openSlots()).equals(SLOTS));
     }
 
     /** Returns the number of connections that the target accepts while its agent executes the command. */
     private static long connectionsFor(AgentHarness harness, SlotCommand.SetSlots command, RedisProbe target) {
         long before = Long.parseLong(target.info("total_connections_received"));
-        tellTarget(harness, command);
+        executeOnTarget(harness, command);
         return Long.parseLong(target.info("total_connections_received")) - before;
     }
 
@@ -160,8 +160,8 @@ class SlotLanesIT {
      * Repeats the command until it succeeds, as the leader does. On a slow disk one attempt does not have time for all
      * slots.
      */
-    private static void tellTarget(AgentHarness harness, SlotCommand.SetSlots command) {
-        Awaitility.await().atMost(Duration.ofMinutes(1)).untilAsserted(() -> harness.done(1, command));
+    private static void executeOnTarget(AgentHarness harness, SlotCommand.SetSlots command) {
+        Awaitility.await().atMost(Duration.ofMinutes(1)).untilAsserted(() -> harness.expectDone(1, command));
     }
 
     /** Waits until the primary lists its replica as online. Slot states are replicated only to online replicas. */

@@ -46,35 +46,35 @@ class TlsNodesIT {
     @Test
     void certificatesAreReplacedWithoutARestart() throws IOException {
         try (AgentHarness harness = new AgentHarness(RedisBinary.find(), 2, options -> options.withTls(certificates))) {
-            RedisTls mine = copyOf(foreign);
-            harness.startAgent(harness.options(0).withTls(mine));
+            RedisTls agentTls = copyOf(foreign);
+            harness.startAgent(harness.options(0).withTls(agentTls));
             harness.await(0, report -> report.problem() == NodeProblem.NOT_REDIS);
             copyOf(certificates);
             harness.await(0, report -> report.problem() == NodeProblem.NONE && report.process() == ProcessState.UP);
 
-            harness.startAgent(harness.options(1).withTls(mine));
-            harness.awaitView(1, view -> true);
-            harness.done(0, new AgentCommand.ProbeNode(harness.endpoint(1)));
-            assertTakesKeysIn(harness);
+            harness.startAgent(harness.options(1).withTls(agentTls));
+            harness.awaitState(1, state -> true);
+            harness.expectDone(0, new AgentCommand.ProbeNode(harness.endpoint(1)));
+            assertGateAcceptsKeys(harness);
         }
     }
 
     @Test
-    void aNodeThatIsLookedAtOftenIsNotGreetedEachTime() {
+    void repeatedProbesReuseTheirConnection() {
         try (AgentHarness harness = new AgentHarness(RedisBinary.find(), 2, options -> options.withTls(certificates))) {
             RedisTls tls = new RedisTls(
                     certificates.authority(),
                     Optional.of(new TlsIdentity(certificates.certificate(), certificates.key())));
             harness.startAgent(harness.options(0).withTls(tls));
-            harness.awaitView(0, view -> true);
-            RedisServer seen = harness.redis.server(1);
-            try (RedisProbe probe = new RedisProbe(seen.address(), Login.to(seen.options()))) {
-                AgentCommand look = new AgentCommand.ProbeNode(new Endpoint(
-                        new NodeId(probe.command("CLUSTER", "MYID").toString()), "127.0.0.1", seen.port(), 1));
+            harness.awaitState(0, state -> true);
+            RedisServer probed = harness.redis.server(1);
+            try (RedisProbe probe = new RedisProbe(probed.address(), Login.to(probed.options()))) {
+                AgentCommand probeCommand = new AgentCommand.ProbeNode(new Endpoint(
+                        new NodeId(probe.command("CLUSTER", "MYID").toString()), "127.0.0.1", probed.port(), 1));
                 Awaitility.await().untilAsserted(() -> {
                     probe.command("CONFIG", "RESETSTAT");
                     for (int i = 0; i < 5; i++) {
-                        assertThat(Presence.fromStats(harness.order(0, look).stats()))
+                        assertThat(Presence.fromStats(harness.execute(0, probeCommand).stats()))
                                 .contains(Presence.ITSELF);
                     }
                     assertThat(probe.command("INFO", "commandstats").toString())
@@ -87,13 +87,13 @@ class TlsNodesIT {
 
     /** A server reads its certificate only at startup, or when CONFIG SET makes it reload the file. */
     @Test
-    void aNodeShowsItsNewCertificate() throws IOException {
+    void aNodePresentsItsNewCertificate() throws IOException {
         Certificates served = Certificates.in(Files.createDirectory(directory.resolve("served")));
         try (AgentHarness harness = new AgentHarness(RedisBinary.find(), 1, options -> options.withTls(served))) {
             harness.startAgent(harness.options(0)
                     .withTls(new RedisTls(
                             served.authority(), Optional.of(new TlsIdentity(served.certificate(), served.key())))));
-            harness.awaitView(0, view -> true);
+            harness.awaitState(0, state -> true);
             Files.copy(foreign.authority(), served.authority(), StandardCopyOption.REPLACE_EXISTING);
             Files.copy(foreign.certificate(), served.certificate(), StandardCopyOption.REPLACE_EXISTING);
             Files.copy(foreign.key(), served.key(), StandardCopyOption.REPLACE_EXISTING);
@@ -110,8 +110,8 @@ class TlsNodesIT {
      * Asserts that the gate accepts keys. The gate has started with the foreign certificate, so the source's first
      * attempt fails and makes the gate load the new one.
      */
-    private static void assertTakesKeysIn(AgentHarness harness) {
-        String gate = Integer.toString(harness.last(0).guardStatus().importPort());
+    private static void assertGateAcceptsKeys(AgentHarness harness) {
+        String gate = Integer.toString(harness.lastReport(0).guardStatus().importPort());
         try (RedisProbe source = new RedisProbe(
                 harness.redis.server(1).address(),
                 Login.to(harness.redis.server(1).options()))) {
@@ -127,12 +127,12 @@ class TlsNodesIT {
     }
 
     @Test
-    void anAgentWithoutACertificateLeavesKeysToTheNode() {
+    void anAgentWithoutACertificateOpensNoMigrationPort() {
         try (AgentHarness harness = new AgentHarness(
                 RedisBinary.find(), 1, options -> options.withTls(certificates).withLine("tls-auth-clients no"))) {
             harness.startAgent(harness.options(0).withTls(new RedisTls(certificates.authority(), Optional.empty())));
-            harness.awaitView(0, view -> true);
-            assertThat(harness.last(0).guardStatus().importPort()).isZero();
+            harness.awaitState(0, state -> true);
+            assertThat(harness.lastReport(0).guardStatus().importPort()).isZero();
         }
     }
 

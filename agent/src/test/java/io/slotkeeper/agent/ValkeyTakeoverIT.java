@@ -38,9 +38,9 @@ class ValkeyTakeoverIT {
     /** Gives nodes 1 and 3 a key in a slot that they attribute to node 0. */
     @BeforeEach
     void form() {
-        harness = LooseEndsIT.formedWithReplicas(AgentHarness.serverOrSkip("Valkey", RedisBinary::isValkey));
-        harness.awaitView(1, ReportedNodeState::clusterOk);
-        harness.awaitView(3, ReportedNodeState::clusterOk);
+        harness = TopologyAnomaliesIT.formClusterWithReplicas(AgentHarness.serverOrSkip("Valkey", RedisBinary::isValkey));
+        harness.awaitState(1, ReportedNodeState::clusterOk);
+        harness.awaitState(3, ReportedNodeState::clusterOk);
         try (RedisProbe primary = probe(1)) {
             primary.command(
                     "CLUSTER", "SETSLOT", SLOT, "IMPORTING", harness.id(0).hex());
@@ -48,11 +48,11 @@ class ValkeyTakeoverIT {
             primary.command("SET", KEY, "held");
             primary.command("CLUSTER", "SETSLOT", SLOT, "STABLE");
         }
-        harness.awaitView(3, view -> view.keys() == 1 && view.anomalies().open().isEmpty());
+        harness.awaitState(3, state -> state.keys() == 1 && state.anomalies().open().isEmpty());
     }
 
     @AfterEach
-    void end() {
+    void tearDown() {
         if (harness != null) {
             harness.close();
         }
@@ -64,7 +64,7 @@ class ValkeyTakeoverIT {
      */
     @ParameterizedTest(name = "serves stale data: {0}, new slots: {1}")
     @CsvSource({"yes, ''", "no, ''", "no, 100"})
-    void theTakeoverIsPassedOnToNobody(String stale, String slots) throws IOException {
+    void theTakeoverIsNotPropagated(String stale, String slots) throws IOException {
         try (RedisProbe node = probe(3)) {
             node.command("CONFIG", "SET", "replica-serve-stale-data", stale);
             node.command("CONFIG", "SET", "appendonly", "yes");
@@ -73,7 +73,7 @@ class ValkeyTakeoverIT {
                             && node.info("aof_rewrite_scheduled").equals("0"));
         }
         harness.redis.server(1).kill9();
-        harness.awaitView(3, view -> !view.linkUp());
+        harness.awaitState(3, state -> !state.linkUp());
 
         promote(SlotSet.parse(slots));
 
@@ -88,58 +88,58 @@ class ValkeyTakeoverIT {
     }
 
     @Test
-    void keysStayOfSlotsThatComeWithTheTakeover() {
+    void keysOfSlotsGainedByTheTakeoverAreKept() {
         promote(SlotSet.parse("0-99"));
 
-        assertThat(harness.awaitView(3, view -> view.slots().size() == 100).keys())
+        assertThat(harness.awaitState(3, state -> state.slots().size() == 100).keys())
                 .isEqualTo(1);
     }
 
     /** The source has not given up the slots yet, and would delete its own keys if it learned of a claim to them. */
     @ParameterizedTest(name = "{0}")
     @CsvSource({"the Raft log has assigned the slots to the shard, 100-16383", "the keys are migrated one by one, 0-16383"})
-    void keysStayOfSlotsThatItIsToImportAndNobodyHearsOfAClaim(String when, String ofOthers) {
-        SlotSet window = SlotSet.parse("0-99");
-        List<SlotStateChange> marks = List.of(new SlotStateChange(SlotStateChange.Kind.IMPORTING, window, harness.id(0)));
+    void keysOfImportingSlotsAreKeptWithoutAnnouncingAClaim(String description, String foreignSlots) {
+        SlotSet batch = SlotSet.parse("0-99");
+        List<SlotStateChange> slotStates = List.of(new SlotStateChange(SlotStateChange.Kind.IMPORTING, batch, harness.id(0)));
         try (RedisProbe source = probe(0)) {
             source.command("SET", KEY + "left", "behind");
         }
 
         promote(new AgentCommand.Promote(
-                SlotSet.empty(), SlotSet.parse(ofOthers), 0, "", "", LeaseTiming.defaults(), marks, List.of()));
+                SlotSet.empty(), SlotSet.parse(foreignSlots), 0, "", "", LeaseTiming.defaults(), slotStates, List.of()));
 
-        assertThat(harness.view(3).keys()).isEqualTo(1);
-        assertThat(harness.view(3).slots()).isEqualTo(SlotSet.empty());
-        assertThat(harness.view(3).anomalies().open()).isEqualTo(window);
+        assertThat(harness.state(3).keys()).isEqualTo(1);
+        assertThat(harness.state(3).slots()).isEqualTo(SlotSet.empty());
+        assertThat(harness.state(3).anomalies().open()).isEqualTo(batch);
         try (RedisProbe source = probe(0)) {
             Awaitility.await().until(() -> source.clusterNodes().stream()
                     .anyMatch(node -> node.id().equals(harness.id(3).hex()) && node.primary()));
         }
-        harness.done(0, new AgentCommand.Report());
-        assertThat(harness.view(0).slots()).isEqualTo(SlotSet.all());
-        assertThat(harness.view(0).keys()).isEqualTo(1);
+        harness.expectDone(0, new AgentCommand.Report());
+        assertThat(harness.state(0).slots()).isEqualTo(SlotSet.all());
+        assertThat(harness.state(0).keys()).isEqualTo(1);
     }
 
     /** The transaction has three commands per slot, far more than fits into one socket write. */
     @Test
     void theTargetOfAllSlotsTakesOver() {
-        List<SlotStateChange> marks = List.of(new SlotStateChange(SlotStateChange.Kind.IMPORTING, SlotSet.all(), harness.id(0)));
+        List<SlotStateChange> slotStates = List.of(new SlotStateChange(SlotStateChange.Kind.IMPORTING, SlotSet.all(), harness.id(0)));
 
-        promote(new AgentCommand.Promote(SlotSet.empty(), SlotSet.all(), 0, "", "", LeaseTiming.defaults(), marks, List.of()));
+        promote(new AgentCommand.Promote(SlotSet.empty(), SlotSet.all(), 0, "", "", LeaseTiming.defaults(), slotStates, List.of()));
 
-        assertThat(harness.view(3).keys()).isEqualTo(1);
-        assertThat(harness.view(3).anomalies().open()).isEqualTo(SlotSet.all());
+        assertThat(harness.state(3).keys()).isEqualTo(1);
+        assertThat(harness.state(3).anomalies().open()).isEqualTo(SlotSet.all());
     }
 
     @Test
-    void aUserWithoutScriptsTakesOverAllTheSame() {
+    void theTakeoverWorksWithoutTheEvalPermission() {
         try (RedisProbe replica = probe(3)) {
             replica.command("ACL", "SETUSER", "default", "-eval");
         }
 
         promote(SlotSet.parse("0-99"));
 
-        assertThat(harness.awaitView(3, view -> view.slots().size() == 100).keys())
+        assertThat(harness.awaitState(3, state -> state.slots().size() == 100).keys())
                 .isEqualTo(1);
     }
 
@@ -149,7 +149,7 @@ class ValkeyTakeoverIT {
 
     /** Retries the promotion, because an agent that has just started refuses it. */
     private void promote(AgentCommand command) {
-        Awaitility.await().untilAsserted(() -> harness.done(3, command));
+        Awaitility.await().untilAsserted(() -> harness.expectDone(3, command));
     }
 
     private RedisProbe probe(int node) {

@@ -22,12 +22,12 @@ class ExitCodeTest {
 
     @ParameterizedTest
     @EnumSource(ExitCode.class)
-    void standsInTheDocumentation(ExitCode code) throws IOException {
+    void isListedInTheDocumentation(ExitCode code) throws IOException {
         assertThat(Files.readString(PAGE)).contains("| " + code.code() + " | " + code.text() + " |");
     }
 
     @Test
-    void aDefectIsCodeSeventyAndShowsWhere() {
+    void anInternalErrorExitsWithCode70AndAStackTrace() {
         StringWriter err = new StringWriter();
         CommandLine command = new CommandLine(new AnyCommand()).setErr(new PrintWriter(err));
 

@@ -13,7 +13,7 @@ class ServerClassPathTest {
     private Path lib;
 
     @Test
-    void namesWhatEachServerUsesInTheSameOrder() {
+    void keepsOnlyTheJarsOfEachServerInTheirOrder() {
         String all =
                 "slotkeeper-cli-1.jar ratis-server-3.jar hazelcast-5.jar kubernetes/snakeyaml-engine-2.jar s3-2.jar vertx-redis-client-5.jar";
 

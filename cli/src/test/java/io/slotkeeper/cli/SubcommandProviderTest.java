@@ -16,7 +16,7 @@ class SubcommandProviderTest {
     }
 
     @Test
-    void itsCommandsHaveTheUsualHelp() {
+    void addedCommandsHaveTheStandardHelp() {
         assertThat(CommandRun.of("from-another-module", "--help").out())
                 .contains("Usage: slotkeeper from-another-module", "Exit codes:");
     }

@@ -30,14 +30,14 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Runs coordinators without nodes in one process. They join a group, change their address, and leave the group. */
 class GroupChangeIT {
-    private static final Duration SOON = Duration.ofMinutes(2);
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
     private final HttpClient client = HttpClient.newHttpClient();
     private final Map<String, Integer> http = new TreeMap<>();
     private final Map<String, Integer> seeds = new TreeMap<>();
     private final Map<String, String> peers = new TreeMap<>();
     private final Map<String, Coordinator> running = new TreeMap<>();
-    private boolean keepWayBack;
+    private boolean allowRollback;
 
     @TempDir
     Path directory;
@@ -48,14 +48,14 @@ class GroupChangeIT {
     }
 
     @Test
-    void aCoordinatorBecomesThreeMovesAndIsAloneAgain() throws Exception {
+    void aGroupGrowsToThreeMovesAMemberAndShrinksToOne() throws Exception {
         reserve("c1");
-        keepWayBack = true;
+        allowRollback = true;
         run(start("c1", "c1"));
         assertThat(change("c1", "POST", "", add("c2", "127.0.0.1:1")))
                 .contains("restart them without --allow-rollback", "c1");
         stop("c1");
-        keepWayBack = false;
+        allowRollback = false;
         run(start("c1", "c1"));
         assertThat(change("c1", "POST", "", add("c2", "127.0.0.1:1"))).contains("COORDINATOR_NOT_READY");
         assertThat(change("c1", "DELETE", "/c1", "")).contains("the only coordinator");
@@ -82,15 +82,15 @@ class GroupChangeIT {
         assertThat(change("c1", "POST", "", add("c2", peers.get("c2")))).contains("c2 is now a voter");
         run(moved);
 
-        for (String gone : List.of("c1", "c3")) {
-            assertThat(change("c2", "DELETE", "/" + gone, "")).contains(gone + " was removed from the group and is shutting down");
-            Coordinator dismissed = running.get(gone);
-            Awaitility.await().atMost(SOON).until(() -> dismissed.removed().succeeded());
-            stop(gone);
+        for (String removedId : List.of("c1", "c3")) {
+            assertThat(change("c2", "DELETE", "/" + removedId, "")).contains(removedId + " was removed from the group and is shutting down");
+            Coordinator removed = running.get(removedId);
+            Awaitility.await().atMost(TIMEOUT).until(() -> removed.removed().succeeded());
+            stop(removedId);
         }
         assertThat(change("c2", "GET", "", "")).contains("\"leads\":true").doesNotContain("c1", "c3");
         assertThat(start("c3", "c1", "c2", "c3").future())
-                .satisfies(refused -> Awaitility.await().atMost(SOON).until(refused::failed))
+                .satisfies(refused -> Awaitility.await().atMost(TIMEOUT).until(refused::failed))
                 .satisfies(refused -> assertThat(refused.cause()).hasMessageContaining("was removed from its group"));
     }
 
@@ -101,23 +101,23 @@ class GroupChangeIT {
     }
 
     private Coordinator.Start start(String id, String... group) {
-        Map<String, String> told = new TreeMap<>();
-        List.of(group).forEach(peer -> told.put(peer, peers.get(peer)));
+        Map<String, String> configuredPeers = new TreeMap<>();
+        List.of(group).forEach(peer -> configuredPeers.put(peer, peers.get(peer)));
         return Coordinator.starting(new CoordinatorOptions(
                 id,
                 "127.0.0.1",
                 http.get(id),
                 seeds.get(id),
-                told.keySet().stream()
+                configuredPeers.keySet().stream()
                         .map(peer -> "127.0.0.1:" + seeds.get(peer))
                         .toList(),
-                told,
+                configuredPeers,
                 directory.resolve(id),
                 0,
                 0,
                 "",
                 Replacement.NEVER,
-                keepWayBack,
+                allowRollback,
                 DrillPermission.NONE,
                 AccessOptions.OPEN,
                 Optional.empty(),
@@ -128,7 +128,7 @@ class GroupChangeIT {
 
     private void run(Coordinator.Start starting) throws Exception {
         Coordinator started =
-                starting.future().toCompletionStage().toCompletableFuture().get(SOON.toSeconds(), TimeUnit.SECONDS);
+                starting.future().toCompletionStage().toCompletableFuture().get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
         http.forEach((id, port) -> {
             if (port == started.httpPort()) {
                 running.put(id, started);
@@ -142,7 +142,7 @@ class GroupChangeIT {
      */
     private void stop(String id) {
         running.remove(id).stop().toCompletionStage().toCompletableFuture().join();
-        Awaitility.await().atMost(SOON).until(() -> Hazelcast.getAllHazelcastInstances().stream()
+        Awaitility.await().atMost(TIMEOUT).until(() -> Hazelcast.getAllHazelcastInstances().stream()
                 .flatMap(other -> other.getCluster().getMembers().stream())
                 .noneMatch(member -> member.getAddress().getPort() == seeds.get(id)));
     }
@@ -152,7 +152,7 @@ class GroupChangeIT {
     }
 
     private void awaitListed(String at, String id, boolean votes) {
-        Awaitility.await().atMost(SOON).ignoreExceptions().until(() -> new JsonObject(change(at, "GET", "", ""))
+        Awaitility.await().atMost(TIMEOUT).ignoreExceptions().until(() -> new JsonObject(change(at, "GET", "", ""))
                 .getJsonArray("coordinators").stream()
                         .map(JsonObject.class::cast)
                         .anyMatch(one -> one.getString("id").equals(id) && one.getBoolean("votes") == votes));

@@ -19,14 +19,14 @@ class WarmUpTest {
     }
 
     @Test
-    void oneThatIsDeferredAsksAgainUntilNoOrderIsUnderWay() {
+    void aDeferredWarmUpWaitsUntilNoCommandIsInFlight() {
         assumeTrue(Runtime.getRuntime().availableProcessors() > 1, "needs two CPUs");
         WarmUp warmUp = WarmUp.start(ROUNDS, true);
         warmUp.beforeServing().await();
-        AtomicInteger asked = new AtomicInteger();
+        AtomicInteger checks = new AtomicInteger();
 
-        warmUp.finish(vertx, () -> asked.incrementAndGet() <= 2).await();
+        warmUp.finish(vertx, () -> checks.incrementAndGet() <= 2).await();
 
-        assertThat(asked.get()).isEqualTo(ROUNDS + 2);
+        assertThat(checks.get()).isEqualTo(ROUNDS + 2);
     }
 }

@@ -25,7 +25,7 @@ class ComposeTest {
     private final List<AgentSettings> agents = new ArrayList<>();
 
     @Test
-    void allPartsFindEachOther() throws IOException {
+    void allServicesFindEachOther() throws IOException {
         Map<String, Map<String, Object>> services = services();
         Map<String, String> peers = new TreeMap<>();
         for (String id : List.of("c1", "c2", "c3")) {
@@ -66,31 +66,31 @@ class ComposeTest {
                 .entrySet().stream()
                         .collect(Collectors.toMap(each -> each.getKey().toString(), each -> each.getValue()
                                 .toString()));
-        List<String> words = new ArrayList<>(List.of(command));
-        ((List<?>) service.get("command")).forEach(word -> words.add(word.toString()));
-        new Cli(environment, new Listening()).execute(words.toArray(String[]::new));
+        List<String> arguments = new ArrayList<>(List.of(command));
+        ((List<?>) service.get("command")).forEach(argument -> arguments.add(argument.toString()));
+        new Cli(environment, new RecordingLauncher()).execute(arguments.toArray(String[]::new));
     }
 
     /** A launcher that records the settings and starts nothing. */
-    private final class Listening implements ProcessLauncher {
+    private final class RecordingLauncher implements ProcessLauncher {
         @Override
         public StartingServer startCoordinator(CoordinatorSettings settings) {
             coordinators.add(settings);
-            return nothing();
+            return notStarted();
         }
 
         @Override
         public StartingServer startAgent(AgentSettings settings) {
             agents.add(settings);
-            return nothing();
+            return notStarted();
         }
 
         @Override
         public StartingServer startAgents(List<AgentSettings> settings) {
-            return nothing();
+            return notStarted();
         }
 
-        private static StartingServer nothing() {
+        private static StartingServer notStarted() {
             return StartingServer.of(CompletableFuture.failedFuture(new IllegalStateException("the test only parses the command")));
         }
     }

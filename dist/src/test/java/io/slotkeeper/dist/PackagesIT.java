@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Installs and runs the built packages as a user would. */
 class PackagesIT {
     /** Hazelcast, Ratis, the embedded server and the S3 client make up three quarters of this. */
-    private static final long LARGEST = 80_000_000;
+    private static final long MAX_ARCHIVE_BYTES = 80_000_000;
 
     /** The number of cluster ports to reserve. The agents' port is ten above the coordinator's. */
     private static final int CLUSTER_PORTS = 11;
@@ -34,9 +34,9 @@ class PackagesIT {
     private record Outcome(int code, String output) {}
 
     @Test
-    void theArchiveRunsAClusterWhereNothingElseIs() throws Exception {
-        Path archive = only("slotkeeper-[0-9]*.tar.gz");
-        assertThat(Files.size(archive)).isLessThan(LARGEST);
+    void theArchiveRunsAClusterWithoutOtherSoftware() throws Exception {
+        Path archive = findArtifact("slotkeeper-[0-9]*.tar.gz");
+        assertThat(Files.size(archive)).isLessThan(MAX_ARCHIVE_BYTES);
         assertThat(run("tar", "-xzf", archive.toString(), "-C", directory.toString())
                         .code())
                 .isZero();
@@ -58,7 +58,7 @@ class PackagesIT {
                 .as("the only place that is written to")
                 .isDirectoryContaining("glob:**redis-server*");
         assertThat(run("chmod", "-R", "u+w", home.toString()).code()).isZero();
-        String more = only("slotkeeper-kubernetes-*.tar.gz").toString();
+        String more = findArtifact("slotkeeper-kubernetes-*.tar.gz").toString();
         assertThat(run("tar", "-xzf", more, "-C", directory.toString()).code()).isZero();
         assertThat(run(program, "operator", "--help").output()).contains("--agent-image");
     }
@@ -105,7 +105,7 @@ class PackagesIT {
         Files.createDirectories(root.resolve("var/lib/dpkg/info"));
         Files.createDirectories(root.resolve("var/lib/dpkg/updates"));
         Files.createFile(root.resolve("var/lib/dpkg/status"));
-        String file = only("slotkeeper_*_all.deb").toString();
+        String file = findArtifact("slotkeeper_*_all.deb").toString();
         assertThat(dpkg(root, "-i", file).output()).contains("Setting up slotkeeper");
         assertThat(root.resolve("usr/bin/slotkeeper")).isSymbolicLink().exists();
         assertThat(root.resolve("lib/systemd/system/slotkeeper-agent@.service")).exists();
@@ -131,7 +131,7 @@ class PackagesIT {
         assertThat(data).exists();
     }
 
-    private Outcome dpkg(Path root, String... words) throws Exception {
+    private Outcome dpkg(Path root, String... arguments) throws Exception {
         List<String> command = new ArrayList<>(List.of(
                 "dpkg",
                 "--root=" + root,
@@ -140,13 +140,13 @@ class PackagesIT {
                 "--force-depends",
                 "--force-bad-path",
                 "--force-script-chrootless"));
-        command.addAll(List.of(words));
+        command.addAll(List.of(arguments));
         return run(command.toArray(String[]::new));
     }
 
     @Test
-    void nothingOfTheTestsIsShippedAndAllIsNamed() throws Exception {
-        Outcome listed = run("tar", "-tzf", only("slotkeeper-[0-9]*.tar.gz").toString());
+    void theArchiveHasNoTestLibrariesAndIncludesAnSbom() throws Exception {
+        Outcome listed = run("tar", "-tzf", findArtifact("slotkeeper-[0-9]*.tar.gz").toString());
         assertThat(listed.output())
                 .contains("bin/slotkeeper", "share/man/man1/slotkeeper-coordinator-backup.1", "lib/jvm/agent.args")
                 .doesNotContain(
@@ -165,7 +165,7 @@ class PackagesIT {
         assertThat(listed.output()).contains("slotkeeper.cdx.json");
     }
 
-    private static Path only(String name) throws IOException {
+    private static Path findArtifact(String name) throws IOException {
         try (Stream<Path> files = Files.list(Path.of("target"))) {
             Set<Path> found = files.filter(file -> file.getFileName()
                             .toString()

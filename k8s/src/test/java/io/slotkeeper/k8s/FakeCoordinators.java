@@ -27,14 +27,14 @@ public final class FakeCoordinators implements CoordinatorApi {
     private final Map<String, Finding> findings = new TreeMap<>();
     private final Map<String, String> users = new TreeMap<>();
     private final Map<String, String> settings = new TreeMap<>();
-    private final List<String> settingsTold = new ArrayList<>();
+    private final List<String> settingRequests = new ArrayList<>();
     private final List<String> switchovers = new ArrayList<>();
     private final List<Operation> operations = new ArrayList<>();
-    private final Map<Long, Runnable> ends = new TreeMap<>();
+    private final Map<Long, Runnable> completions = new TreeMap<>();
     private Supplier<Collection<String>> registered = List::of;
     private final Set<String> silent = new HashSet<>();
     private final Set<String> drained = new HashSet<>();
-    private final List<String> undrainsAsked = new ArrayList<>();
+    private final List<String> undrainRequests = new ArrayList<>();
     private long keysOfSpares;
     private boolean reachable = true;
     private boolean formed = true;
@@ -100,24 +100,24 @@ public final class FakeCoordinators implements CoordinatorApi {
     }
 
     /** Returns all started operations, as {@code kind shard nodes}. */
-    public List<String> begun() {
+    public List<String> startedOperations() {
         return operations.stream().map(Operation::text).toList();
     }
 
     /** Sets the state of the last operation. The state {@code done} also applies the operation to the slot map. */
-    public void last(String state, String code, String reason, Optional<Instant> endedAt) {
+    public void setLastOperationState(String state, String code, String reason, Optional<Instant> endedAt) {
         Operation before = operations.remove(operations.size() - 1);
         operations.add(new Operation(
                 before.id(), before.kind(), state, code, before.text(), reason, endedAt, before.progress()));
         if (state.equals("done")) {
-            ends.get(before.id()).run();
+            completions.get(before.id()).run();
         }
     }
 
     /** Completes the last operation if it is in progress. */
     public void finishAll(Optional<Instant> endedAt) {
         if (!operations.isEmpty() && operations.get(operations.size() - 1).isInProgress()) {
-            last("done", "DONE", "", endedAt);
+            setLastOperationState("done", "DONE", "", endedAt);
         }
     }
 
@@ -141,8 +141,8 @@ public final class FakeCoordinators implements CoordinatorApi {
         List<String> spares = new ArrayList<>(registered.get());
         if (formed) {
             shards.forEach((id, agents) -> {
-                List<Finding> said = findings.containsKey(id) ? List.of(findings.get(id)) : List.of();
-                views.add(new CoordinatorsView.Shard(id, "active", 16384 / shards.size(), said));
+                List<Finding> shardFindings = findings.containsKey(id) ? List.of(findings.get(id)) : List.of();
+                views.add(new CoordinatorsView.Shard(id, "active", 16384 / shards.size(), shardFindings));
                 agents.forEach(agent -> nodes.add(new CoordinatorsView.Node(
                         agent, Optional.of(id), agent.equals(primary(id)), !silent.contains(agent), true, 1)));
                 spares.removeAll(agents);
@@ -167,7 +167,7 @@ public final class FakeCoordinators implements CoordinatorApi {
 
     @Override
     public void switchover(String shard, String to) {
-        refuseIfTold("REPLICA_NOT_IN_SYNC");
+        refuseIfConfigured("REPLICA_NOT_IN_SYNC");
         switchovers.add(shard);
         shards.get(shard).remove(to);
         shards.get(shard).add(0, to);
@@ -179,20 +179,20 @@ public final class FakeCoordinators implements CoordinatorApi {
     }
 
     /** Returns the agents for which an undrain was requested, including refused requests. */
-    public List<String> undrainsAsked() {
-        return undrainsAsked;
+    public List<String> undrainRequests() {
+        return undrainRequests;
     }
 
     @Override
     public void undrain(String agent) {
-        undrainsAsked.add(agent);
-        refuseIfTold("OUTCOME_UNKNOWN");
+        undrainRequests.add(agent);
+        refuseIfConfigured("OUTCOME_UNKNOWN");
         drained.remove(agent);
     }
 
     @Override
     public void startOperation(String kind, String shard, List<String> nodes, MigrationSpec migration) {
-        refuseIfTold("NOT_ENOUGH_MEMORY");
+        refuseIfConfigured("NOT_ENOUGH_MEMORY");
         long id = operations.size() + 1L;
         operations.add(new Operation(
                 id,
@@ -203,18 +203,18 @@ public final class FakeCoordinators implements CoordinatorApi {
                 "",
                 Optional.empty(),
                 new Progress(4096, 512)));
-        ends.put(id, () -> end(kind, shard, nodes));
+        completions.put(id, () -> complete(kind, shard, nodes));
     }
 
     @Override
     public void declareUser(String name, String rules) {
-        refuseIfTold("DECLARATION_REFUSED");
+        refuseIfConfigured("DECLARATION_REFUSED");
         users.put(name, rules);
     }
 
     @Override
     public void removeUser(String name) {
-        refuseIfTold("OUTCOME_UNKNOWN");
+        refuseIfConfigured("OUTCOME_UNKNOWN");
         users.remove(name);
     }
 
@@ -235,18 +235,18 @@ public final class FakeCoordinators implements CoordinatorApi {
     public void declareSetting(String name, String value) {
         refuseDeclaration();
         settings.put(name, value);
-        settingsTold.add(name + "=" + value);
+        settingRequests.add(name + "=" + value);
     }
 
     @Override
     public void resetSetting(String name) {
         refuseDeclaration();
         settings.remove(name);
-        settingsTold.add(name + " reset");
+        settingRequests.add(name + " reset");
     }
 
     private void refuseDeclaration() {
-        refuseIfTold("DECLARATION_REFUSED");
+        refuseIfConfigured("DECLARATION_REFUSED");
         earlierRelease.ifPresent(code -> {
             throw new CoordinatorsException(code, "an agent runs an earlier release", null);
         });
@@ -258,11 +258,11 @@ public final class FakeCoordinators implements CoordinatorApi {
     }
 
     /** Returns all accepted requests to set or reset a setting, in order. */
-    public List<String> settingsTold() {
-        return settingsTold;
+    public List<String> settingRequests() {
+        return settingRequests;
     }
 
-    private void end(String kind, String shard, List<String> nodes) {
+    private void complete(String kind, String shard, List<String> nodes) {
         switch (kind) {
             case "add-shard" -> shards.put("s" + (shards.size() + 1), new ArrayList<>(nodes));
             case "remove-shard" -> shards.remove(shard);
@@ -272,7 +272,7 @@ public final class FakeCoordinators implements CoordinatorApi {
         }
     }
 
-    private void refuseIfTold(String code) {
+    private void refuseIfConfigured(String code) {
         if (refusal.isPresent()) {
             throw new CoordinatorsException(code, refusal.get(), null);
         }

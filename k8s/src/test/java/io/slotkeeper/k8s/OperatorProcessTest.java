@@ -43,7 +43,7 @@ class OperatorProcessTest {
      * {@code ReconciliationTest}), some kinds of resource are never surplus here, and only other API servers require
      * one of the permissions.
      */
-    private static final List<String> NOT_SEEN_HERE = List.of(
+    private static final List<String> NOT_EXERCISED = List.of(
             "update redisclusters/finalizers",
             "delete statefulsets",
             "delete services",
@@ -56,7 +56,7 @@ class OperatorProcessTest {
             "update leases");
 
     @Test
-    void needsTheRightsOfItsManifestsAndUsesAllOfThem() {
+    void needsExactlyThePermissionsOfItsManifests() {
         try (ApiServer api = new ApiServer()) {
             prepare(api);
             try (OperatorProcess operator =
@@ -96,7 +96,7 @@ class OperatorProcessTest {
             assertThat(calls).allSatisfy(call -> assertThat(rules)
                     .as(call + " must be permitted by a rule")
                     .anyMatch(call::isAllowedBy));
-            assertThat(unused(rules, calls)).containsExactlyElementsOf(NOT_SEEN_HERE);
+            assertThat(unused(rules, calls)).containsExactlyElementsOf(NOT_EXERCISED);
         }
     }
 
@@ -116,7 +116,7 @@ class OperatorProcessTest {
     }
 
     @Test
-    void ofTwoOperatorsOneWorksAndTheOtherTakesOver() {
+    void theStandbyOperatorTakesOverWhenTheLeaderStops() {
         try (ApiServer api = new ApiServer()) {
             prepare(api);
             OperatorProcess first = new OperatorProcess(api.newClient("first"), options(Optional.of("home")), FAST);
@@ -207,14 +207,14 @@ class OperatorProcessTest {
     private static void change(ApiServer api, String spec) {
         boolean changed = false;
         while (!changed) {
-            RedisCluster there = api.client()
+            RedisCluster current = api.client()
                     .resources(RedisCluster.class)
                     .inNamespace("ns")
                     .withName("demo")
                     .get();
-            there.setSpec(Clusters.of("demo", spec).getSpec());
+            current.setSpec(Clusters.of("demo", spec).getSpec());
             try {
-                api.client().resource(there).update();
+                api.client().resource(current).update();
                 changed = true;
             } catch (KubernetesClientException e) {
                 assertThat(e.getCode()).as(e.getMessage()).isEqualTo(409);

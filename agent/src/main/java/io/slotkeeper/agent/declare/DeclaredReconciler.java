@@ -100,6 +100,10 @@ public final class DeclaredReconciler {
         boolean newlyEnablesAof = trial ? !before.isAofEnabled() : before.revision() > 0 && !before.isAofEnabled();
         return applyAndVerify(next, newlyEnablesAof)
                 .map(errors -> {
+                    if (!trial || !ownsSlots) {
+                        // A fenced node rejects every library, which says nothing about the library. It is loaded later.
+                        errors.values().removeIf(error -> error.contains(": NOREPLICAS"));
+                    }
                     String all = String.join("; ", errors.values());
                     if (trial) {
                         errors.keySet().removeIf(name -> before.value(name).equals(next.value(name)));

@@ -13,26 +13,26 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class ChangeScannerTest {
-    private final List<String> heard = new ArrayList<>();
+    private final List<String> events = new ArrayList<>();
     private final ChangeScanner scanner = new ChangeScanner(new ChangeScanner.Changes() {
         @Override
         public void changed(byte[] key) {
-            heard.add(new String(key, StandardCharsets.UTF_8));
+            events.add(new String(key, StandardCharsets.UTF_8));
         }
 
         @Override
         public void allChanged() {
-            heard.add("ALL");
+            events.add("ALL");
         }
 
         @Override
         public void scriptRan() {
-            heard.add("SCRIPT");
+            events.add("SCRIPT");
         }
 
         @Override
         public void ackRequested() {
-            heard.add("ACK REQUESTED");
+            events.add("ACK REQUESTED");
         }
     });
 
@@ -53,50 +53,50 @@ class ChangeScannerTest {
         for (int at = 0; at < all.length(); at += size) {
             scanner.scan(all.getBuffer(at, Math.min(all.length(), at + size)));
         }
-        assertThat(heard).containsExactly("a", "b", "c", "CREATE", "s", "g", "0", "", "d");
+        assertThat(events).containsExactly("a", "b", "c", "CREATE", "s", "g", "0", "", "d");
         assertThat(scanner.scannedBytes()).isEqualTo(all.length());
     }
 
     @Test
-    void aLongValueIsNoKeyUnlessItStandsInFront() {
-        String much = "x".repeat(70_000);
-        scanner.scan(stream("MSET a " + much, "DEL " + much));
-        assertThat(heard).containsExactly("a", much);
+    void aLongArgumentIsAKeyOnlyInTheFirstPosition() {
+        String longWord = "x".repeat(70_000);
+        scanner.scan(stream("MSET a " + longWord, "DEL " + longWord));
+        assertThat(events).containsExactly("a", longWord);
     }
 
     @Test
-    void tellsWhenAllKeysMayHaveChanged() {
+    void reportsWhenAllKeysMayHaveChanged() {
         scanner.scan(stream("FLUSHALL ASYNC"));
-        assertThat(heard).containsExactly("ALL", "ASYNC");
-        heard.clear();
+        assertThat(events).containsExactly("ALL", "ASYNC");
+        events.clear();
         scanner.scan(stream("SELECT 1"));
-        assertThat(heard).containsExactly("ALL");
-        heard.clear();
+        assertThat(events).containsExactly("ALL");
+        events.clear();
         scanner.scan(stream("cluster flushslot 7"));
-        assertThat(heard).contains("ALL");
+        assertThat(events).contains("ALL");
     }
 
     /** {@code rename-command} also changes the command names in the replication stream. */
     @Test
-    void theDeletionOfAllKeysIsKnownByAnyName() {
+    void aFlushIsRecognizedUnderAnyName() {
         scanner.scan(stream("wipe"));
-        assertThat(heard).containsExactly("ALL");
-        heard.clear();
+        assertThat(events).containsExactly("ALL");
+        events.clear();
         scanner.scan(stream("wipe async"));
-        assertThat(heard).containsExactly("ALL");
-        heard.clear();
+        assertThat(events).containsExactly("ALL");
+        events.clear();
         scanner.scan(stream("DEL sync", "INCR sync", "PING", "MULTI", "EXEC"));
-        assertThat(heard).containsExactly("sync", "sync");
+        assertThat(events).containsExactly("sync", "sync");
     }
 
     @Test
-    void tellsWhenTheNodeWaitsForItsReplicas() {
+    void reportsWhenTheNodeRequestsAnAck() {
         scanner.scan(stream("REPLCONF GETACK *"));
-        assertThat(heard).contains("ACK REQUESTED");
+        assertThat(events).contains("ACK REQUESTED");
     }
 
     @Test
-    void refusesWhatIsNoStream() {
+    void rejectsAnInvalidStream() {
         assertThatThrownBy(() -> scanner.scan(Buffer.buffer("-ERR no\r\n")))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("replication stream");

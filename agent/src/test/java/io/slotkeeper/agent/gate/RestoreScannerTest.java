@@ -36,7 +36,7 @@ class RestoreScannerTest {
     }
 
     @Test
-    void refusesWhatNoMigrationSends() {
+    void rejectsCommandsThatMigrateDoesNotSend() {
         for (String name : new String[] {"FLUSHALL", "CONFIG", "R", "x".repeat(5000)}) {
             Buffer stream = stream(1, new Random(1)).appendString("*1\r\n");
             word(stream, bytes(name));
@@ -47,7 +47,7 @@ class RestoreScannerTest {
     }
 
     @Test
-    void findsTheSameCommandsHoweverTheStreamIsCut() {
+    void findsTheSameCommandsHoweverTheStreamIsSplit() {
         long seed = System.nanoTime();
         System.out.println("seed " + seed);
         Random random = new Random(seed);
@@ -71,7 +71,7 @@ class RestoreScannerTest {
     }
 
     @Test
-    void knowsWhereACommandEnds() {
+    void detectsTheEndOfACommand() {
         Buffer stream = stream(1, new Random(1));
         RestoreScanner scanner = new RestoreScanner(command -> {});
         for (int at = 0; at < stream.length(); at++) {
@@ -94,7 +94,7 @@ class RestoreScannerTest {
     }
 
     @Test
-    void refusesWhatIsNoRequest() {
+    void rejectsMalformedRequests() {
         for (String stream :
                 List.of("PING\r\n", "$3\r\nabc\r\n", "*1\r\n$-1\r\n", "*1\r\n:5\r\n", "*1\r\n$1\r\nab\r\n")) {
             RestoreScanner scanner = new RestoreScanner(command -> {});

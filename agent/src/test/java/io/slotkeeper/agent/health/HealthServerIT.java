@@ -42,7 +42,7 @@ class HealthServerIT {
     }
 
     @Test
-    void metricsWantATokenAndHealthDoesNot(@TempDir Path directory) throws Exception {
+    void metricsRequireATokenAndHealthDoesNot(@TempDir Path directory) throws Exception {
         Path tokens = Files.writeString(directory.resolve("tokens"), "read " + TOKEN + "\n");
         await(server("127.0.0.1", new AccessOptions(Optional.of(tokens), Optional.empty()))
                 .start(port));

@@ -25,7 +25,7 @@ class ClosedPortTest {
      */
     @Test
     @EnabledOnOs(value = OS.LINUX, disabledReason = "other kernels refuse later")
-    void knowsAPortAtWhichNobodyListens() throws IOException {
+    void detectsAPortWithoutAListener() throws IOException {
         try (Socket bound = new Socket()) {
             bound.bind(new InetSocketAddress(LOOPBACK, 0));
             RedisAddress address = RedisAddress.tcp(HOST, bound.getLocalPort());
@@ -35,17 +35,17 @@ class ClosedPortTest {
     }
 
     @Test
-    void aListenerThatAcceptsNobodyHasNotRefused() throws IOException {
-        try (ServerSocket deaf = new ServerSocket()) {
-            deaf.bind(new InetSocketAddress(LOOPBACK, 0), 1);
-            RedisAddress address = RedisAddress.tcp(HOST, deaf.getLocalPort());
+    void aListenerThatNeverAcceptsIsNotARefusal() throws IOException {
+        try (ServerSocket listener = new ServerSocket()) {
+            listener.bind(new InetSocketAddress(LOOPBACK, 0), 1);
+            RedisAddress address = RedisAddress.tcp(HOST, listener.getLocalPort());
             assertThat(Stream.generate(() -> ClosedPort.probeRefusal(address)).limit(10))
                     .allMatch(Optional::isEmpty);
         }
     }
 
     @Test
-    void saysNothingOfNamesAndUnixSockets() throws IOException {
+    void hostNamesAndUnixSocketsAreNotProbed() throws IOException {
         try (Socket bound = new Socket()) {
             bound.bind(new InetSocketAddress(LOOPBACK, 0));
             assertThat(ClosedPort.probeRefusal(RedisAddress.tcp("localhost", bound.getLocalPort())))

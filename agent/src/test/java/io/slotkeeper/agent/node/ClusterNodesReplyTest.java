@@ -61,17 +61,17 @@ class ClusterNodesReplyTest {
             the same, and others agree    | master,fail  | 1795311045575 | connected    | true
             back, and still flagged       | master,fail  | 0             | connected    | false
             """)
-    void unreachablePeersAreLost(String description, String flags, String pingSent, String link, boolean lost) {
+    void unreachablePeersAreDisconnected(String description, String flags, String pingSent, String link, boolean disconnected) {
         String reply = REPLICA_62.replace(
                 "master,fail? - 1795311045575 1795311048587 1 connected",
                 flags + " - " + pingSent + " 1795311048587 1 " + link);
 
         assertThat(ClusterNodesReply.parse(reply).anomalies().disconnectedPeers())
-                .isEqualTo(lost ? List.of(new NodeId("193b3f140399b86e981003af75a21b70158940a1")) : List.of());
+                .isEqualTo(disconnected ? List.of(new NodeId("193b3f140399b86e981003af75a21b70158940a1")) : List.of());
     }
 
     @Test
-    void peerInHandshakeIsNotLost() {
+    void aPeerInHandshakeIsNotDisconnected() {
         assertThat(ClusterNodesReply.parse(HANDSHAKE_62).anomalies()).isEqualTo(TopologyAnomalies.NONE);
     }
 
@@ -83,7 +83,7 @@ class ClusterNodesReplyTest {
         "127.0.0.1, 26309, down, true",
         "127.0.0.9, 26300, up, true"
     })
-    void aReplicaThatLooksForItsPrimaryWhereItWasFollowsNone(String host, int port, String link, boolean follows) {
+    void aReplicaThatConnectsToItsPrimarysFormerAddressHasNoPrimary(String host, int port, String link, boolean follows) {
         ClusterNodesReply nodes = ClusterNodesReply.parse(REPLICA_62);
         InfoReply replication = InfoReply.parse(
                 "role:slave\nmaster_host:" + host + "\nmaster_port:" + port + "\nmaster_link_status:" + link + "\n");
@@ -135,7 +135,7 @@ class ClusterNodesReplyTest {
     }
 
     @Test
-    void refusesOtherTexts() {
+    void rejectsMalformedReplies() {
         assertThatThrownBy(() -> ClusterNodesReply.parse("HTTP/1.1 400 Bad Request"))
                 .isInstanceOf(IllegalArgumentException.class);
         assertThatThrownBy(() -> ClusterNodesReply.parse("")).hasMessageContaining("has no line with the myself flag");

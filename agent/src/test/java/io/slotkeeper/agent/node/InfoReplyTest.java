@@ -40,7 +40,7 @@ class InfoReplyTest {
     }
 
     @Test
-    void aReplicaCountsAsConnectedHoweverLateItIs() {
+    void aReplicaCountsAsConnectedWhateverItsLag() {
         String late = """
                 role:master
                 slave0:ip=127.0.0.1,port=%d,state=%s,offset=0,lag=%d

@@ -15,7 +15,7 @@ class NodeReplyTest {
     }
 
     @Test
-    void aWordHasNoElements() {
+    void aStringReplyHasNoElements() {
         assertThat(NodeReply.of(RespWriter.bytes("OK")).size()).isZero();
     }
 }

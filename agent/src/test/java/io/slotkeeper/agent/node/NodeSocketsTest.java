@@ -20,7 +20,7 @@ class NodeSocketsTest {
 
     /** A peer that does not read keeps the data in the sender's buffer, as a network partition does. */
     @Test
-    void whatHasNotLeftWhenAConnectionIsGivenUpNeverArrives() throws IOException {
+    void unsentDataIsDiscardedWhenAConnectionIsClosed() throws IOException {
         InetAddress loopback = InetAddress.getLoopbackAddress();
         Vertx vertx = Vertx.vertx();
         try (ServerSocket node = new ServerSocket()) {

@@ -36,7 +36,7 @@ class PipelineIT {
     }
 
     @Test
-    void eachOfManyCommandsGetsItsOwnAnswerAlsoAfterAnError() throws TimeoutException {
+    void eachOfManyCommandsGetsItsOwnReplyEvenAfterAnError() throws TimeoutException {
         List<String> words = IntStream.range(0, 50_000)
                 .mapToObj(i -> i % 1000 == 0 ? "" : "word " + i)
                 .toList();
@@ -44,7 +44,7 @@ class PipelineIT {
                 .map(word -> word.isEmpty() ? Request.of("NONSENSE") : echo(word))
                 .toList();
 
-        List<NodeReply> replies = talk(node -> node.run(requests));
+        List<NodeReply> replies = withPipeline(node -> node.run(requests));
 
         assertThat(replies.stream().map(NodeReply::text).toList()).isEqualTo(words);
         assertThat(replies).filteredOn(NodeReply::isError).hasSize(50);
@@ -54,24 +54,24 @@ class PipelineIT {
     void aLargeCommandArrivesWhole() throws TimeoutException {
         String large = IntStream.range(0, 200_000).mapToObj(Integer::toString).collect(Collectors.joining());
 
-        List<NodeReply> replies = talk(node -> node.run(List.of(echo("before"), echo(large), echo("after"))));
+        List<NodeReply> replies = withPipeline(node -> node.run(List.of(echo("before"), echo(large), echo("after"))));
 
         assertThat(replies).map(NodeReply::text).containsExactly("before", large, "after");
     }
 
     @Test
-    void onlyTheListThatMayBeCutIsCut() throws TimeoutException {
+    void onlyATruncatableReplyIsTruncated() throws TimeoutException {
         List<String> script = List.of("return {'ab', 'cd', 'ef'}", "0");
         List<Request> lists = List.of(NodeRequests.of("EVAL", script).truncateReplyAfter(3), NodeRequests.of("EVAL", script));
 
-        List<NodeReply> replies = talk(node -> node.run(lists));
+        List<NodeReply> replies = withPipeline(node -> node.run(lists));
 
         assertThat(replies).map(NodeReply::size).containsExactly(2, 3);
     }
 
     @Test
-    void callersOnOtherThreadsGetTheirOwnAnswers() throws TimeoutException {
-        Pipeline node = talk(Future::succeededFuture);
+    void callersOnOtherThreadsGetTheirOwnReplies() throws TimeoutException {
+        Pipeline node = withPipeline(Future::succeededFuture);
         List<String> words =
                 IntStream.range(0, 5000).mapToObj(Integer::toString).toList();
 
@@ -84,8 +84,8 @@ class PipelineIT {
     }
 
     @Test
-    void aCallerThatThrowsCostsTheNextOneNothing() throws TimeoutException {
-        NodeReply second = talk(node -> {
+    void aCallbackThatThrowsDoesNotAffectTheNextReply() throws TimeoutException {
+        NodeReply second = withPipeline(node -> {
             // WAIT delays the next two replies, so that they arrive in one chunk.
             node.run(NodeRequests.of("WAIT", "1", "50"));
             node.run(List.of(echo("first"))).onComplete(first -> {
@@ -98,19 +98,19 @@ class PipelineIT {
     }
 
     @Test
-    void theOutcomeOfWhatWasSentIsUnknownWhenTheConnectionEnds() {
-        assertThatThrownBy(() -> talk(node -> node.run(List.of(Request.of("QUIT"), echo("late")))))
+    void theOutcomeOfSentCommandsIsUnknownWhenTheConnectionCloses() {
+        assertThatThrownBy(() -> withPipeline(node -> node.run(List.of(Request.of("QUIT"), echo("late")))))
                 .isInstanceOfSatisfying(
                         NodeLostException.class, lost -> assertThat(lost.sent()).isTrue());
     }
 
     @Test
-    void anAnswerTooManyEndsTheConnectionAndNothingIsSentAfterwards() {
-        assertThatThrownBy(() -> talk(node -> {
-                    Promise<Void> ended = Promise.promise();
-                    node.onClose(ended::complete);
+    void anUnrequestedReplyClosesTheConnectionAndNothingIsSentAfterwards() {
+        assertThatThrownBy(() -> withPipeline(node -> {
+                    Promise<Void> closed = Promise.promise();
+                    node.onClose(closed::complete);
                     node.run(NodeRequests.of("SUBSCRIBE", "one", "two"));
-                    return ended.future().compose(over -> node.run(echo("late")));
+                    return closed.future().compose(over -> node.run(echo("late")));
                 }))
                 .isInstanceOfSatisfying(
                         NodeLostException.class, lost -> assertThat(lost.sent()).isFalse());
@@ -120,10 +120,10 @@ class PipelineIT {
         return NodeRequests.of("ECHO", word);
     }
 
-    private <T> T talk(Function<Pipeline, Future<T>> conversation) throws TimeoutException {
+    private <T> T withPipeline(Function<Pipeline, Future<T>> action) throws TimeoutException {
         RedisAddress address = RedisAddress.tcp("127.0.0.1", redis.server(0).port());
         return sockets.connect(address)
-                .compose(socket -> conversation.apply(new Pipeline(socket, address)))
+                .compose(socket -> action.apply(new Pipeline(socket, address)))
                 .await(30, TimeUnit.SECONDS);
     }
 }

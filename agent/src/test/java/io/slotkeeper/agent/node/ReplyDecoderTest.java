@@ -18,10 +18,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class ReplyDecoderTest {
-    private static final int LONGEST_TEXT = 1000;
+    private static final int MAX_TEXT_BYTES = 1000;
 
     @Test
-    void readsEveryKindOfAnswerInChunksOfEverySize() throws ProtocolException {
+    void readsEveryKindOfReplyInChunksOfEverySize() throws ProtocolException {
         String plain = "+OK\r\n:-2\r\n$0\r\n\r\n$-1\r\n*-1\r\n*0\r\n-ERR größer\r\n";
         String nested = "*3\r\n$4\r\n\r\n$1\r\n*2\r\n-OOM full\r\n*1\r\n:7\r\n*1\r\n$-1\r\n";
         byte[] stream = RespWriter.bytes(plain + nested + "+end\r\n");
@@ -44,7 +44,7 @@ class ReplyDecoderTest {
     }
 
     @Test
-    void anyBytesComeBackAsARequestHasWrittenThem() {
+    void anyBytesRoundTripThroughARequest() {
         Property.check(200, input -> {
             List<byte[]> words = input.draw("words", lists(byteArrays(0, MAX_SIZE), 0, 20));
             int chunk = input.draw("chunk", ints(1, 300));
@@ -74,12 +74,12 @@ class ReplyDecoderTest {
                 "%1\r\n",
                 "*18446744073709551617\r\n"
             })
-    void refusesWhatNoServerSays(String said) {
-        assertThatThrownBy(() -> decode(RespWriter.bytes(said), 1)).isInstanceOf(ProtocolException.class);
+    void rejectsMalformedReplies(String reply) {
+        assertThatThrownBy(() -> decode(RespWriter.bytes(reply), 1)).isInstanceOf(ProtocolException.class);
     }
 
     @Test
-    void takesNoRoomWithoutBound() {
+    void rejectsOversizedReplies() {
         assertThatThrownBy(() -> decode(RespWriter.bytes("$1001\r\n"), 1))
                 .hasMessage("a reply of 1001 bytes exceeds the agent's limit of 1000 bytes");
         assertThatThrownBy(() -> decode(RespWriter.bytes("+".repeat(70_000)), 1000))
@@ -88,7 +88,7 @@ class ReplyDecoderTest {
 
     private static List<NodeReply> decode(byte[] stream, int chunk) throws ProtocolException {
         List<NodeReply> replies = new ArrayList<>();
-        ReplyDecoder decoder = new ReplyDecoder(LONGEST_TEXT, () -> Long.MAX_VALUE, replies::add);
+        ReplyDecoder decoder = new ReplyDecoder(MAX_TEXT_BYTES, () -> Long.MAX_VALUE, replies::add);
         for (int from = 0; from < stream.length; from += chunk) {
             decoder.read(Arrays.copyOfRange(stream, from, Math.min(stream.length, from + chunk)));
         }

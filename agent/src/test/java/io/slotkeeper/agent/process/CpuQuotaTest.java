@@ -13,7 +13,7 @@ class CpuQuotaTest {
     Path root;
 
     @Test
-    void theLowestLimitOfAllGroupsAboveCounts() throws IOException {
+    void theLowestLimitOfAllAncestorCgroupsApplies() throws IOException {
         write("proc/self/cgroup", "0::/pods/pod/agent");
         write("sys/fs/cgroup/pods/cpu.max", "200000 100000");
         write("sys/fs/cgroup/pods/pod/cpu.max", "5000 100000");
@@ -23,7 +23,7 @@ class CpuQuotaTest {
     }
 
     @Test
-    void aContainerOfTheFirstVersionSeesItsGroupAsTheRoot() throws IOException {
+    void aCgroupV1ContainerSeesItsCgroupAsTheRoot() throws IOException {
         write("proc/self/cgroup", "3:cpuset:/\n2:cpu,cpuacct:/docker/1f\n0::/");
         write("sys/fs/cgroup/cpu/cpu.cfs_quota_us", "10000");
         write("sys/fs/cgroup/cpu/cpu.cfs_period_us", "100000");
@@ -34,7 +34,7 @@ class CpuQuotaTest {
     }
 
     @Test
-    void withoutControlGroupsThereIsNoLimit() {
+    void withoutCgroupsThereIsNoLimit() {
         assertThat(new CpuQuota(root).millicores()).isZero();
     }
 

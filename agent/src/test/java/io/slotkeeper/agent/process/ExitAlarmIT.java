@@ -47,7 +47,7 @@ class ExitAlarmIT {
     }
 
     @AfterEach
-    void end() {
+    void tearDown() {
         process.close();
         server.close();
         FreePorts.release(server.port());
@@ -56,15 +56,15 @@ class ExitAlarmIT {
 
     /** On a busy machine the alarm's thread may not be scheduled in that time, so the test makes several attempts. */
     @Test
-    void itComesWhileTheMemoryIsStillBeingFreed() {
+    void theAlarmFiresWhileTheMemoryIsStillBeingFreed() {
         assertThat(IntStream.range(0, 8).anyMatch(attempt -> killLarge("run" + attempt) == ProcessLiveness.EXITING))
                 .isTrue();
     }
 
     @Test
-    void eachRunIsToldOnceAndLeavesNothingOpen() {
-        for (String run : List.of("first", "second")) {
-            long pid = watch(run);
+    void eachProcessIsReportedOnceAndLeaksNoDescriptor() {
+        for (String runId : List.of("first", "second")) {
+            long pid = watch(runId);
             server.kill9();
             server.onExit().join();
             await().until(() -> !hasAlarm(pid));
@@ -87,9 +87,9 @@ class ExitAlarmIT {
         assertThat(deaths).isEmpty();
     }
 
-    private ProcessLiveness killLarge(String run) {
+    private ProcessLiveness killLarge(String runId) {
         deaths.clear();
-        watch(run);
+        watch(runId);
         Ballast ballast = Ballast.on(server.address(), 256);
         try (ballast) {
             server.kill9();
@@ -99,9 +99,9 @@ class ExitAlarmIT {
         return deaths.get(0).liveness();
     }
 
-    private long watch(String run) {
+    private long watch(String runId) {
         long pid = server.start().awaitAnswering(Duration.ofSeconds(10)).pid();
-        process.identify(new ProcessInfo(run, pid, server.port(), 0));
+        process.identify(new ProcessInfo(runId, pid, server.port(), 0));
         await().until(() -> hasAlarm(pid) && watchedThreads() == 2);
         return pid;
     }

@@ -45,7 +45,7 @@ class NodeProcessIT {
     }
 
     @Test
-    void aPortBelongsToWhoListensOnIt() throws IOException {
+    void aPortBelongsToTheProcessThatListensOnIt() throws IOException {
         Path self = Path.of("/proc", Long.toString(ProcessHandle.current().pid()));
         int port;
         try (ServerSocket socket = new ServerSocket(0)) {

@@ -8,7 +8,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class ProcessStatTest {
     @Test
-    void parsesTheLineOfTheKernelWhateverTheName() {
+    void parsesProcStatWithAnyProcessName() {
         String line = "4711 (redis) x (y) T 1 2 3 4 5 4194560 7 8 9 10 120 30 0 0 20 0 5 0 987654 1 2";
 
         assertThat(ProcessStat.parse(line)).contains(new ProcessStat('T', ProcessLiveness.RUNNING, 150, 987_654));
@@ -28,10 +28,10 @@ class ProcessStatTest {
         "another thread frees the memory, Z, 0x40850c, 2, EXITING",
         "not yet reaped by its parent,    Z, 0x40850c, 1, EXITED"
     })
-    void tellsHowFarTheEndIs(String what, char state, String flags, int threads, ProcessLiveness life) {
+    void derivesLivenessFromStateFlagsAndThreads(String description, char state, String flags, int threads, ProcessLiveness liveness) {
         String line = "4711 (redis-server) " + state + " 1 2 3 4 5 " + Long.decode(flags) + " 7 8 9 10 120 30 0 0 20 0 "
                 + threads + " 0 987654";
 
-        assertThat(ProcessStat.parse(line).map(ProcessStat::liveness)).as(what).contains(life);
+        assertThat(ProcessStat.parse(line).map(ProcessStat::liveness)).as(description).contains(liveness);
     }
 }

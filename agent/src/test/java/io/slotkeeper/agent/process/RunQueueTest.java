@@ -16,7 +16,7 @@ class RunQueueTest {
 
     @ParameterizedTest
     @CsvSource({"0, 0-1, 9", "5, '0-3,8,10', 3", "-10, 0-1, 0"})
-    void theQueueIsSharedByTheHostsCoresUnlessTheAgentGoesFirst(int nice, String online, double expected)
+    void theQueueIsDividedByTheHostsCoresUnlessTheAgentHasPriority(int nice, String online, double expected)
             throws IOException {
         write("proc/loadavg", "1.20 0.80 0.40 18/412 9911\n");
         write("proc/self/stat", "7 (a) b) S 1 7 7 0 -1 4194304 1 0 0 0 3 1 0 0 20 " + nice + " 30 0 99\n");

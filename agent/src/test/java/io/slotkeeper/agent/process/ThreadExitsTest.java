@@ -17,7 +17,7 @@ class ThreadExitsTest {
         "Linux, 6.12.0, s390x, false",
         "Mac OS X, 15.1, aarch64, false"
     })
-    void onlyNewLinuxTellsOfThreads(String system, String release, String architecture, boolean told) {
-        assertThat(ThreadExits.isSupportedOn(system, release, architecture)).isEqualTo(told);
+    void onlyRecentLinuxReportsThreadExits(String system, String release, String architecture, boolean supported) {
+        assertThat(ThreadExits.isSupportedOn(system, release, architecture)).isEqualTo(supported);
     }
 }

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 class BatchSizeTest {
     private static final long BOUND = 20_000;
 
-    private static long learned(LongUnaryOperator microsOfBytes) {
+    private static long convergedBytes(LongUnaryOperator microsOfBytes) {
         BatchSize size = new BatchSize();
         for (int i = 0; i < 100; i++) {
             size.recordBatch(size.bytes(), microsOfBytes.applyAsLong(size.bytes()), BOUND);
@@ -18,23 +18,23 @@ class BatchSizeTest {
 
     @Test
     void batchesGrowWhileTheyAreFast() {
-        assertThat(learned(bytes -> 1_000 + bytes / 1_000)).isEqualTo(2 << 20);
+        assertThat(convergedBytes(bytes -> 1_000 + bytes / 1_000)).isEqualTo(2 << 20);
     }
 
     @Test
     void batchesThatTakeTooLongGetSmaller() {
-        long bytes = learned(b -> b / 10);
+        long bytes = convergedBytes(b -> b / 10);
         assertThat(bytes / 10).isLessThanOrEqualTo(BOUND);
         assertThat(bytes).isGreaterThan(BatchSize.MIN_BYTES);
     }
 
     @Test
-    void aLongWayToTheTargetDoesNotMakeBatchesTiny() {
-        assertThat(learned(bytes -> 50_000)).isEqualTo(BatchSize.MIN_BYTES);
+    void highLatencyToTheTargetDoesNotShrinkBatchesBelowTheMinimum() {
+        assertThat(convergedBytes(bytes -> 50_000)).isEqualTo(BatchSize.MIN_BYTES);
     }
 
     @Test
-    void aBatchThatWasFarFromFullSaysNothing() {
+    void aMostlyEmptyBatchDoesNotChangeTheSize() {
         BatchSize size = new BatchSize();
         long before = size.bytes();
         size.recordBatch(before / 4, 1, BOUND);

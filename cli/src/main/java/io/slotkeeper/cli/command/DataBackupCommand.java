@@ -115,7 +115,7 @@ public final class DataBackupCommand extends ClientCommand {
             return;
         }
         try {
-            terminal.message(shelf.folder() + " now holds " + shelf.prune(start, keep) + " backups.");
+            terminal.message("Backups in " + shelf.folder() + ": " + shelf.prune(start, keep) + ".");
         } catch (IOException e) {
             throw new CommandFailure(
                     ExitCode.FAILED,

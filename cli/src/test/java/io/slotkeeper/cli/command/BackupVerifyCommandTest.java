@@ -111,7 +111,7 @@ class BackupVerifyCommandTest {
     @ParameterizedTest
     @ValueSource(
             strings = {"gs://bucket/x", "https://user:made-up@localhost/x", "s3://key:made-up@bucket/x", "s3:/bucket"})
-    void urlIsNeverTakenForAPath(String url) {
+    void aUrlIsNeverTreatedAsAPath(String url) {
         CommandRun run = CommandRun.of("backup", "--to", url);
 
         assertThat(run.code()).isEqualTo(2);

@@ -21,24 +21,24 @@ class CertsCommandTest {
     Path directory;
 
     @Test
-    void eachGetsACertificateForItsRoleAndANewOneFromTheSameAuthority() throws IOException {
-        CommandRun made = certs("--for-coordinator=c1=10.0.0.1,c1.example.org", "--for-agent=a1", "--days=30");
-        assertThat(made.code()).as(made.err()).isZero();
-        assertThat(made.out()).contains("--cluster-cert-file " + files("c1").certificate());
-        String authority = Files.readString(files("c1").ca());
+    void issuesCertificatesByRoleAndRenewsThemWithTheSameCa() throws IOException {
+        CommandRun created = certs("--for-coordinator=c1=10.0.0.1,c1.example.org", "--for-agent=a1", "--days=30");
+        assertThat(created.code()).as(created.err()).isZero();
+        assertThat(created.out()).contains("--cluster-cert-file " + files("c1").certificate());
+        String ca = Files.readString(files("c1").ca());
         String first = Files.readString(files("c1").certificate());
         assertThat(ClusterIdentity.read(files("a1"), ClusterRole.AGENT).expiresAt())
                 .isBetween(
                         Instant.now().plus(Duration.ofDays(29)), Instant.now().plus(Duration.ofDays(31)));
 
         assertThat(certs("--for-coordinator=c1").code()).isZero();
-        assertThat(Files.readString(files("c1").ca())).isEqualTo(authority);
+        assertThat(Files.readString(files("c1").ca())).isEqualTo(ca);
         assertThat(Files.readString(files("c1").certificate())).isNotEqualTo(first);
         ClusterIdentity.read(files("c1"), ClusterRole.COORDINATOR);
     }
 
     @Test
-    void saysWhatIsWrongWithANameAndMakesNothing() {
+    void explainsAnInvalidNameAndCreatesNothing() {
         assertThat(certs().err()).contains("Name at least one certificate to issue");
         assertThat(certs("--for-agent=ca").err()).contains("'ca' is not a valid certificate name");
         assertThat(certs("--for-agent=a1=10.0.0.1;x").err()).contains("is neither a host name nor an IP address");

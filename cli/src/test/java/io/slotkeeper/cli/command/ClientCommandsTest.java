@@ -11,7 +11,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class ClientCommandsTest {
-    private static final String NOBODY = "http://127.0.0.1:1";
+    private static final String UNREACHABLE_URL = "http://127.0.0.1:1";
     private static final String NODE =
             "{\"id\":\"0123456789012345678901234567890123456789\",\"host\":\"10.0.0.1\",\"port\":7000,\"zone\":\"a\"}";
     private static final String SHARD =
@@ -54,14 +54,14 @@ class ClientCommandsTest {
         "--bound=0, it must be at least 1ms",
         "--redis-user=joe, has no password",
     })
-    void aDrillThatCannotBeMeantIsRefused(String word, String text) {
-        CommandRun run = CommandRun.of("drill", word, "--yes", "--coordinator", NOBODY);
+    void invalidDrillArgumentsAreRefused(String word, String text) {
+        CommandRun run = CommandRun.of("drill", word, "--yes", "--coordinator", UNREACHABLE_URL);
         assertThat(run.code()).isEqualTo(2);
         assertThat(run.err()).contains(text);
     }
 
     @Test
-    void aDryRunThatIsAskedForTwiceIsOne() throws IOException {
+    void dryRunInBothFlagAndEnvironmentStaysADryRun() throws IOException {
         try (FakeCoordinator coordinator = new FakeCoordinator(409, "{}")) {
             CommandRun.of(
                     Map.of("SLOTKEEPER_DRY_RUN", "true"),
@@ -96,8 +96,8 @@ class ClientCommandsTest {
 
     @Test
     void slotsAsksForOneSlotOrKey() throws IOException {
-        String answer = "{\"slot\":12,\"shard\":\"s1\",\"version\":4,\"primary\":" + NODE + ",\"replicas\":[]}";
-        try (FakeCoordinator coordinator = new FakeCoordinator(200, answer)) {
+        String response = "{\"slot\":12,\"shard\":\"s1\",\"version\":4,\"primary\":" + NODE + ",\"replicas\":[]}";
+        try (FakeCoordinator coordinator = new FakeCoordinator(200, response)) {
             CommandRun run = CommandRun.of("slots", "12", "--coordinator", coordinator.url());
             assertThat(run.out()).contains("12", "s1", "10.0.0.1:7000");
             CommandRun.of("slots", "--key", "a b/c{x}", "--coordinator", coordinator.url());
@@ -106,7 +106,7 @@ class ClientCommandsTest {
     }
 
     @Test
-    void anAddressIsTakenAsPeopleWriteIt() throws IOException {
+    void acceptsCommonAddressFormats() throws IOException {
         try (FakeCoordinator coordinator = new FakeCoordinator(200, "{\"nodes\":[]}")) {
             String address = coordinator.url().substring("http://".length());
             assertThat(CommandRun.of("nodes", "--coordinator", address).code()).isZero();
@@ -117,7 +117,7 @@ class ClientCommandsTest {
     }
 
     @Test
-    void nodesShowsNodesAndAgentsWithout() throws IOException {
+    void nodesListsAgentsWithoutANode() throws IOException {
         String nodes =
                 "{\"nodes\":[{\"id\":null,\"host\":null,\"port\":null,\"zone\":\"\",\"agent\":\"a1\",\"shard\":null,"
                         + "\"role\":\"unusable\",\"process\":\"gone\",\"agentAlive\":true,\"reportAgeMillis\":12,\"lagBytes\":-1,"
@@ -127,7 +127,7 @@ class ClientCommandsTest {
     }
 
     @Test
-    void historyShowsFigures() throws IOException {
+    void historyShowsStats() throws IOException {
         CommandRun run = run(
                 200,
                 "{\"history\":[{\"atMillis\":0,\"version\":7,\"shard\":\"s1\",\"code\":\"PRIMARY_CRASHED\","
@@ -137,15 +137,15 @@ class ClientCommandsTest {
     }
 
     @Test
-    void jsonIsTheBodyAsItCame() throws IOException {
+    void jsonOutputIsTheUnchangedResponseBody() throws IOException {
         String body = "{\"version\": 41,  \"shards\":[]}";
         assertThat(run(200, body, "slots", "-o", "json").out()).isEqualTo(body + System.lineSeparator());
     }
 
     @Test
     void switchoverSendsTargetAndTimeout() throws IOException {
-        String answer = "{\"version\":43,\"primary\":" + NODE + ",\"tookMillis\":12.5,\"blockedMillis\":6.1}";
-        try (FakeCoordinator coordinator = new FakeCoordinator(200, answer)) {
+        String response = "{\"version\":43,\"primary\":" + NODE + ",\"tookMillis\":12.5,\"blockedMillis\":6.1}";
+        try (FakeCoordinator coordinator = new FakeCoordinator(200, response)) {
             CommandRun run = CommandRun.of(
                     "switchover", "s1", "--to", "a2", "--timeout", "500ms", "--coordinator", coordinator.url());
             assertThat(run.code()).isZero();
@@ -171,7 +171,7 @@ class ClientCommandsTest {
     }
 
     @Test
-    void aPostWithoutAnswerIsNotRepeatedElsewhere() throws IOException {
+    void aPostWithoutAResponseIsNotRetriedOnAnotherCoordinator() throws IOException {
         try (FakeCoordinator silent = new FakeCoordinator(0, "");
                 FakeCoordinator other = new FakeCoordinator(200, "{}")) {
             CommandRun run = CommandRun.of("failover", "s1", "--coordinator", silent.url() + "," + other.url());
@@ -185,9 +185,9 @@ class ClientCommandsTest {
     @ParameterizedTest
     @ValueSource(strings = {"status", "slots", "nodes", "history", "failover s1", "switchover s1", "watch"})
     void noCoordinatorIsExitCodeThree(String command) {
-        CommandRun run = CommandRun.of((command + " --coordinator " + NOBODY).split(" "));
+        CommandRun run = CommandRun.of((command + " --coordinator " + UNREACHABLE_URL).split(" "));
         assertThat(run.code()).isEqualTo(3);
-        assertThat(run.err()).contains("No coordinator can be reached: " + NOBODY);
+        assertThat(run.err()).contains("No coordinator can be reached: " + UNREACHABLE_URL);
     }
 
     @Test
@@ -196,7 +196,7 @@ class ClientCommandsTest {
         try (FakeCoordinator follower = new FakeCoordinator(503, unavailable);
                 FakeCoordinator leader = new FakeCoordinator(200, "{\"version\":1}")) {
             CommandRun run = CommandRun.of(
-                    "failover", "s1", "--coordinator", NOBODY, "--coordinator", follower.url() + "," + leader.url());
+                    "failover", "s1", "--coordinator", UNREACHABLE_URL, "--coordinator", follower.url() + "," + leader.url());
             assertThat(run.code()).isZero();
             assertThat(leader.requests()).hasSize(1);
         }

@@ -14,13 +14,13 @@ class CutOverPromptTest {
     }
 
     @Test
-    void aTerminalNeedsTheWord() {
+    void aTerminalRequiresYes() {
         assertThat(confirms("\nls\n", true)).isFalse();
         assertThat(confirms("\n yes\n", true)).isTrue();
     }
 
     @Test
-    void aPipeNeedsAnyLine() {
+    void aPipeAcceptsAnyLine() {
         assertThat(confirms("", false)).isFalse();
         assertThat(confirms("\n", false)).isTrue();
     }

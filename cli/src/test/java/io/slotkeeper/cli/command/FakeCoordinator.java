@@ -15,17 +15,17 @@ import java.util.concurrent.CopyOnWriteArrayList;
 public final class FakeCoordinator implements AutoCloseable {
     private final HttpServer server;
     private final List<String> requests = new CopyOnWriteArrayList<>();
-    private final Deque<Answer> answers;
+    private final Deque<Response> responses;
 
     /** An HTTP response. Status 0 closes the connection without a response. */
-    public record Answer(int status, String body) {}
+    public record Response(int status, String body) {}
 
     FakeCoordinator(int status, String body) throws IOException {
-        this(new Answer(status, body));
+        this(new Response(status, body));
     }
 
-    public FakeCoordinator(Answer... answers) throws IOException {
-        this.answers = new ArrayDeque<>(List.of(answers));
+    public FakeCoordinator(Response... responses) throws IOException {
+        this.responses = new ArrayDeque<>(List.of(responses));
         this.server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.createContext("/", this::answer);
         server.start();
@@ -42,15 +42,15 @@ public final class FakeCoordinator implements AutoCloseable {
 
     private void answer(HttpExchange exchange) throws IOException {
         try (exchange) {
-            String given = new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
-            requests.add((exchange.getRequestMethod() + " " + exchange.getRequestURI() + " " + given).strip());
-            Answer answer = answers.size() > 1 ? answers.remove() : answers.element();
-            if (answer.status() == 0) {
+            String requestBody = new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
+            requests.add((exchange.getRequestMethod() + " " + exchange.getRequestURI() + " " + requestBody).strip());
+            Response response = responses.size() > 1 ? responses.remove() : responses.element();
+            if (response.status() == 0) {
                 // Close without a response, so that the client cannot know the outcome of its request.
                 return;
             }
-            byte[] bytes = answer.body().getBytes(StandardCharsets.UTF_8);
-            exchange.sendResponseHeaders(answer.status(), bytes.length);
+            byte[] bytes = response.body().getBytes(StandardCharsets.UTF_8);
+            exchange.sendResponseHeaders(response.status(), bytes.length);
             exchange.getResponseBody().write(bytes);
         }
     }

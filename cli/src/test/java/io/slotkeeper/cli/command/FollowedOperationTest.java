@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assumptions.assumeThat;
 import io.slotkeeper.admin.CoordinatorClient;
 import io.slotkeeper.admin.Json;
 import io.slotkeeper.cli.CommandRun;
-import io.slotkeeper.cli.command.FakeCoordinator.Answer;
+import io.slotkeeper.cli.command.FakeCoordinator.Response;
 import io.slotkeeper.commandline.CommandFailure;
 import io.slotkeeper.commandline.ExitCode;
 import io.slotkeeper.commandline.Terminal;
@@ -26,15 +26,15 @@ import picocli.CommandLine.Help.Ansi;
 class FollowedOperationTest {
     private static final String FIELDS = "{\"id\":4,\"text\":\"rebalance by moving 9 slots.\",\"endedAt\":%s,"
             + "\"state\":\"%s\",\"reason\":\"%s\",\"progress\":{\"slots\":9,\"slotsDone\":0,\"keys\":0}}";
-    private static final Answer RUNNING = answer("null", "running", "");
-    private static final Answer QUEUED = answer("null", "queued", "It starts when operation 3 has finished.");
-    private static final Answer DONE = answer("\"2026-11-25T10:00:00Z\"", "done", "");
-    private static final Answer UNAVAILABLE = new Answer(503, "{\"status\":503,\"detail\":\"no leader\"}");
-    private static final Answer NOTHING =
-            new Answer(409, "{\"status\":409,\"detail\":\"there is nothing to move\",\"code\":\"NOTHING_TO_DO\"}");
+    private static final Response RUNNING = response("null", "running", "");
+    private static final Response QUEUED = response("null", "queued", "It starts when operation 3 has finished.");
+    private static final Response DONE = response("\"2026-11-25T10:00:00Z\"", "done", "");
+    private static final Response UNAVAILABLE = new Response(503, "{\"status\":503,\"detail\":\"no leader\"}");
+    private static final Response NOTHING =
+            new Response(409, "{\"status\":409,\"detail\":\"there is nothing to move\",\"code\":\"NOTHING_TO_DO\"}");
 
     @Test
-    void tellsTheNumberAtTheStartAndWhyItWaitsOnce() throws IOException {
+    void printsTheIdAtTheStartAndTheWaitReasonOnce() throws IOException {
         CommandRun run = run("rebalance", QUEUED, QUEUED, QUEUED, QUEUED, QUEUED, QUEUED, DONE);
         assertThat(run.code()).isZero();
         assertThat(run.err().lines())
@@ -47,13 +47,13 @@ class FollowedOperationTest {
 
     @Test
     void isWatchedAcrossARestartOfTheCoordinator() throws IOException {
-        CommandRun run = run("rebalance", RUNNING, new Answer(0, ""), UNAVAILABLE, DONE);
+        CommandRun run = run("rebalance", RUNNING, new Response(0, ""), UNAVAILABLE, DONE);
         assertThat(run.code()).as(run.toString()).isZero();
         assertThat(run.err()).containsOnlyOnce("No coordinator reports the state of operation 4; retrying for 30 s.");
     }
 
     @Test
-    void goesOnWhenNobodyTellsAboutItForLong() throws IOException {
+    void theOperationContinuesWhenNoCoordinatorReportsItsState() throws IOException {
         PrintWriter nowhere = new PrintWriter(Writer.nullWriter());
         OutputOptions output = new OutputOptions();
         output.format = OutputOptions.Format.HUMAN;
@@ -71,7 +71,7 @@ class FollowedOperationTest {
     }
 
     @Test
-    void goesOnAfterCtrlC() throws IOException, InterruptedException {
+    void theOperationContinuesAfterCtrlC() throws IOException, InterruptedException {
         assumeThat(Signals.defaultSigintPrefix()).as("SIGINT is ignored here").isEmpty();
         // Without this handler, a command that does not handle SIGINT would terminate the test JVM.
         Object before = org.jline.utils.Signals.register("INT", () -> {});
@@ -103,13 +103,13 @@ class FollowedOperationTest {
         assertThat(run.out()).contains("Operation 4 is done (SLOTS_SKIPPED)", "1 slot was skipped.");
     }
 
-    private static Answer done(String code, String reason) {
-        String body = answer("\"2026-11-25T10:00:00Z\"", "done", reason).body();
-        return new Answer(200, "{\"code\":\"" + code + "\"," + body.substring(1));
+    private static Response done(String code, String reason) {
+        String body = response("\"2026-11-25T10:00:00Z\"", "done", reason).body();
+        return new Response(200, "{\"code\":\"" + code + "\"," + body.substring(1));
     }
 
     @Test
-    void nothingToDoIsNoFailure() throws IOException {
+    void nothingToDoIsNotAFailure() throws IOException {
         CommandRun run = run("rebalance", NOTHING);
         assertThat(run.code()).isZero();
         assertThat(run.out().strip()).isEqualTo("Nothing was changed: there is nothing to move.");
@@ -120,12 +120,12 @@ class FollowedOperationTest {
                         + "\"reason\":\"there is nothing to move\",\"moves\":[]}"));
     }
 
-    private static Answer answer(String endedAt, String state, String reason) {
-        return new Answer(200, FIELDS.formatted(endedAt, state, reason));
+    private static Response response(String endedAt, String state, String reason) {
+        return new Response(200, FIELDS.formatted(endedAt, state, reason));
     }
 
-    private static CommandRun run(String command, Answer... answers) throws IOException {
-        try (FakeCoordinator coordinator = new FakeCoordinator(answers)) {
+    private static CommandRun run(String command, Response... responses) throws IOException {
+        try (FakeCoordinator coordinator = new FakeCoordinator(responses)) {
             return CommandRun.of((command + " --coordinator " + coordinator.url()).split(" "));
         }
     }

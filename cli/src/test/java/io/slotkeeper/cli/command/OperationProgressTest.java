@@ -30,13 +30,13 @@ class OperationProgressTest {
     }
 
     @Test
-    void theBarGivesWayToTheFigures() {
+    void theBarShrinksToFitTheStats() {
         new OperationProgress(terminal, true, () -> 80).show(running("", 4096));
         assertThat(bar()).isEqualTo("[######......] 2048 of 4096 slots, about 207.0 s left, 1234567 of 12345678 keys");
     }
 
     @Test
-    void whatIsWaitedForStandsAboveTheBarOnceAndOnlyIfItLasts() {
+    void aLastingWaitReasonIsPrintedOnceAboveTheBar() {
         OperationProgress progress = new OperationProgress(terminal, true, () -> 80);
         progress.show(running("a moment", 4096));
         for (int i = 0; i < 10; i++) {

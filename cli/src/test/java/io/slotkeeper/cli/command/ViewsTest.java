@@ -38,7 +38,7 @@ class ViewsTest {
     }
 
     @Test
-    void anEmptySnapshotIsALineAndAnUnknownFrameIsNone() {
+    void anEmptySnapshotIsALineAndAnUnknownFrameIsSkipped() {
         assertThat(ChangeView.lines(PLAIN, Json.parse("{\"type\":\"snapshot\",\"version\":0,\"shards\":[]}")))
                 .endsWith("v0     snapshot\n");
         assertThat(ChangeView.lines(PLAIN, Json.parse("{\"type\":\"ping\"}"))).isEmpty();
@@ -51,17 +51,17 @@ class ViewsTest {
     }
 
     @Test
-    void nothingInAFrameCommandsTheTerminal() {
+    void controlCharactersInAFrameDoNotReachTheTerminal() {
         String lines = ChangeView.lines(PLAIN, change("\\u001b[2J", "active\\u001b[2J", "active"));
         assertThat(lines).contains("?[2J").doesNotContain("\u001b");
     }
 
     @Test
     void phasesComeFirstAndInTheirOrder() {
-        JsonNode figures = Json.parse(
+        JsonNode stats = Json.parse(
                 "{\"epoch\":2,\"estimatedLossBytes\":0,\"publishMicros\":8400,"
                         + "\"promoteMicros\":31700,\"detectMicros\":6400,\"commitMicros\":53000,\"tookMillis\":1200,\"nodes\":6}");
-        assertThat(EventStats.format(figures))
+        assertThat(EventStats.format(stats))
                 .isEqualTo("detect 6.4 ms, commit 53.0 ms, promote 31.7 ms, publish 8.4 ms, estimated loss 0 B,"
                         + " nodes 6, took 1.2 s");
     }

@@ -25,7 +25,7 @@ class ConfigurationTest {
     Path directory;
 
     @Test
-    void defaultWithoutAnythingElse() {
+    void theDefaultAppliesWithoutOtherSources() {
         assertThat(coordinator(Map.of()).err()).contains("http=8080");
     }
 
@@ -59,7 +59,7 @@ class ConfigurationTest {
      * have set that default.
      */
     @Test
-    void everySwitchMeansYesWhateverTheEnvironmentSays() {
+    void everyBooleanFlagMeansTrueWhateverTheEnvironment() {
         assertThat(new Cli(Map.of(), new DefaultLauncher())
                         .commandLine().getSubcommands().values().stream()
                                 .flatMap(command -> command.getCommandSpec().options().stream())
@@ -146,7 +146,7 @@ class ConfigurationTest {
                     '- a'                     | expected one "name: value" per line
                     '"unclosed'               | invalid YAML
                     """)
-    void refusesWrongFiles(String content, String expected) throws IOException {
+    void refusesInvalidFiles(String content, String expected) throws IOException {
         CommandRun run = coordinator(Map.of(), "--config", file(content));
         assertThat(run.code()).isEqualTo(2);
         assertThat(run.err()).contains(expected);
@@ -165,21 +165,21 @@ class ConfigurationTest {
                     promote-partitioned: on           | promotePartitioned=true
                     promote-partitioned: 'off'        | promotePartitioned=false
                     """, quoteCharacter = '~')
-    void takesValuesAsPeopleWriteThem(String content, String expected) throws IOException {
+    void acceptsCommonValueFormats(String content, String expected) throws IOException {
         CommandRun run = coordinator(Map.of(), "--config", file(content));
         assertThat(run.err()).contains(expected);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
-    void takesFilesWithAByteOrderMark(String charset) throws IOException {
+    void acceptsFilesWithAByteOrderMark(String charset) throws IOException {
         byte[] settings = "\uFEFFhttp-port: 9001\r\n".getBytes(Charset.forName(charset));
         Path file = Files.write(directory.resolve("marked.yaml"), settings);
         assertThat(coordinator(Map.of(), "--config", file.toString()).err()).contains("http=9001");
     }
 
     @Test
-    void saysWhatIsWrongWithAPasswordInAnotherEncoding() throws IOException {
+    void explainsAPasswordFileInAnotherEncoding() throws IOException {
         Path secret = Files.write(directory.resolve("latin"), "h\u00FCnter".getBytes(StandardCharsets.ISO_8859_1));
         assertRefused("it is not valid UTF-8 text; save it as UTF-8 text", "--redis-password-file", secret.toString());
     }
@@ -255,7 +255,7 @@ class ConfigurationTest {
     }
 
     @Test
-    void filesForTlsHaveToFitTogether() throws IOException {
+    void tlsFilesMustBeConsistent() throws IOException {
         String certificate = pem("CERTIFICATE");
         String key = pem("PRIVATE KEY");
         assertRefused("need --redis-tls", "--redis-ca-file", certificate);

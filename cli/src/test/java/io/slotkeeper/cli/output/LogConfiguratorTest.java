@@ -14,13 +14,13 @@ import org.slf4j.LoggerFactory;
 
 class LogConfiguratorTest {
     @Test
-    void isWhatEveryCommandUses() {
+    void isUsedByEveryCommand() {
         LoggerContext logs = (LoggerContext) LoggerFactory.getILoggerFactory();
         assertThat(logs.getLogger("io.slotkeeper.cli").getEffectiveLevel()).isEqualTo(Level.INFO);
     }
 
     @Test
-    void aLineShowsTheFieldsThatAreThere() {
+    void aLineShowsOnlyTheMdcFieldsThatAreSet() {
         LoggerContext logs = new LoggerContext();
         assertThat(new LogConfigurator().configure(logs)).isEqualTo(ExecutionStatus.DO_NOT_INVOKE_NEXT_IF_ANY);
         LoggingEvent event = new LoggingEvent(
@@ -34,7 +34,7 @@ class LogConfiguratorTest {
     }
 
     @Test
-    void aFailureFollowsItsLine() {
+    void aStackTraceFollowsItsLine() {
         LoggerContext logs = new LoggerContext();
         Exception failure = new IllegalStateException("outer", new IllegalArgumentException("inner"));
         LoggingEvent event =
@@ -51,7 +51,7 @@ class LogConfiguratorTest {
     }
 
     @Test
-    void anotherConfigurationCounts() {
+    void anExplicitLogbackConfigurationTakesPrecedence() {
         System.setProperty("logback.configurationFile", "mine.xml");
         try {
             assertThat(new LogConfigurator().configure(new LoggerContext()))

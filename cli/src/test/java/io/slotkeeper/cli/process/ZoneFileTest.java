@@ -22,12 +22,12 @@ class ZoneFileTest {
     private final CompletableFuture<String> started = new CompletableFuture<>();
 
     @BeforeEach
-    void anEmptyFile() throws IOException {
+    void createEmptyFile() throws IOException {
         file = Files.writeString(directory.resolve("zone"), "");
     }
 
     @Test
-    void waitsForTheLine() throws Exception {
+    void waitsUntilTheZoneIsWritten() throws Exception {
         StartingServer starting = ZoneFile.waitFor(file, LONG, this::start);
         assertThat(started).isNotDone();
         Files.writeString(file, "zone-a\n");
@@ -36,7 +36,7 @@ class ZoneFileTest {
     }
 
     @Test
-    void startsWithoutAZoneWhenNobodyWritesOne() throws Exception {
+    void startsWithoutAZoneAfterTheTimeout() throws Exception {
         ZoneFile.waitFor(directory.resolve("missing"), Duration.ofMillis(1), this::start);
         assertThat(started.get(10, TimeUnit.SECONDS)).isEmpty();
     }

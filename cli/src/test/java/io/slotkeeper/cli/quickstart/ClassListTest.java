@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 
 class ClassListTest {
     @Test
-    void onlyWhatAClassMayHaveTwiceStaysTwice() {
+    void duplicatesAreKeptOnlyWhereAClassMayHaveThem() {
         String lambda =
                 "@lambda-proxy a/Loop run ()Ljava/lang/Runnable; ()V REF_invokeStatic a/Loop lambda$go$0 ()V ()V";
         String reference = lambda.replace("lambda$go$0", "tick");
@@ -18,8 +18,8 @@ class ClassListTest {
     }
 
     @Test
-    void coordinatorsGetNothingOfAgentsAndClientsNorTheirLambdas() {
-        ClassList rehearsed = new ClassList(List.of(
+    void theCoordinatorListExcludesAgentAndClientClassesAndTheirLambdas() {
+        ClassList recorded = new ClassList(List.of(
                 "java/lang/Object id: 0",
                 "io/slotkeeper/agent/Agent id: 1",
                 "@lambda-proxy io/slotkeeper/agent/Agent run ()Ljava/lang/Runnable; ()V",
@@ -31,7 +31,7 @@ class ClassListTest {
                 "io/slotkeeper/coordinator/Coordinator id: 3",
                 "@lambda-proxy io/slotkeeper/coordinator/Coordinator run ()Ljava/lang/Runnable; ()V"));
 
-        assertThat(rehearsed.forCoordinators().lines())
+        assertThat(recorded.forCoordinators().lines())
                 .containsExactly(
                         "java/lang/Object id: 0",
                         "com/fasterxml/jackson/databind/node/ObjectNode",

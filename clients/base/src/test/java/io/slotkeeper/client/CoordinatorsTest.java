@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class CoordinatorsTest {
     @Test
-    void takesAddressesAsPeopleWriteThem() {
+    void acceptsCommonAddressFormats() {
         assertThat(Coordinators.at("10.0.0.1:8080, http://c2:8080/ ,", "HTTPS://c3")
                         .addresses())
                 .containsExactly(
@@ -24,7 +24,7 @@ class CoordinatorsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", " , ", "redis://c1:6379", "http://", "c1:80 80"})
-    void refusesWhatIsNoAddress(String text) {
+    void rejectsInvalidAddresses(String text) {
         assertThatThrownBy(() -> Coordinators.at(text))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("http://HOST:PORT");

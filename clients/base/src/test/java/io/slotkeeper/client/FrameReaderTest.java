@@ -10,7 +10,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class FrameReaderTest {
     @Test
-    void readsASnapshotAndPassesOverWhatItDoesNotKnow() throws IOException {
+    void readsASnapshotAndSkipsUnknownFields() throws IOException {
         SlotFrame frame = FrameReader.read(Frames.snapshot("a", 41), false);
         assertThat(frame.isSnapshot()).isTrue();
         assertThat(frame.version()).isEqualTo(41);
@@ -22,7 +22,7 @@ class FrameReaderTest {
     }
 
     @Test
-    void takesAShardWithoutPrimaryAndAnUnknownState() throws IOException {
+    void acceptsAShardWithoutPrimaryAndAnUnknownState() throws IOException {
         SlotFrame frame = FrameReader.read(
                 "{\"type\":\"change\",\"version\":1,\"shards\":[{\"id\":\"s1\",\"slots\":[],"
                         + "\"state\":\"dreaming\",\"primary\":null}],\"removedShards\":[\"s2\"]}",
@@ -33,7 +33,7 @@ class FrameReaderTest {
     }
 
     @Test
-    void givesClientsOutsideTheAddressesThatTheyReach() throws IOException {
+    void givesOutsideClientsTheOutsideAddresses() throws IOException {
         String text = Frames.snapshot("a", 41)
                 .replace("\"port\":7001", "\"port\":7001,\"outside\":{\"host\":\"redis.example\",\"port\":31001}");
         SlotMap inside = SlotMap.of(41, FrameReader.read(text, false).shards());
@@ -58,7 +58,7 @@ class FrameReaderTest {
                 "{\"type\":\"change\",\"version\":1,\"cause\":{\"version\":2}}",
                 "{\"type\":\"change\",\"version\":1,\"shards\":[{\"id\":{\"id\":\"s1\"}}]}"
             })
-    void refusesWhatIsNoFrame(String text) {
+    void rejectsMalformedFrames(String text) {
         assertThatThrownBy(() -> FrameReader.read(text, false)).isInstanceOf(IOException.class);
     }
 }

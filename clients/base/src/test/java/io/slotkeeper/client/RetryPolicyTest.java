@@ -31,7 +31,7 @@ class RetryPolicyTest {
         "EVAL script 0,       EVERYTHING",
         "UNHEARD-OF k,        EVERYTHING"
     })
-    void saysWhatMayRunTwice(String command, Resend first) {
+    void classifiesCommandsThatMayRunTwice(String command, Resend first) {
         List<String> words = List.of(command.split(" ", -1));
         for (Resend resend : Resend.values()) {
             boolean allowed = resend.allows(words.get(0), READS.contains(words.get(0)), option -> words.stream()
@@ -49,7 +49,7 @@ class RetryPolicyTest {
                 "LOADING Redis is loading the dataset in memory",
                 "UNBLOCKED force unblock from blocking operation, instance state changed (master -> replica?)"
             })
-    void waitsWhenANodeDidNotRunTheCommand(String reply) {
+    void errorsForCommandsThatDidNotRunAreTransient(String reply) {
         assertThat(ErrorReply.isPassing(reply)).isTrue();
     }
 
@@ -62,7 +62,7 @@ class RetryPolicyTest {
                 "OOM command not allowed when used memory > 'maxmemory'.",
                 "UNBLOCKED client unblocked via CLIENT UNBLOCK"
             })
-    void tellsTheApplicationEverythingElse(String reply) {
+    void otherErrorsArePassedToTheApplication(String reply) {
         assertThat(ErrorReply.isPassing(reply)).isFalse();
     }
 

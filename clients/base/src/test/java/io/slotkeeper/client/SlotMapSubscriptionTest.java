@@ -16,16 +16,16 @@ class SlotMapSubscriptionTest {
     private static final Duration SOON = Duration.ofSeconds(20);
 
     @Test
-    void knowsWhoServesAKeyAndFollowsChanges() throws Exception {
+    void findsTheNodesOfAKeyAndFollowsChanges() throws Exception {
         try (StreamServer server = new StreamServer();
                 SlotMapSubscription slots = SlotMapSubscription.to(Coordinators.at(server.address()))) {
             assertThat(slots.primaryOf("k")).isEmpty();
             assertThat(slots.replicasOf("k")).isEmpty();
-            List<Long> heard = new CopyOnWriteArrayList<>();
+            List<Long> versions = new CopyOnWriteArrayList<>();
             slots.addListener(map -> {
                 throw new IllegalStateException("a failing listener must not affect other listeners");
             });
-            slots.addListener(map -> heard.add(map.version()));
+            slots.addListener(map -> versions.add(map.version()));
 
             ServerWebSocket socket = server.next();
             socket.writeTextMessage(Frames.snapshot("a", 1));
@@ -41,13 +41,13 @@ class SlotMapSubscriptionTest {
                     .map(Node::port)
                     .contains(7001);
             assertThat(slots.after(first)).isCompletedWithValue(second);
-            assertThat(heard).startsWith(1L);
+            assertThat(versions).startsWith(1L);
         }
     }
 
     /** Adapters wait again after every rejected command, and the next slot map may be months away. */
     @Test
-    void forgetsWhoWaitsNoMore() throws Exception {
+    void releasesFuturesThatAreNoLongerAwaited() throws Exception {
         try (StreamServer server = new StreamServer();
                 SlotMapSubscription slots = SlotMapSubscription.to(Coordinators.at(server.address()))) {
             WeakReference<CompletableFuture<SlotMap>> waiting = new WeakReference<>(
@@ -66,7 +66,7 @@ class SlotMapSubscriptionTest {
      * Unknown fields and frame types are skipped. An unreadable frame closes the connection, but the slot map is kept.
      */
     @Test
-    void keepsTheLastMapWhenTheCoordinatorSpeaksAnotherVersion() throws Exception {
+    void keepsTheLastMapWhenTheCoordinatorUsesAnotherProtocolVersion() throws Exception {
         try (StreamServer server = new StreamServer();
                 SlotMapSubscription slots = SlotMapSubscription.to(Coordinators.at(server.address()))) {
             ServerWebSocket socket = server.next();
@@ -89,14 +89,14 @@ class SlotMapSubscriptionTest {
      * another cluster.
      */
     @Test
-    void dropsTheMapOfAnotherClusterThanIsMeant() throws Exception {
-        try (StreamServer stranger = new StreamServer().serving(Frames.snapshot("b", 9));
+    void dropsTheMapOfAnUnexpectedCluster() throws Exception {
+        try (StreamServer foreign = new StreamServer().serving(Frames.snapshot("b", 9));
                 StreamServer own = new StreamServer().serving(Frames.snapshot("a", 3));
                 SlotMapSubscription slots =
-                        SlotMapSubscription.to(Coordinators.at(stranger.address(), own.address()))) {
-            stranger.next().writeTextMessage(Frames.snapshot("b", 9));
-            SlotMap strange = slots.awaitMap(SOON);
-            assertThat(strange.version()).isEqualTo(9);
+                        SlotMapSubscription.to(Coordinators.at(foreign.address(), own.address()))) {
+            foreign.next().writeTextMessage(Frames.snapshot("b", 9));
+            SlotMap foreignMap = slots.awaitMap(SOON);
+            assertThat(foreignMap.version()).isEqualTo(9);
             slots.expect(List.of("a7000"));
             assertThat(slots.live()).isFalse();
             assertThat(slots.primaryOf("k")).isEmpty();
@@ -137,7 +137,7 @@ class SlotMapSubscriptionTest {
     }
 
     @Test
-    void worksOnWithoutAnyCoordinator() throws Exception {
+    void worksWithoutAnyCoordinator() throws Exception {
         int port = FreePorts.reserve();
         try (SlotMapSubscription slots = SlotMapSubscription.to(Coordinators.at("http://127.0.0.1:" + port))) {
             assertThat(slots.awaitMap(Duration.ofMillis(300)).version()).isZero();
@@ -149,7 +149,7 @@ class SlotMapSubscriptionTest {
     }
 
     @Test
-    void keepsTheLastMapWhenTheCoordinatorsHaveGone() throws Exception {
+    void keepsTheLastMapWhenTheCoordinatorsAreDown() throws Exception {
         StreamServer server = new StreamServer();
         try (SlotMapSubscription slots = SlotMapSubscription.to(Coordinators.at(server.address()))) {
             server.next().writeTextMessage(Frames.snapshot("a", 5));

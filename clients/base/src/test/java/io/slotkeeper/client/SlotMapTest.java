@@ -20,10 +20,10 @@ class SlotMapTest {
         "switchover whose end was missed,   switching-over, 4, active,       7001, true",
         "other changes,                     active,         4, active,       7000, false",
     })
-    void aPrimaryWithASuccessorIsLostUnlessItWasSeenToHandOver(
-            String what, String before, long version, String now, int primary, boolean lost) throws IOException {
+    void aReplacedPrimaryIsLostUnlessItsSwitchoverWasObserved(
+            String description, String before, long version, String now, int primary, boolean lost) throws IOException {
         assertThat(map(version, now, primary).primariesLostSince(map(1, before, 7000)))
-                .as(what)
+                .as(description)
                 .extracting(Node::port)
                 .isEqualTo(lost ? List.of(7000) : List.of());
     }

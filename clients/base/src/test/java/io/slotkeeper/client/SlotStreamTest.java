@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 
 class SlotStreamTest implements SlotStream.Listener {
     private final List<SlotFrame> frames = new CopyOnWriteArrayList<>();
-    private final List<Trouble> troubles = new CopyOnWriteArrayList<>();
+    private final List<Trouble> problems = new CopyOnWriteArrayList<>();
     private SlotStream stream;
 
     @Override
@@ -25,7 +25,7 @@ class SlotStreamTest implements SlotStream.Listener {
 
     @Override
     public void trouble(Trouble trouble) {
-        troubles.add(trouble);
+        problems.add(trouble);
     }
 
     @AfterEach
@@ -52,7 +52,7 @@ class SlotStreamTest implements SlotStream.Listener {
     }
 
     @Test
-    void resumesWhereItWasWhenTheConnectionIsClosed() throws Exception {
+    void resumesFromTheLastVersionWhenTheConnectionIsClosed() throws Exception {
         try (StreamServer server = new StreamServer().serving(Frames.snapshot("a", 7))) {
             follow(6, server);
             ServerWebSocket first = server.next();
@@ -62,7 +62,7 @@ class SlotStreamTest implements SlotStream.Listener {
             server.next().writeTextMessage(Frames.change("a", 8));
             awaitVersions(7, 8);
             assertThat(server.requests()).containsExactly("/v1/slots/stream?since=6", "/v1/slots/stream?since=7");
-            assertThat(troubles).singleElement().satisfies(trouble -> {
+            assertThat(problems).singleElement().satisfies(trouble -> {
                 assertThat(trouble.kind()).isEqualTo(Trouble.Kind.ENDED);
                 assertThat(trouble.text()).contains("closed, status 1001, going away");
             });
@@ -70,7 +70,7 @@ class SlotStreamTest implements SlotStream.Listener {
     }
 
     @Test
-    void goesOnAtTheNextCoordinatorWhenOneDies() throws Exception {
+    void continuesAtTheNextCoordinatorWhenOneDies() throws Exception {
         try (StreamServer next = new StreamServer().serving(Frames.snapshot("a", 7))) {
             StreamServer dying = new StreamServer();
             follow(-1, dying, next);
@@ -84,7 +84,7 @@ class SlotStreamTest implements SlotStream.Listener {
     }
 
     @Test
-    void waitsForACoordinatorThatIsNotThereYet() throws Exception {
+    void waitsForACoordinatorThatHasNotStartedYet() throws Exception {
         int port = FreePorts.reserve();
         stream = SlotStream.open(Coordinators.at("127.0.0.1:" + port), -1, this);
         awaitTrouble(Trouble.Kind.UNREACHABLE);
@@ -97,7 +97,7 @@ class SlotStreamTest implements SlotStream.Listener {
     }
 
     @Test
-    void leavesACoordinatorThatDoesNotAnswerWhenNewsAreMissed() throws Exception {
+    void leavesAnUnresponsiveCoordinatorWhenTheMapIsSuspectedStale() throws Exception {
         try (StreamServer stalled = new StreamServer();
                 StreamServer next = new StreamServer().serving(Frames.snapshot("a", 7))) {
             follow(-1, stalled, next);
@@ -107,7 +107,7 @@ class SlotStreamTest implements SlotStream.Listener {
             stream.doubt();
             next.next().writeTextMessage(Frames.change("a", 8));
             awaitVersions(7, 8);
-            assertThat(troubles).singleElement().asString().contains("the coordinator stopped responding");
+            assertThat(problems).singleElement().asString().contains("the coordinator stopped responding");
         }
     }
 
@@ -134,23 +134,23 @@ class SlotStreamTest implements SlotStream.Listener {
     }
 
     @Test
-    void passesOverACoordinatorOfAnotherCluster() throws Exception {
-        try (StreamServer stranger = new StreamServer().serving(Frames.snapshot("b", 3));
+    void skipsACoordinatorOfAnotherCluster() throws Exception {
+        try (StreamServer foreign = new StreamServer().serving(Frames.snapshot("b", 3));
                 StreamServer third = new StreamServer().serving(Frames.snapshot("a", 7))) {
             StreamServer dying = new StreamServer();
-            follow(-1, dying, stranger, third);
+            follow(-1, dying, foreign, third);
             dying.next().writeTextMessage(Frames.snapshot("a", 7));
             awaitVersions(7);
             dying.close();
             third.next().writeTextMessage(Frames.change("a", 8));
             awaitVersions(7, 8);
-            assertThat(stranger.requests()).isEmpty();
+            assertThat(foreign.requests()).isEmpty();
             awaitTrouble(Trouble.Kind.OTHER_CLUSTER);
         }
     }
 
     @Test
-    void followsAClusterThatWasBuiltAnew() throws Exception {
+    void followsARecreatedCluster() throws Exception {
         try (StreamServer server = new StreamServer().serving(Frames.snapshot("b", 2))) {
             follow(-1, server);
             ServerWebSocket first = server.next();
@@ -177,31 +177,31 @@ class SlotStreamTest implements SlotStream.Listener {
     }
 
     @Test
-    void saysWhatIsWrongWithAnAddress() throws Exception {
-        try (StreamServer closed = new StreamServer().wanting("right");
-                StreamServer babbling = new StreamServer()) {
+    void reportsAWrongTokenAndAServerThatIsNotACoordinator() throws Exception {
+        try (StreamServer secured = new StreamServer().requiringToken("right");
+                StreamServer notACoordinator = new StreamServer()) {
             stream = SlotStream.open(
-                    Coordinators.at(closed.address(), babbling.address()).withToken("wrong"), -1, this);
+                    Coordinators.at(secured.address(), notACoordinator.address()).withToken("wrong"), -1, this);
             awaitTrouble(Trouble.Kind.TOKEN);
-            babbling.next().writeTextMessage("hello");
+            notACoordinator.next().writeTextMessage("hello");
             awaitTrouble(Trouble.Kind.NOT_A_COORDINATOR);
-            assertThat(troubles.toString()).doesNotContain("wrong");
+            assertThat(problems.toString()).doesNotContain("wrong");
             assertThat(frames).isEmpty();
         }
     }
 
     @Test
-    void neverRepeatsATokenThatCannotBeSent() throws Exception {
+    void neverPrintsAnInvalidToken() throws Exception {
         try (StreamServer server = new StreamServer()) {
             stream = SlotStream.open(Coordinators.at(server.address()).withToken("secret\nword"), -1, this);
             awaitTrouble(Trouble.Kind.TOKEN);
-            assertThat(troubles.toString()).doesNotContain("secret");
+            assertThat(problems.toString()).doesNotContain("secret");
         }
     }
 
     @Test
-    void showsItsToken() throws Exception {
-        try (StreamServer server = new StreamServer().wanting("right")) {
+    void sendsItsToken() throws Exception {
+        try (StreamServer server = new StreamServer().requiringToken("right")) {
             stream = SlotStream.open(Coordinators.at(server.address()).withToken("right\n"), -1, this);
             server.next().writeTextMessage(Frames.snapshot("a", 1));
             awaitVersions(1);
@@ -216,12 +216,12 @@ class SlotStreamTest implements SlotStream.Listener {
     private void awaitVersions(long... versions) {
         Awaitility.await().atMost(Duration.ofSeconds(20)).untilAsserted(() -> assertThat(
                         frames.stream().mapToLong(SlotFrame::version).toArray())
-                .as("versions; problems: %s", troubles)
+                .as("versions; problems: %s", problems)
                 .containsExactly(versions));
     }
 
     private void awaitTrouble(Trouble.Kind kind) {
-        Awaitility.await().atMost(Duration.ofSeconds(20)).untilAsserted(() -> assertThat(troubles)
+        Awaitility.await().atMost(Duration.ofSeconds(20)).untilAsserted(() -> assertThat(problems)
                 .extracting(Trouble::kind)
                 .contains(kind));
     }

@@ -38,7 +38,7 @@ final class StreamServer implements AutoCloseable {
                 .setPort(port)
                 .addWebSocketSubProtocol("slotkeeper.v1.json");
         server = vertx.createHttpServer(options)
-                .requestHandler(this::answer)
+                .requestHandler(this::respond)
                 .listen()
                 .toCompletionStage()
                 .toCompletableFuture()
@@ -46,7 +46,7 @@ final class StreamServer implements AutoCloseable {
                 .join();
     }
 
-    private void answer(HttpServerRequest request) {
+    private void respond(HttpServerRequest request) {
         context = Vertx.currentContext();
         if (!token.isEmpty() && !("Bearer " + token).equals(request.getHeader("Authorization"))) {
             request.response().setStatusCode(401).end();
@@ -72,7 +72,7 @@ final class StreamServer implements AutoCloseable {
         return serving(snapshot);
     }
 
-    StreamServer wanting(String secret) {
+    StreamServer requiringToken(String secret) {
         token = secret;
         return this;
     }

@@ -43,7 +43,7 @@ class AccessTest {
         return Files.write(dir.resolve("tokens"), List.of(lines));
     }
 
-    private RunningApi guarded() throws IOException {
+    private RunningApi securedApi() throws IOException {
         Path file = tokens("# of this test", "", "admin " + ADMIN, "read  " + READER);
         RunningApi api = new RunningApi(new AccessOptions(Optional.of(file), Optional.empty()));
         api.operations.form(3);
@@ -51,8 +51,8 @@ class AccessTest {
     }
 
     @Test
-    void aTokenAllowsWhatItsLineSays() throws IOException {
-        try (RunningApi api = guarded()) {
+    void aTokenGrantsItsConfiguredRole() throws IOException {
+        try (RunningApi api = securedApi()) {
             for (String path :
                     new String[] {"/v1/slots", "/metrics", "/openapi.yaml", "/dashboard/state", "/no/such/path"}) {
                 HttpResponse<String> refused = api.get(path);
@@ -72,9 +72,9 @@ class AccessTest {
 
             String path = "/v1/shards/s2/switchover";
             String[] json = {"Content-Type", "application/json", "Authorization", "Bearer " + READER};
-            HttpResponse<String> tooMuch = api.post(path, "{}", json);
-            assertThat(tooMuch.statusCode()).isEqualTo(403);
-            assertThat(tooMuch.body()).contains("ADMIN_TOKEN_REQUIRED").doesNotContain(READER);
+            HttpResponse<String> forbidden = api.post(path, "{}", json);
+            assertThat(forbidden.statusCode()).isEqualTo(403);
+            assertThat(forbidden.body()).contains("ADMIN_TOKEN_REQUIRED").doesNotContain(READER);
             assertThat(api.post(path, "{}", "Content-Type", "application/json").statusCode())
                     .isEqualTo(401);
             json[3] = "bearer " + ADMIN;
@@ -84,8 +84,8 @@ class AccessTest {
 
     /** A backup contains the password hashes of managed users. */
     @Test
-    void aBackupIsNotForReaders() throws IOException {
-        try (RunningApi api = guarded()) {
+    void aBackupRequiresAnAdminToken() throws IOException {
+        try (RunningApi api = securedApi()) {
             assertThat(api.get("/v1/backup", "Authorization", "Bearer " + READER)
                             .body())
                     .contains("ADMIN_TOKEN_REQUIRED");
@@ -95,8 +95,8 @@ class AccessTest {
     }
 
     @Test
-    void theStreamWantsATokenToo() throws IOException {
-        try (RunningApi api = guarded()) {
+    void theStreamRequiresAToken() throws IOException {
+        try (RunningApi api = securedApi()) {
             URI stream =
                     URI.create("ws" + api.uri("/v1/slots/stream").toString().substring("http".length()));
             HttpClient client = HttpClient.newHttpClient();
@@ -129,7 +129,7 @@ class AccessTest {
 
     @Test
     void tokensAreReplacedWithoutARestartAndABadFileChangesNothing() throws IOException {
-        try (RunningApi api = guarded()) {
+        try (RunningApi api = securedApi()) {
             String other = "another-token-of-that-length";
             FileTime before = Files.getLastModifiedTime(dir.resolve("tokens"));
             Files.setLastModifiedTime(tokens("read short"), FileTime.fromMillis(before.toMillis() + 5000));
@@ -147,7 +147,7 @@ class AccessTest {
     }
 
     @Test
-    void wrongFilesAreRefusedWithTheirLineAndNothingOfWhatTheySay() throws IOException {
+    void anInvalidTokenFileIsRefusedWithTheLineNumberButNoContent() throws IOException {
         String secret = "0123456789abcdefSECRET";
         refused("line 2 of", "# first", "reader " + secret);
         refused("line 1 of", "admin " + secret + " more");
@@ -168,7 +168,7 @@ class AccessTest {
     }
 
     @Test
-    void aReplacedCertificateIsShownToTheNextClient() throws Exception {
+    void aReplacedCertificateIsPresentedToTheNextClient() throws Exception {
         Certificates files = Certificates.in(dir);
         AccessOptions options = new AccessOptions(
                 Optional.empty(), Optional.of(new AccessOptions.Identity(files.certificate(), files.key())));
@@ -185,7 +185,7 @@ class AccessTest {
 
     /** This state occurs in the middle of a certificate renewal. */
     @Test
-    void aCertificateWithTheKeyOfAnotherIsNotTaken() throws IOException {
+    void aCertificateWithAMismatchedKeyIsRefused() throws IOException {
         Certificates one = Certificates.in(dir);
         Certificates other = Certificates.in(Files.createDirectory(dir.resolve("other")));
         AccessOptions options = new AccessOptions(
@@ -197,10 +197,10 @@ class AccessTest {
         RunningApi.await(vertx.close());
     }
 
-    private static SSLContext trusting(Path authority) throws IOException, GeneralSecurityException {
+    private static SSLContext trusting(Path ca) throws IOException, GeneralSecurityException {
         KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
         store.load(null, null);
-        try (InputStream pem = Files.newInputStream(authority)) {
+        try (InputStream pem = Files.newInputStream(ca)) {
             store.setCertificateEntry(
                     "authority", CertificateFactory.getInstance("X.509").generateCertificate(pem));
         }

@@ -17,7 +17,7 @@ class DashboardAccessibilityTest {
     private static final String MENU = "summary[aria-label='More actions for s1']";
 
     /** A script that returns the texts whose contrast with their background is below 4.5 (WCAG 2.2, 1.4.3). */
-    private static final String FAINT = """
+    private static final String LOW_CONTRAST = """
             const parts = (colour) => colour.match(/[\\d.]+/g).map(Number);
             const linear = (part) => (part <= 10 ? part / 3294.6 : ((part / 255 + 0.055) / 1.055) ** 2.4);
             const light = ([red, green, blue]) => 0.2126 * linear(red) + 0.7152 * linear(green) + 0.0722 * linear(blue);
@@ -35,7 +35,7 @@ class DashboardAccessibilityTest {
               .map((element) => `${element.outerHTML.slice(0, 120)} has ${contrast(element)}`);
             """;
 
-    private static final String TWICE = """
+    private static final String DUPLICATE_IDS = """
             const ids = [...document.querySelectorAll("[id]")].map(({id}) => id);
             return ids.filter((id, index) => ids.indexOf(id) !== index);
             """;
@@ -44,7 +44,7 @@ class DashboardAccessibilityTest {
      * A script that returns the focused element, unless it is inside the dialog and has a visible outline. After the
      * last control, the focus moves to the browser's own toolbar.
      */
-    private static final String ASTRAY = """
+    private static final String MISPLACED_FOCUS = """
             const element = document.activeElement;
             const fine = element === document.body
               || (document.querySelector("dialog").contains(element) && getComputedStyle(element).outlineStyle !== "none");
@@ -69,16 +69,16 @@ class DashboardAccessibilityTest {
             soon().until(() -> !browser.all("dialog").isEmpty());
 
             assertNamed(browser, "dialog, dialog ");
-            assertThat(browser.run(TWICE)).isEqualTo(List.of());
+            assertThat(browser.run(DUPLICATE_IDS)).isEqualTo(List.of());
             assertThat(browser.all("main [role=status], dialog [role=status]")).hasSizeGreaterThan(1);
             for (String scheme : List.of("light", "dark")) {
                 browser.emulateColorScheme(scheme);
-                assertThat(browser.run(FAINT)).as(scheme).isEqualTo(List.of());
+                assertThat(browser.run(LOW_CONTRAST)).as(scheme).isEqualTo(List.of());
             }
 
             for (int i = 0; i < 10; i++) {
                 browser.type(Browser.TAB);
-                assertThat(browser.run(ASTRAY)).isEqualTo("");
+                assertThat(browser.run(MISPLACED_FOCUS)).isEqualTo("");
             }
             browser.type(Browser.ESCAPE);
             soon().until(() -> browser.all("dialog").isEmpty());

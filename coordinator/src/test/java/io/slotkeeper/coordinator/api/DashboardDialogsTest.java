@@ -62,18 +62,18 @@ class DashboardDialogsTest {
         soon().until(() -> browser.one("dialog").getText().contains(text));
     }
 
-    private boolean refuses(String field) {
+    private boolean isInvalid(String field) {
         return (boolean)
                 browser.run("return !document.querySelector(\"dialog input[name='" + field + "']\").validity.valid");
     }
 
     /** An empty field must not count as 0, which would empty the shard. */
     @Test
-    void aWeightIsANumberAndNothingToDoIsSaid() {
+    void aWeightMustBeANumberAndAnEmptyPlanIsReported() {
         choose(CLUSTER, "Rebalance");
         put("weight s1", "");
         browser.press("dialog", SHOW);
-        assertThat(refuses("weight s1")).isTrue();
+        assertThat(isInvalid("weight s1")).isTrue();
         put("weight s1", "1");
         browser.press("dialog", SHOW);
         awaitDialog("No slots need to move");
@@ -81,7 +81,7 @@ class DashboardDialogsTest {
     }
 
     @Test
-    void anOperationIsSteered() {
+    void anOperationCanBePausedThrottledResumedAndAborted() {
         choose(CLUSTER, "Move slots");
         put("slots", "all");
         browser.press("dialog", SHOW);
@@ -98,7 +98,7 @@ class DashboardDialogsTest {
         soon().untilAsserted(() -> browser.press(".live", "Throttle"));
         put("keysPerSecond", "");
         browser.press("dialog", "Throttle");
-        assertThat(refuses("keysPerSecond"))
+        assertThat(isInvalid("keysPerSecond"))
                 .as("an empty field does not mean unlimited")
                 .isTrue();
         put("keysPerSecond", "500");
@@ -115,13 +115,13 @@ class DashboardDialogsTest {
     }
 
     @Test
-    void allFailoversArePausedForAsLongAsSomebodySays() {
+    void failoversArePausedForTheEnteredDuration() {
         choose(CLUSTER, "Pause failovers");
         awaitDialog("is not replaced automatically");
         put("minutes", "0");
         soon().until(() -> !browser.one("dialog").getText().contains("is not replaced automatically"));
         browser.press("dialog", SHOW);
-        assertThat(refuses("minutes")).isTrue();
+        assertThat(isInvalid("minutes")).isTrue();
         put("minutes", "5");
         put("reason", "new <b>kernel</b>");
         soon().untilAsserted(() -> browser.press("dialog", "Pause"));
@@ -133,7 +133,7 @@ class DashboardDialogsTest {
     }
 
     @Test
-    void aFaultIsChosenByKeyboardAndSaidBeforeItIsMade() {
+    void aFaultIsChosenByKeyboardAndDescribedBeforeItIsInjected() {
         choose("Actions for a2", "Run a failure drill");
         awaitDialog("a2: Kill the server");
         browser.one("dialog select").sendKeys(Browser.DOWN);
@@ -144,7 +144,7 @@ class DashboardDialogsTest {
 
     /** The first removal takes the second into account and moves no slots to that shard. */
     @Test
-    void shardsLeaveOneAfterTheOther() {
+    void shardsAreRemovedSequentially() {
         choose(CLUSTER, "Remove shards");
         browser.press("dialog", SHOW);
         awaitDialog("Select the shards to remove.");
@@ -159,7 +159,7 @@ class DashboardDialogsTest {
     }
 
     @Test
-    void whoRemovesTheLastReplicaIsToldWhatThatMeans() {
+    void removingTheLastReplicaShowsAWarning() {
         choose("Actions for a2", "Remove");
         awaitDialog("If its primary is then lost, its keys are lost too");
         soon().untilAsserted(() -> browser.press("dialog", "Remove a2"));
@@ -167,7 +167,7 @@ class DashboardDialogsTest {
     }
 
     @Test
-    void aNodeTellsAllThatIsKnownOfIt() {
+    void theNodeDialogShowsItsDetails() {
         browser.press("[aria-label='Shard s1']", "a1");
         awaitDialog("redis-cli -c -h 127.0.0.1 -p 7000");
         assertThat(browser.one("dialog").getText()).contains("primary of s1", "7.0.15");

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Tests the dashboard against a fake coordinator. The CLI's tests cover it against a real cluster. */
 @Tag("full")
 class DashboardTest {
-    private static final int MOST_BYTES = 200 * 1024;
+    private static final int MAX_BYTES = 200 * 1024;
     private static final String READER = "0123456789abcdefREAD+/==";
 
     @TempDir
@@ -68,7 +68,7 @@ class DashboardTest {
                         .allSatisfy(imported -> assertThat(files).contains("/dashboard/" + imported));
                 bytes += answer.body().length();
             }
-            assertThat(bytes).isBetween(10_000, MOST_BYTES);
+            assertThat(bytes).isBetween(10_000, MAX_BYTES);
         }
     }
 
@@ -81,7 +81,7 @@ class DashboardTest {
     }
 
     @Test
-    void aPageFromAnotherCoordinatorBringsItsTokenAlong() {
+    void aPageFromAnotherCoordinatorPassesItsToken() {
         try (RunningApi api = RunningApi.formed()) {
             assertThat(enter(api, "token=" + URLEncoder.encode(READER, StandardCharsets.UTF_8)))
                     .contains("<meta name=\"slotkeeper-token\" content=\"" + READER + "\">");
@@ -101,7 +101,7 @@ class DashboardTest {
     }
 
     @Test
-    void aTokenThatMayReadOnlyShowsAllAndChangesNothing() throws IOException {
+    void aReadOnlyTokenShowsEverythingAndChangesNothing() throws IOException {
         needsABrowser();
         Path tokens = Files.writeString(dir.resolve("tokens"), "admin 0123456789abcdefADMIN\nread " + READER + "\n");
         try (RunningApi api = new RunningApi(new AccessOptions(Optional.of(tokens), Optional.empty()))) {
@@ -124,7 +124,7 @@ class DashboardTest {
     }
 
     @Test
-    void whatPeopleHaveWrittenIsTextAndNeverMarkup() {
+    void userTextIsNeverRenderedAsMarkup() {
         needsABrowser();
         String markup = "<img src=x onerror=\"document.title='hacked'\"><b>bold</b>";
         try (RunningApi api = RunningApi.formed()) {
@@ -138,7 +138,7 @@ class DashboardTest {
     }
 
     @Test
-    void aClickTellsWhatASlotHoldsAndAKeyIsFound() {
+    void aClickShowsASlotsContentAndAKeyCanBeLocated() {
         needsABrowser();
         try (RunningApi api = RunningApi.formed();
                 Browser browser = Browser.open(api.uri("/").toString())) {
@@ -152,7 +152,7 @@ class DashboardTest {
 
     /** Uses 3,000 nodes. A frame counts as late when it is a long task for the browser, which means more than 50 ms. */
     @Test
-    void ofFiveHundredShardsThoseAreDrawnThatAreSeen() {
+    void onlyVisibleShardsOfFiveHundredAreRendered() {
         needsABrowser();
         try (RunningApi api = new RunningApi()) {
             api.operations.form(500, 5);

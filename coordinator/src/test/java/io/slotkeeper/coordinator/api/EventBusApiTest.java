@@ -40,14 +40,14 @@ class EventBusApiTest {
     }
 
     @Test
-    void theSnapshotAndTheOperationsCanBeAskedFor() {
+    void theSnapshotAndTheOperationsCanBeRequested() {
         assertThat(request("slotkeeper.slots.get", new JsonObject()).encode())
                 .isEqualTo(api.get("/v1/slots").body());
         assertThat(request("slotkeeper.operations", new JsonObject()).encode()).isEqualTo("{\"operations\":[]}");
     }
 
     @Test
-    void wishesAreAnsweredAsByRest() {
+    void managementRequestsGetTheSameRepliesAsOverRest() {
         assertThat(request("slotkeeper.release", new JsonObject().put("dryRun", true))
                         .encode())
                 .isEqualTo(api.post("/v1/release", "{\"dryRun\":true}", "Content-Type", "application/json")
@@ -59,13 +59,13 @@ class EventBusApiTest {
 
     @Test
     void theEndOfAnOperationIsPublishedEvenWhenItTookNoTime() {
-        List<JsonObject> heard = new CopyOnWriteArrayList<>();
+        List<JsonObject> received = new CopyOnWriteArrayList<>();
         api.vertx
                 .eventBus()
-                .<JsonObject>consumer("slotkeeper.operations.progress", message -> heard.add(message.body()));
+                .<JsonObject>consumer("slotkeeper.operations.progress", message -> received.add(message.body()));
         api.operations.end(api.operations.rebalance());
-        Awaitility.await().until(() -> !heard.isEmpty());
-        assertThat(heard).singleElement().satisfies(operation -> {
+        Awaitility.await().until(() -> !received.isEmpty());
+        assertThat(received).singleElement().satisfies(operation -> {
             assertThat(operation.getString("state")).isEqualTo("done");
             assertThat(operation.getString("endedAt")).isNotNull();
         });
@@ -81,14 +81,14 @@ class EventBusApiTest {
                     {"shard":7}                 | 400 | INVALID_REQUEST: field shard
                     {}                          | 400 | INVALID_REQUEST: field shard is missing
                     """)
-    void aRefusalHasItsCodeAndSentence(String body, int code, String text) {
+    void aRefusalHasItsCodeAndMessage(String body, int code, String text) {
         ReplyException failure = refusal("slotkeeper.switchover", new JsonObject(body));
         assertThat(failure.failureCode()).isEqualTo(code);
         assertThat(failure.getMessage()).startsWith(text);
     }
 
     @Test
-    void bodiesThatAreNoObjectsAreRefused() {
+    void bodiesThatAreNotObjectsAreRefused() {
         assertThat(refusal("slotkeeper.failover", "s1").getMessage()).startsWith("INVALID_REQUEST: ");
         assertThat(refusal("slotkeeper.failover", null).getMessage()).startsWith("INVALID_REQUEST: ");
     }
@@ -102,7 +102,7 @@ class EventBusApiTest {
     }
 
     @Test
-    void anInternalFailureShowsNothingOfTheInside() {
+    void anInternalFailureLeaksNoDetails() {
         api.operations.failWith(new IllegalStateException("secret"));
         ReplyException failure = refusal("slotkeeper.failover", new JsonObject().put("shard", "s1"));
         assertThat(failure.failureCode()).isEqualTo(500);

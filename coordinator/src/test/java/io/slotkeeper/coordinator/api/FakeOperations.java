@@ -69,7 +69,7 @@ public class FakeOperations implements CoordinatorOperations {
     /**
      * The wait reason of the running operation. Only the leader knows it, so the overview omits it, as on a follower.
      */
-    static final String LEADERS_WORD = "the agent of a3 is silent";
+    static final String LEADER_WAIT_REASON = "the agent of a3 is silent";
 
     private final List<Consumer<Operation>> endListeners = new CopyOnWriteArrayList<>();
     private final SlotMapPublisher publisher;
@@ -175,7 +175,7 @@ public class FakeOperations implements CoordinatorOperations {
 
     @Override
     public Future<Optional<LiveProgress>> liveProgress() {
-        return Future.succeededFuture(progress(LEADERS_WORD));
+        return Future.succeededFuture(progress(LEADER_WAIT_REASON));
     }
 
     @Override
@@ -221,7 +221,7 @@ public class FakeOperations implements CoordinatorOperations {
         if (request instanceof MaintenanceRequest maintenance) {
             return (Future<A>) maintenance(maintenance);
         }
-        return (Future<A>) (request instanceof DrillRequest drill ? drill(drill) : wish((ManagementRequest) request));
+        return (Future<A>) (request instanceof DrillRequest drill ? drill(drill) : manage((ManagementRequest) request));
     }
 
     /** Validates and records every plan and change as the log would, but migrates no slots. */
@@ -246,15 +246,15 @@ public class FakeOperations implements CoordinatorOperations {
             }
             record = new OperationStarted(id, plan, start.settings(), AT);
         } else {
-            OperationRequest.Control steer = (OperationRequest.Control) request;
-            id = steer.id();
+            OperationRequest.Control control = (OperationRequest.Control) request;
+            id = control.id();
             Optional<Operation> found = state.operations().find(id);
             if (found.isEmpty()) {
                 return Future.succeededFuture(
                         new Result.Refused(RefusalCode.UNKNOWN_OPERATION, "there is no operation " + id));
             }
-            record = switch (steer.action()) {
-                case THROTTLE -> new OperationThrottled(id, steer.keysPerSecond(), AT);
+            record = switch (control.action()) {
+                case THROTTLE -> new OperationThrottled(id, control.keysPerSecond(), AT);
                 case PAUSE -> changed(found.get(), OperationState.PAUSED);
                 case RESUME -> changed(found.get(), OperationState.RUNNING);
                 case ABORT -> changed(found.get(), OperationState.ABORTING);
@@ -296,7 +296,7 @@ public class FakeOperations implements CoordinatorOperations {
         Shard shard = found.get();
         Optional<Node> to = request.to().isEmpty()
                 ? shard.replicas().stream().findFirst()
-                : shard.nodes().filter(n -> names(n, request.to().get())).findFirst();
+                : shard.nodes().filter(n -> hasName(n, request.to().get())).findFirst();
         if (to.isEmpty()) {
             return refused(
                     RefusalCode.UNKNOWN_NODE,
@@ -318,12 +318,12 @@ public class FakeOperations implements CoordinatorOperations {
                 state.map().version(), to, 5123, kind == ElectionKind.SWITCHOVER ? 2001 : 0, "Nothing is lost.");
     }
 
-    private static boolean names(Node node, String wanted) {
+    private static boolean hasName(Node node, String wanted) {
         return node.agent().equals(wanted) || node.id().hex().equals(wanted);
     }
 
     /** Accepts a release and refuses the other management requests, without changing any state. */
-    private Future<ManagementResult> wish(ManagementRequest request) {
+    private Future<ManagementResult> manage(ManagementRequest request) {
         return Future.succeededFuture(
                 request.wish() == ManagementAction.RELEASE
                         ? new ManagementResult.Accepted("10.0.0.1:6379 gets back its settings.")
@@ -333,7 +333,7 @@ public class FakeOperations implements CoordinatorOperations {
 
     private Future<DrillResult> drill(DrillRequest request) {
         boolean unknown = request.fault().target() == DrillFault.Target.NODE
-                && state.nodes().values().stream().noneMatch(node -> names(node, request.target()));
+                && state.nodes().values().stream().noneMatch(node -> hasName(node, request.target()));
         return Future.succeededFuture(
                 unknown
                         ? new Result.Refused(RefusalCode.UNKNOWN_NODE, "there is no node; see /v1/nodes")

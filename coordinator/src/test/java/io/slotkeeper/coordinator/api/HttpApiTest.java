@@ -37,7 +37,7 @@ class HttpApiTest {
     }
 
     @Test
-    void theSnapshotFrameIsExactlyThatOfTheContract() {
+    void theSnapshotFrameMatchesTheContract() {
         JsonNode frame = json(api.get("/v1/slots"));
         assertThat(frame.fieldNames()).toIterable().containsExactly("type", "version", "shards", "migrations");
         assertThat(frame.at("/shards/0").toString())
@@ -71,10 +71,10 @@ class HttpApiTest {
     }
 
     @Test
-    void aCoordinatorThatEndsAnswersTheRequestThatEndedIt() throws Exception {
+    void aRemovedCoordinatorAnswersTheRemovalRequestWhileItStops() throws Exception {
         CompletableFuture<HttpResponse<String>> removal = CompletableFuture.supplyAsync(() ->
                 api.send(HttpRequest.newBuilder(api.uri("/v1/coordinators/c1")).DELETE()));
-        Promise<GroupChangeResult> result = api.enrolment.leaving.get(20, TimeUnit.SECONDS);
+        Promise<GroupChangeResult> result = api.groupOperations.leaving.get(20, TimeUnit.SECONDS);
 
         Future<Void> closing = api.http.close();
         await().until(this::refusesConnections);
@@ -172,7 +172,7 @@ class HttpApiTest {
         "/v1/slots/stream?since=x,400,INVALID_PARAMETER",
         "/v1/slots/stream?since=99999999999999999999,400,INVALID_PARAMETER",
     })
-    void badQuestionsAreAnsweredWithProblems(String path, int status, String code) {
+    void invalidRequestsGetProblemResponses(String path, int status, String code) {
         assertProblem(api.get(path), status, code);
     }
 
@@ -212,14 +212,14 @@ class HttpApiTest {
     }
 
     @Test
-    void aForeignPageIsRefused() {
+    void aCrossOriginRequestIsRefused() {
         assertProblem(api.post(SWITCHOVER, "", "Origin", "http://evil.example"), 403, "CROSS_ORIGIN");
         assertThat(api.post(SWITCHOVER, "", "Origin", api.uri("").toString()).statusCode())
                 .isEqualTo(200);
     }
 
     @Test
-    void anInternalFailureShowsNothingOfTheInside() {
+    void anInternalFailureLeaksNoDetails() {
         api.operations.failWith(new IllegalStateException("secret of the inside"));
         HttpResponse<String> response = api.get("/v1/nodes");
         assertProblem(response, 500, "INTERNAL_ERROR");
@@ -235,12 +235,12 @@ class HttpApiTest {
     }
 
     @Test
-    void whatAnOperationWaitsForIsTheLeadersWord() {
+    void theWaitReasonOfAnOperationComesFromTheLeader() {
         long id = api.operations.rebalance();
         assertThat(json(api.get("/v1/operations/" + id)).path("waitingFor").asText())
-                .isEqualTo(FakeOperations.LEADERS_WORD);
+                .isEqualTo(FakeOperations.LEADER_WAIT_REASON);
         assertThat(json(api.get("/v1/operations")).findValuesAsText("waitingFor"))
-                .containsExactly(FakeOperations.LEADERS_WORD);
+                .containsExactly(FakeOperations.LEADER_WAIT_REASON);
     }
 
     /** The replicas of the fake coordinator have never sent a heartbeat. */
@@ -292,7 +292,7 @@ class HttpApiTest {
     }
 
     @Test
-    void aTakenPortIsNamedWithTheRemedy() {
+    void theErrorForAPortInUseNamesTheFlag() {
         int taken = api.http.port();
         assertThatThrownBy(() -> RunningApi.await(HttpApi.start(
                         api.vertx,

@@ -49,7 +49,7 @@ class OpenApiTest {
     }
 
     @Test
-    void itHasExactlyTheOperationsOfTheRouter() {
+    void documentsExactlyTheRoutedOperations() {
         Set<String> documented = new TreeSet<>();
         document.path("paths").properties().forEach(path -> path.getValue()
                 .properties()
@@ -64,7 +64,7 @@ class OpenApiTest {
     }
 
     @Test
-    void whatItRefersToIsThere() {
+    void allReferencesResolve() {
         assertThat(document.findValuesAsText("$ref")).isNotEmpty().allSatisfy(ref -> assertThat(
                         document.at(ref.substring(1)).isMissingNode())
                 .as(ref)
@@ -107,11 +107,11 @@ class OpenApiTest {
     void theseTestsRejectUndocumentedResponseFields() {
         JsonNode schema = parse("{\"$ref\":\"#/components/schemas/Shards\"}");
         JsonNode response = parse(api.get("/v1/shards").body());
-        assertFits("shards", schema, response);
+        assertMatchesSchema("shards", schema, response);
 
         ((ObjectNode) response.at("/shards/0/primary")).put("addedLater", 1);
 
-        assertThatThrownBy(() -> assertFits("shards", schema, response))
+        assertThatThrownBy(() -> assertMatchesSchema("shards", schema, response))
                 .hasMessageContaining("undocumented fields in shards")
                 .hasMessageContaining("addedLater");
     }
@@ -128,7 +128,7 @@ class OpenApiTest {
     }
 
     @Test
-    void itListsAllCodes() {
+    void listsAllCodes() {
         Set<String> codes = Stream.concat(Arrays.stream(ProblemCode.values()), Arrays.stream(RefusalCode.values()))
                 .map(Enum::name)
                 .collect(Collectors.toSet());
@@ -138,22 +138,22 @@ class OpenApiTest {
     }
 
     @Test
-    void itsExamplesFitTheirSchemas() {
+    void examplesMatchTheirSchemas() {
         document.at("/components/schemas").properties().forEach(schema -> {
             if (schema.getValue().has("example")) {
-                assertFits(schema.getKey(), schema.getValue(), schema.getValue().path("example"));
+                assertMatchesSchema(schema.getKey(), schema.getValue(), schema.getValue().path("example"));
             }
         });
         JsonNode problem = document.at("/components/responses/Problem/content/application~1problem+json");
-        assertFits("Problem", problem.path("schema"), problem.path("example"));
+        assertMatchesSchema("Problem", problem.path("schema"), problem.path("example"));
         document.at("/components/requestBodies").properties().forEach(body -> {
             JsonNode json = body.getValue().at("/content/application~1json");
-            assertFits(body.getKey(), json.path("schema"), json.path("example"));
+            assertMatchesSchema(body.getKey(), json.path("schema"), json.path("example"));
         });
     }
 
     @Test
-    void realAnswersFitIt() {
+    void readResponsesMatchTheDocument() {
         for (String path : new String[] {
             "/v1/slots",
             "/v1/shards",
@@ -195,7 +195,7 @@ class OpenApiTest {
     }
 
     @Test
-    void realMaintenanceFitsIt() {
+    void maintenanceResponsesMatchTheDocument() {
         check("post", "/v1/pause", post("/v1/pause", "{}"), 200);
         check("post", "/v1/pause", post("/v1/pause", "{\"shard\":\"s1\",\"forMillis\":5000,\"reason\":\"x\"}"), 200);
         check("post", "/v1/pause", post("/v1/pause", "{\"forMillis\":1}"), 400);
@@ -215,7 +215,7 @@ class OpenApiTest {
     }
 
     @Test
-    void realDeclarationsFitIt() {
+    void declarationResponsesMatchTheDocument() {
         String path = "/v1/declared";
         check("post", path, post(path, "{\"user\":\"app\",\"rules\":\"+@all\",\"keepPasswords\":true}"), 200);
         check("post", path, post(path, "{\"setting\":\"save\",\"value\":\"\"}"), 200);
@@ -245,7 +245,7 @@ class OpenApiTest {
     }
 
     @Test
-    void realPromotionsFitIt() {
+    void promotionResponsesMatchTheDocument() {
         for (String kind : new String[] {"switchover", "failover"}) {
             String template = "/v1/shards/{id}/" + kind;
             String path = "/v1/shards/s1/" + kind;
@@ -261,7 +261,7 @@ class OpenApiTest {
     }
 
     @Test
-    void realDrillsFitIt() {
+    void drillResponsesMatchTheDocument() {
         String path = "/v1/drills";
         check("post", path, post(path, "{\"fault\":\"crash\",\"node\":\"a1\"}"), 200);
         check("post", path, post(path, "{\"fault\":\"hand-over\",\"dryRun\":true}"), 200);
@@ -273,7 +273,7 @@ class OpenApiTest {
     }
 
     @Test
-    void realOperationsFitIt() {
+    void operationResponsesMatchTheDocument() {
         String all = "/v1/operations";
         String one = all + "/{id}";
         String move = "{\"kind\":\"move\",\"slots\":\"0-99\",\"shard\":\"s2\"";
@@ -304,10 +304,10 @@ class OpenApiTest {
     }
 
     @Test
-    void realWishesFitIt() {
-        for (String wish : new String[] {"observe", "adopt", "release"}) {
-            String path = "/v1/" + wish;
-            check("post", path, post(path, "{\"dryRun\":true}"), wish.equals("release") ? 200 : 409);
+    void managementResponsesMatchTheDocument() {
+        for (String action : new String[] {"observe", "adopt", "release"}) {
+            String path = "/v1/" + action;
+            check("post", path, post(path, "{\"dryRun\":true}"), action.equals("release") ? 200 : 409);
             check("post", path, post(path, "{\"force\":true}"), 400);
             check("post", path, api.get(path), 405);
             check("post", path, post(path, " ".repeat(70_000)), 413);
@@ -316,7 +316,7 @@ class OpenApiTest {
     }
 
     @Test
-    void realChangesOfTheGroupFitIt() {
+    void groupChangeResponsesMatchTheDocument() {
         String all = "/v1/coordinators";
         String one = all + "/{id}";
         check("post", all, post(all, "{\"id\":\"c2\",\"address\":\"10.0.0.2:6701\"}"), 200);
@@ -338,7 +338,7 @@ class OpenApiTest {
     }
 
     @Test
-    void realFailuresFitIt() {
+    void errorResponsesMatchTheDocument() {
         api.operations.failWith(new IllegalStateException("broken"));
         for (String path : new String[] {"/v1/shards", "/v1/nodes", "/v1/status", "/health/ready"}) {
             check("get", path, api.get(path), 500);
@@ -362,20 +362,20 @@ class OpenApiTest {
     }
 
     private void check(String method, String path, HttpResponse<String> response, int status) {
-        String what = method + " " + path + " → " + response.statusCode() + " " + response.body();
-        assertThat(response.statusCode()).as(what).isEqualTo(status);
+        String description = method + " " + path + " → " + response.statusCode() + " " + response.body();
+        assertThat(response.statusCode()).as(description).isEqualTo(status);
         JsonNode described = resolved(
                 document.path("paths").path(path).path(method).path("responses").path("" + status));
-        assertThat(described.isMissingNode()).as(what + " is not documented").isFalse();
+        assertThat(described.isMissingNode()).as(description + " is not documented").isFalse();
         if (response.body().isEmpty()) {
-            assertThat(described.has("content")).as(what).isFalse();
+            assertThat(described.has("content")).as(description).isFalse();
             return;
         }
         String type = response.headers().firstValue("content-type").orElse("").split(";", 2)[0];
         JsonNode content = described.path("content").path(type);
-        assertThat(content.isMissingNode()).as(what + " has type " + type).isFalse();
+        assertThat(content.isMissingNode()).as(description + " has type " + type).isFalse();
         if (type.endsWith("json")) {
-            assertFits(what, content.path("schema"), parse(response.body()));
+            assertMatchesSchema(description, content.path("schema"), parse(response.body()));
         }
     }
 
@@ -383,12 +383,12 @@ class OpenApiTest {
         return node.has("$ref") ? document.at(node.path("$ref").asText().substring(1)) : node;
     }
 
-    private void assertFits(String what, JsonNode schema, JsonNode value) {
+    private void assertMatchesSchema(String description, JsonNode schema, JsonNode value) {
         ObjectNode whole = schema.deepCopy();
         whole.set("components", document.path("components"));
-        assertThat(SCHEMAS.getSchema(whole).validate(value)).as(what).isEmpty();
+        assertThat(SCHEMAS.getSchema(whole).validate(value)).as(description).isEmpty();
         assertThat(SCHEMAS.getSchema(closed(whole)).validate(value))
-                .as("undocumented fields in " + what)
+                .as("undocumented fields in " + description)
                 .isEmpty();
     }
 

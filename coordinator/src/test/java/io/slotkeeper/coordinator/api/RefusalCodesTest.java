@@ -15,13 +15,13 @@ class RefusalCodesTest {
 
     @ParameterizedTest
     @EnumSource
-    void theProtocolExplains(RefusalCode code) throws IOException {
+    void refusalCodeIsDocumented(RefusalCode code) throws IOException {
         assertThat(Files.readString(PAGE)).containsPattern("(?m)^\\| .*`" + code + "`.* \\| .*\\b" + code.httpStatus());
     }
 
     @ParameterizedTest
     @EnumSource
-    void theProtocolExplainsProblem(ProblemCode code) throws IOException {
+    void problemCodeIsDocumented(ProblemCode code) throws IOException {
         assertThat(Files.readString(PAGE)).containsPattern("(?m)^\\| .*`" + code + "`");
     }
 }

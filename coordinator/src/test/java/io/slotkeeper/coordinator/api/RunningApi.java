@@ -29,16 +29,16 @@ public final class RunningApi implements AutoCloseable {
     public final CoordinatorMetrics metrics = new CoordinatorMetrics(registry);
     public final Map<Long, Long> publishMicros = new ConcurrentHashMap<>();
     /** Whether the coordinator is the leader. Initially true. */
-    public final AtomicBoolean leads = new AtomicBoolean(true);
+    public final AtomicBoolean isLeader = new AtomicBoolean(true);
 
     public final SlotMapPublisher publisher =
-            new SlotMapPublisher(vertx.eventBus(), leads::get, metrics, publishMicros::put);
+            new SlotMapPublisher(vertx.eventBus(), isLeader::get, metrics, publishMicros::put);
     public final FakeOperations operations = new FakeOperations(publisher);
     public final Access access;
     public final GroupView group = new GroupView(List.of(new Voter("c1", "127.0.0.1:1")));
     public final HttpApi http;
     final MemberStates memberStates = new MemberStates(registry);
-    final FakeGroup enrolment = new FakeGroup();
+    final FakeGroup groupOperations = new FakeGroup();
     private final HttpClient client =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
@@ -51,7 +51,7 @@ public final class RunningApi implements AutoCloseable {
         access = await(Access.open(vertx, options));
         http = await(HttpApi.start(
                 vertx,
-                new ApiServices(operations, publisher, registry, access, group, enrolment, memberStates),
+                new ApiServices(operations, publisher, registry, access, group, groupOperations, memberStates),
                 new HttpApiOptions("127.0.0.1", 0, 3)));
     }
 

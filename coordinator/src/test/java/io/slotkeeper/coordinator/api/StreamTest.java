@@ -94,10 +94,10 @@ class StreamTest {
     }
 
     @Test
-    void reconnectingClientsSeeEveryVersionOnceWhileChangesGoOn() throws Exception {
+    void reconnectingClientsSeeEveryVersionOnceDuringChanges() throws Exception {
         ExecutorService threads = Executors.newFixedThreadPool(5);
         try {
-            Future<?> publishing = threads.submit(() -> IntStream.range(0, 3000).forEach(i -> changeWhenTaken()));
+            Future<?> publishing = threads.submit(() -> IntStream.range(0, 3000).forEach(i -> changeWhenDrained()));
             List<Future<List<Long>>> clients = new ArrayList<>();
             for (int i = 0; i < 4; i++) {
                 clients.add(threads.submit(() -> reconnectUntil(3004)));
@@ -116,7 +116,7 @@ class StreamTest {
      * Publishes a change once the send buffers are nearly empty. Otherwise slow readers would get snapshots, which this
      * test does not cover.
      */
-    private void changeWhenTaken() {
+    private void changeWhenDrained() {
         await().pollDelay(Duration.ZERO)
                 .pollInterval(Duration.ofNanos(100_000))
                 .until(() -> api.metrics.buffered() < 16 * 1024);
@@ -190,7 +190,7 @@ class StreamTest {
     }
 
     @Test
-    void closingTheApiTellsTheClients() {
+    void closingTheApiNotifiesTheClients() {
         StreamClient stream = connect(Optional.empty());
         awaitVersion(stream, 4);
         RunningApi.await(api.http.close());
@@ -200,8 +200,8 @@ class StreamTest {
     }
 
     @Test
-    void aReaderAheadOfAFollowerGetsWhatItHasNotHad() {
-        api.leads.set(false);
+    void aReaderAheadOfAFollowerGetsOnlyNewerVersions() {
+        api.isLeader.set(false);
         StreamClient stream = connect(Optional.of(6L));
         IntStream.range(0, 4).forEach(i -> api.operations.change());
         awaitVersion(stream, 8);
@@ -209,8 +209,8 @@ class StreamTest {
     }
 
     @Test
-    void aReaderFarAheadOfAFollowerIsSentToAnother() {
-        api.leads.set(false);
+    void aReaderFarAheadOfAFollowerIsAskedToReconnectElsewhere() {
+        api.isLeader.set(false);
         StreamClient stream = connect(Optional.of(100L));
         await().until(stream.socket()::isClosed);
         assertThat(stream.socket().closeStatusCode()).isEqualTo((short) 1013);
@@ -219,7 +219,7 @@ class StreamTest {
     }
 
     @Test
-    void aCoordinatorThatIsOutOfTouchKeepsNoReader() {
+    void aCoordinatorWithoutLeaderContactClosesAllStreams() {
         StreamClient old = connect(Optional.empty());
         awaitVersion(old, 4);
 
@@ -246,7 +246,7 @@ class StreamTest {
     }
 
     @Test
-    void aNewLeaderTellsTheEventBusWhereItStands() {
+    void aNewLeaderPublishesASnapshotToTheEventBus() {
         List<Object> bodies = new CopyOnWriteArrayList<>();
         api.vertx.eventBus().consumer("slotkeeper.slots", message -> bodies.add(message.body()));
         api.publisher.onLeadershipGained();

@@ -114,31 +114,31 @@ class TcpBridgeTest {
     }
 
     @Test
-    void framesNeedATokenWhereOneIsWanted(@TempDir Path dir) throws IOException {
+    void framesNeedATokenIfTokensAreConfigured(@TempDir Path dir) throws IOException {
         String reader = "a-token-that-may-read";
         String admin = "a-token-that-may-change";
         Path tokens = Files.writeString(dir.resolve("tokens"), "read " + reader + "\nadmin " + admin + "\n");
         Access access =
                 RunningApi.await(Access.open(api.vertx, new AccessOptions(Optional.of(tokens), Optional.empty())));
-        int guarded = FreePorts.reserve();
-        TcpBridge other = RunningApi.await(TcpBridge.start(api.vertx, "127.0.0.1", guarded, access));
+        int securedPort = FreePorts.reserve();
+        TcpBridge other = RunningApi.await(TcpBridge.start(api.vertx, "127.0.0.1", securedPort, access));
         socket.close();
-        socket = new Socket(InetAddress.getLoopbackAddress(), guarded);
-        JsonObject look = request("slotkeeper.slots.get", new JsonObject());
+        socket = new Socket(InetAddress.getLoopbackAddress(), securedPort);
+        JsonObject getSlots = request("slotkeeper.slots.get", new JsonObject());
         JsonObject change = request("slotkeeper.switchover", new JsonObject().put("shard", "s2"));
         JsonObject register = new JsonObject().put("type", "register").put("address", "slotkeeper.slots");
-        for (JsonObject frame : List.of(look, change, register)) {
+        for (JsonObject frame : List.of(getSlots, change, register)) {
             send(frame);
             assertThat(read().getString("message")).startsWith("blocked");
         }
-        JsonObject may = new JsonObject().put("authorization", "Bearer " + reader);
-        send(look.put("headers", may));
+        JsonObject readerHeaders = new JsonObject().put("authorization", "Bearer " + reader);
+        send(getSlots.put("headers", readerHeaders));
         assertThat(read().getJsonObject("body").getString("type")).isEqualTo("snapshot");
-        send(change.put("headers", may));
+        send(change.put("headers", readerHeaders));
         assertThat(read().getString("message")).startsWith("blocked");
         send(change.put("headers", new JsonObject().put("authorization", "Bearer " + admin)));
         assertThat(read().getString("type")).isEqualTo("message");
-        send(register.put("headers", may));
+        send(register.put("headers", readerHeaders));
         send(new JsonObject().put("type", "ping"));
         assertThat(read().getString("type")).isEqualTo("pong");
         RunningApi.await(other.close());
@@ -146,7 +146,7 @@ class TcpBridgeTest {
     }
 
     @Test
-    void garbageHarmsNobody() throws IOException {
+    void garbageDoesNotAffectOtherClients() throws IOException {
         try (Socket other = new Socket(InetAddress.getLoopbackAddress(), port)) {
             other.getOutputStream().write("\0\0\0\4}{}{GET / HTTP/1.1\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
         }
@@ -155,7 +155,7 @@ class TcpBridgeTest {
     }
 
     @Test
-    void aTakenPortIsNamedWithTheRemedy() {
+    void theErrorForAPortInUseNamesTheFlag() {
         assertThatThrownBy(() -> RunningApi.await(TcpBridge.start(api.vertx, "127.0.0.1", api.http.port(), api.access)))
                 .cause()
                 .cause()

@@ -32,7 +32,7 @@ class WaitingApiTest {
     }
 
     @Test
-    void itLivesAndSaysForWhomItWaitsUntilItServes() throws Exception {
+    void isLiveButNotReadyAndNamesTheMissingCoordinators() throws Exception {
         int port = FreePorts.reserve();
         WaitingApi api = RunningApi.await(WaitingApi.start(vertx, access, "127.0.0.1", port, () -> "waits for c2"));
         assertThat(get(port, "/health/live").statusCode()).isEqualTo(200);
@@ -49,7 +49,7 @@ class WaitingApiTest {
 
     /** The operating system may release the port some time after the server reports that it is closed. */
     @Test
-    void whatServesTakesThePortOverAtOnce() {
+    void theRealApiCanBindThePortImmediately() {
         for (int round = 0; round < TAKE_OVERS; round++) {
             int port = FreePorts.reserve();
             HttpServer next = RunningApi.await(WaitingApi.start(vertx, access, "127.0.0.1", port, () -> "waits for c2")
@@ -63,7 +63,7 @@ class WaitingApiTest {
     }
 
     @Test
-    void aPortThatIsTakenIsNamedWithTheRemedy() throws IOException {
+    void theErrorForAPortInUseNamesTheFlag() throws IOException {
         try (ServerSocket taken = new ServerSocket(0)) {
             int port = taken.getLocalPort();
             assertThatThrownBy(() -> RunningApi.await(WaitingApi.start(vertx, access, "0.0.0.0", port, () -> "")))

@@ -51,17 +51,17 @@ class CrashStatesIT {
         "votedFor=c3;term=7;, votedFor=c2;term=8, false",
         "votedFor=c3;term=7;, '', false"
     })
-    void aWholeLaterVoteCounts(String named, String temporary, boolean counts) throws IOException {
-        Path vote = Files.writeString(VoteFile.in(files), named.replace(';', '\n'));
+    void aCompleteNewerTemporaryVoteFileIsUsed(String current, String temporary, boolean isUsed) throws IOException {
+        Path vote = Files.writeString(VoteFile.in(files), current.replace(';', '\n'));
         Files.writeString(vote.resolveSibling("raft-meta.tmp"), temporary.replace(';', '\n'));
 
         DataDirectory.open(group.options("c1"), LogGroup.FORMED).close();
 
-        assertThat(vote).hasContent((counts ? temporary : named).replace(';', '\n'));
+        assertThat(vote).hasContent((isUsed ? temporary : current).replace(';', '\n'));
     }
 
     @Test
-    void theLogGoesOnBehindASnapshotThatHasOvertakenIt() throws Exception {
+    void theLogContinuesAfterASnapshotThatIsAheadOfIt() throws Exception {
         SnapshotFile.write(files.resolve("sm/snapshot.1_100"), state);
         // Appends the space that Ratis preallocates for an open segment.
         Files.write(files.resolve("current/log_inprogress_0"), new byte[4096], StandardOpenOption.APPEND);
@@ -73,7 +73,7 @@ class CrashStatesIT {
     }
 
     @Test
-    void snapshotsThatWereMovedAsideCount() throws IOException {
+    void snapshotsThatWereMovedAsideAreRecovered() throws IOException {
         SnapshotFile.write(files.resolve("sm/snapshot.1_3"), state);
         Files.delete(files.resolve("current/log_inprogress_0"));
         Files.move(files.resolve("sm"), files.resolve("sm.tmp20261231-120000_000"));

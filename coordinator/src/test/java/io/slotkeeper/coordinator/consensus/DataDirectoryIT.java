@@ -71,23 +71,23 @@ class DataDirectoryIT {
     @Test
     void everyFlippedByteOfTheLogIsNoticed() throws Exception {
         kill();
-        Path segment = only("log_inprogress_\\d+");
-        byte[] sound = Files.readAllBytes(segment);
-        int end = soundEnd(segment);
-        Path spare = data.resolve(DiskReserve.FILE);
-        Files.delete(spare);
+        Path segment = findFile("log_inprogress_\\d+");
+        byte[] intact = Files.readAllBytes(segment);
+        int end = validLength(segment);
+        Path reserve = data.resolve(DiskReserve.FILE);
+        Files.delete(reserve);
         for (int position = 0; position < end; position++) {
-            overwrite(segment, position, sound[position] ^ (1 << (position % 8)));
+            overwrite(segment, position, intact[position] ^ (1 << (position % 8)));
             assertThatThrownBy(() -> DataDirectory.open(group.options("c1"), LogGroup.FORMED)
                             .close())
                     .as("byte %d flipped", position)
                     .isInstanceOf(DataDirectoryException.class);
-            overwrite(segment, position, sound[position]);
+            overwrite(segment, position, intact[position]);
         }
-        assertThat(segment).hasBinaryContent(sound);
-        assertThat(spare).as("disk reserve in a refused directory").doesNotExist();
+        assertThat(segment).hasBinaryContent(intact);
+        assertThat(reserve).as("disk reserve in a refused directory").doesNotExist();
         assertRecovers();
-        assertThat(spare).isNotEmptyFile();
+        assertThat(reserve).isNotEmptyFile();
     }
 
     private static void overwrite(Path file, int position, int value) throws IOException {
@@ -110,26 +110,26 @@ class DataDirectoryIT {
     @Test
     void everyTruncationOfTheLogIsNoticed() throws Exception {
         kill();
-        Path segment = only("log_inprogress_\\d+");
-        byte[] sound = Files.readAllBytes(segment);
-        int end = soundEnd(segment);
+        Path segment = findFile("log_inprogress_\\d+");
+        byte[] intact = Files.readAllBytes(segment);
+        int end = validLength(segment);
         for (int length = 0; length < end; length += 3) {
-            Files.write(segment, Arrays.copyOf(sound, length));
+            Files.write(segment, Arrays.copyOf(intact, length));
             assertThatThrownBy(() -> DataDirectory.open(group.options("c1"), LogGroup.FORMED)
                             .close())
                     .as("truncated to %d bytes", length)
                     .isInstanceOf(DataDirectoryException.class);
         }
-        Files.write(segment, Arrays.copyOf(sound, end));
+        Files.write(segment, Arrays.copyOf(intact, end));
         assertRecovers();
     }
 
     @Test
-    void aTornRecordThatNobodyWasToldOfIsCutOff() throws Exception {
+    void anUnacknowledgedTornRecordIsTruncated() throws Exception {
         kill();
-        Path segment = only("log_inprogress_\\d+");
+        Path segment = findFile("log_inprogress_\\d+");
         byte[] bytes = Files.readAllBytes(segment);
-        int end = soundEnd(segment);
+        int end = validLength(segment);
         byte[] half = Arrays.copyOfRange(bytes, SegmentScan.HEADER_LENGTH, SegmentScan.HEADER_LENGTH + 10);
         byte[] torn = Arrays.copyOf(bytes, Math.max(bytes.length, end + 10));
         System.arraycopy(half, 0, torn, end, half.length);
@@ -141,7 +141,7 @@ class DataDirectoryIT {
     @Test
     void aRecordOfALaterReleaseIsRefusedWithTheRemedy() throws Exception {
         kill();
-        Path segment = only("log_inprogress_\\d+");
+        Path segment = findFile("log_inprogress_\\d+");
         SegmentScan scan = SegmentScan.of(segment, 0);
         byte[] unknown = LogEntryProto.newBuilder()
                 .setTerm(scan.lastTerm())
@@ -156,7 +156,7 @@ class DataDirectoryIT {
         CRC32C crc = new CRC32C();
         crc.update(entry.array(), 0, entry.position());
         entry.putInt((int) crc.getValue());
-        damaged(
+        assertDamageRefused(
                 segment,
                 bytes -> {
                     byte[] longer = Arrays.copyOf(bytes, Math.max(bytes.length, scan.validLength() + entry.capacity()));
@@ -171,13 +171,13 @@ class DataDirectoryIT {
     void missingFilesAreNamed() throws Exception {
         kill();
         for (String name : new String[] {"manifest", "watermark", "raft-meta"}) {
-            Path file = only(name);
+            Path file = findFile(name);
             Path aside = directory.resolve("aside");
             Files.move(file, aside);
             assertRefused(file, "is missing");
             Files.move(aside, file);
         }
-        Path segment = only("log_inprogress_\\d+");
+        Path segment = findFile("log_inprogress_\\d+");
         Files.move(segment, directory.resolve("segment"));
         assertRefused(segment, "ends at entry -1, but entry " + RECORDS + " had been applied");
         Path raft = data.resolve("raft");
@@ -188,11 +188,11 @@ class DataDirectoryIT {
     @Test
     void aDamagedWatermarkOrTermIsRefused() throws Exception {
         kill();
-        damaged(only("watermark"), bytes -> Arrays.copyOf(bytes, 5), "has 5 bytes");
-        damaged(only("watermark"), DataDirectoryIT::flipLast, "checksum");
-        damaged(only("raft-meta"), bytes -> "votedFor=c1\nterm=-1\n".getBytes(StandardCharsets.UTF_8), "contains term -1");
-        damaged(
-                only("raft-meta"),
+        assertDamageRefused(findFile("watermark"), bytes -> Arrays.copyOf(bytes, 5), "has 5 bytes");
+        assertDamageRefused(findFile("watermark"), DataDirectoryIT::flipLast, "checksum");
+        assertDamageRefused(findFile("raft-meta"), bytes -> "votedFor=c1\nterm=-1\n".getBytes(StandardCharsets.UTF_8), "contains term -1");
+        assertDamageRefused(
+                findFile("raft-meta"),
                 bytes -> "votedFor=c1\nterm=x\n".getBytes(StandardCharsets.UTF_8),
                 "no readable term");
         assertRecovers();
@@ -205,19 +205,19 @@ class DataDirectoryIT {
         data = group.options("c1").dataDir();
         writeRecordsTo(group);
         group.stop("c1");
-        Path snapshot = only("snapshot\\.\\d+_\\d+");
-        damaged(snapshot, DataDirectoryIT::flipLast, "checksum");
-        damaged(snapshot, bytes -> Arrays.copyOf(bytes, bytes.length / 2), "checksum");
-        damaged(snapshot, bytes -> new byte[0], "is not a Slotkeeper snapshot");
-        damaged(only("snapshot\\.\\d+_\\d+\\.md5"), DataDirectoryIT::otherDigit, ".md5");
+        Path snapshot = findFile("snapshot\\.\\d+_\\d+");
+        assertDamageRefused(snapshot, DataDirectoryIT::flipLast, "checksum");
+        assertDamageRefused(snapshot, bytes -> Arrays.copyOf(bytes, bytes.length / 2), "checksum");
+        assertDamageRefused(snapshot, bytes -> new byte[0], "is not a Slotkeeper snapshot");
+        assertDamageRefused(findFile("snapshot\\.\\d+_\\d+\\.md5"), DataDirectoryIT::otherDigit, ".md5");
         assertRecovers();
 
         // The snapshot file is renamed before its digest is written.
         group.stop("c1");
-        Files.write(only("snapshot\\.\\d+_\\d+\\.md5"), new byte[0]);
+        Files.write(findFile("snapshot\\.\\d+_\\d+\\.md5"), new byte[0]);
         assertRecovers();
         group.stop("c1");
-        Files.delete(only("snapshot\\.\\d+_\\d+\\.md5"));
+        Files.delete(findFile("snapshot\\.\\d+_\\d+\\.md5"));
         assertRecovers();
     }
 
@@ -241,7 +241,7 @@ class DataDirectoryIT {
     }
 
     @Test
-    void aPlaceThatCannotBeWrittenIsNamed() throws Exception {
+    void anUnwritablePathIsNamed() throws Exception {
         Path file = Files.createFile(directory.resolve("file"));
         ConsensusOptions options =
                 new ConsensusOptions("c1", group.options("c1").peers(), file.resolve("data"));
@@ -251,11 +251,11 @@ class DataDirectoryIT {
                 .hasMessageContaining("permission");
     }
 
-    private void damaged(Path file, UnaryOperator<byte[]> damage, String message) throws IOException {
-        byte[] sound = Files.readAllBytes(file);
-        Files.write(file, damage.apply(sound));
+    private void assertDamageRefused(Path file, UnaryOperator<byte[]> damage, String message) throws IOException {
+        byte[] intact = Files.readAllBytes(file);
+        Files.write(file, damage.apply(intact));
         assertRefused(file, message);
-        Files.write(file, sound);
+        Files.write(file, intact);
     }
 
     private void assertRefused(Path file, String message) {
@@ -275,7 +275,7 @@ class DataDirectoryIT {
     /**
      * Returns the length of the valid part of a segment. The last entry is the 50th record, and only zeros follow it.
      */
-    private static int soundEnd(Path segment) throws IOException {
+    private static int validLength(Path segment) throws IOException {
         return SegmentScan.of(segment, 0).validLength();
     }
 
@@ -291,7 +291,7 @@ class DataDirectoryIT {
         return flipped;
     }
 
-    private Path only(String name) throws IOException {
+    private Path findFile(String name) throws IOException {
         try (Stream<Path> files = Files.walk(data)) {
             return files.filter(file -> file.getFileName().toString().matches(name))
                     .findFirst()

@@ -23,20 +23,20 @@ import org.junit.jupiter.api.io.TempDir;
         matches = "[0-9]+",
         disabledReason = "a storm runs for -Dslotkeeper.storm.rounds")
 class ElectionStormIT {
-    private static final ConsensusTuning IMPATIENT = ConsensusTuning.DEFAULT.withElectionTimeoutMillis(15);
-    private static final Duration LONGEST = Duration.ofMinutes(1);
+    private static final ConsensusTuning SHORT_TIMEOUT = ConsensusTuning.DEFAULT.withElectionTimeoutMillis(15);
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
     /** The number of records per round. All of them fit into the history. */
     private static final int RECORDS = 150;
 
     @Test
-    void allEndAlikeWithEveryAcknowledgedRecord(@TempDir Path directory) {
+    void allMembersConvergeAndKeepEveryAcknowledgedRecord(@TempDir Path directory) {
         for (int round = 0; round < Integer.getInteger("slotkeeper.storm.rounds"); round++) {
-            try (LogGroup group = new LogGroup(directory.resolve("round" + round), 5, IMPATIENT).startAll()) {
+            try (LogGroup group = new LogGroup(directory.resolve("round" + round), 5, SHORT_TIMEOUT).startAll()) {
                 Set<String> acknowledged = propose(group);
 
                 RatisConsensusLog first = group.running.get("c1");
                 Awaitility.await()
-                        .atMost(LONGEST)
+                        .atMost(TIMEOUT)
                         .untilAsserted(() -> group.running.forEach((id, log) -> {
                             assertThat(log.failed()).as(id).isNotDone();
                             assertThat(log.state().history())
@@ -54,11 +54,11 @@ class ElectionStormIT {
     private static Set<String> propose(LogGroup group) {
         Set<String> acknowledged = ConcurrentHashMap.newKeySet();
         AtomicInteger proposed = new AtomicInteger();
-        Awaitility.await().pollInterval(Duration.ofMillis(20)).atMost(LONGEST).until(() -> {
+        Awaitility.await().pollInterval(Duration.ofMillis(20)).atMost(TIMEOUT).until(() -> {
             group.running.values().stream().filter(ConsensusLog::isLeader).forEach(leader -> {
                 int number = proposed.incrementAndGet();
-                CompletionStage<Void> unused = leader.propose(LogGroup.note(number))
-                        .thenRun(() -> acknowledged.add(LogGroup.note(number).text()));
+                CompletionStage<Void> unused = leader.propose(LogGroup.sampleRecord(number))
+                        .thenRun(() -> acknowledged.add(LogGroup.sampleRecord(number).text()));
                 if (number % 10 == 1) {
                     leader.stepDown();
                 }

@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests Raft's rules for a follower in the cases where unpatched Ratis violates them. */
 class FollowerIT {
-    private static final Duration SOON = Duration.ofSeconds(20);
+    private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
     private LoneFollower follower;
 
@@ -38,17 +38,17 @@ class FollowerIT {
 
     @ParameterizedTest(name = "{0}")
     @CsvSource({"the same entries again, 1, 2", "more entries from the same leader, 1, 4", "entries from the next leader, 2, 2"})
-    void whatComesWhileTheDiskIsBusyIsAcknowledgedWhenItIsWritten(String what, long term, int count) {
+    void entriesAreAcknowledgedOnlyAfterTheyAreOnDisk(String description, long term, int count) {
         follower.stallDisk();
         Future<Long> first = follower.send(follower.entries(1, 2));
         await(() -> follower.lastEntry().getIndex() == 1);
 
         Future<Long> second = follower.send(follower.entries(term, count));
-        assertThat(second).as(what).failsWithin(Duration.ofMillis(300)).withThrowableOfType(TimeoutException.class);
-        follower.freeDisk();
+        assertThat(second).as(description).failsWithin(Duration.ofMillis(300)).withThrowableOfType(TimeoutException.class);
+        follower.resumeDisk();
 
-        assertThat(first).succeedsWithin(SOON);
-        assertThat(second).succeedsWithin(SOON).isEqualTo(count - 1L);
+        assertThat(first).succeedsWithin(TIMEOUT);
+        assertThat(second).succeedsWithin(TIMEOUT).isEqualTo(count - 1L);
         assertThat(follower.lastEntry()).isEqualTo(TermIndex.valueOf(term, count - 1));
     }
 
@@ -58,17 +58,17 @@ class FollowerIT {
 
         assertAcknowledged(follower.entries(2, 3).setLeaderCommit(2), 2);
 
-        assertThat(late).succeedsWithin(SOON);
+        assertThat(late).succeedsWithin(TIMEOUT);
         assertThat(follower.lastEntry()).isEqualTo(TermIndex.valueOf(2, 2));
     }
 
     @Test
-    void noCandidateGetsAVoteThatLacksAnAcknowledgedEntry() {
+    void aCandidateThatLacksAnAcknowledgedEntryGetsNoVote() {
         Future<Long> late = sendIntoAnElection();
 
         boolean voted = follower.votesFor(2, TermIndex.valueOf(1, 0));
 
-        assertThat(late).succeedsWithin(SOON).isEqualTo(voted ? -1L : 1L);
+        assertThat(late).succeedsWithin(TIMEOUT).isEqualTo(voted ? -1L : 1L);
     }
 
     /**
@@ -91,7 +91,7 @@ class FollowerIT {
     }
 
     @Test
-    void votersThatComeWithATruncationCount() {
+    void aConfigurationThatArrivesWithATruncationTakesEffect() {
         assertAcknowledged(follower.entries(2, 1).addEntries(follower.entry(2, 1, 4)), 1);
 
         assertThat(follower.division.getRaftConf().getCurrentPeers()).hasSize(4);
@@ -101,7 +101,7 @@ class FollowerIT {
     void aRequestThatWasOvertakenLeavesTheVotersAsTheyAre() {
         assertAcknowledged(follower.entries(1, 1).addEntries(follower.entry(1, 1, 4)), 1);
 
-        assertThat(follower.send(follower.entries(1, 1))).succeedsWithin(SOON);
+        assertThat(follower.send(follower.entries(1, 1))).succeedsWithin(TIMEOUT);
 
         assertThat(follower.division.getRaftConf().getCurrentPeers()).hasSize(4);
     }
@@ -111,16 +111,16 @@ class FollowerIT {
         assertAcknowledged(follower.entries(1, 1).addEntries(follower.entry(1, 1, 4)), 1);
         assertAcknowledged(follower.entries(2, 0), -1);
 
-        assertThat(follower.sendSnapshot(1)).succeedsWithin(SOON).isEqualTo(InstallSnapshotResult.NOT_LEADER);
+        assertThat(follower.sendSnapshot(1)).succeedsWithin(TIMEOUT).isEqualTo(InstallSnapshotResult.NOT_LEADER);
 
         assertThat(follower.division.getRaftConf().getCurrentPeers()).hasSize(4);
     }
 
     private void assertAcknowledged(AppendEntriesRequestProto.Builder request, long index) {
-        assertThat(follower.send(request)).succeedsWithin(SOON).isEqualTo(index);
+        assertThat(follower.send(request)).succeedsWithin(TIMEOUT).isEqualTo(index);
     }
 
     private static void await(Callable<Boolean> condition) {
-        Awaitility.await().pollInterval(Duration.ofMillis(20)).atMost(SOON).until(condition);
+        Awaitility.await().pollInterval(Duration.ofMillis(20)).atMost(TIMEOUT).until(condition);
     }
 }

@@ -69,7 +69,7 @@ class FullDiskIT {
     }
 
     @Test
-    void aLeaderWithoutRoomSaysSoAndTheOthersGoOn() throws Exception {
+    void aLeaderWithAFullDiskFailsAndTheOthersContinue() throws Exception {
         String full = group.awaitLeader();
         LogGroup.commit(group.running.get(full), 10);
         disks.get(full).fill();
@@ -100,7 +100,7 @@ class FullDiskIT {
      * the file that stores the term.
      */
     @Test
-    void aQuietCoordinatorEndsBeforeItHasToVoteAndDoesNotStartWithoutRoom() throws Exception {
+    void anIdleCoordinatorWithAFullDiskFailsBeforeItVotesAndCannotRestart() throws Exception {
         String leader = group.awaitLeader();
         String full = group.followerOf(leader);
         LogGroup.commit(group.running.get(leader), 1);
@@ -121,7 +121,7 @@ class FullDiskIT {
     }
 
     @Test
-    void anElectionWithoutAnyRoomCostsNeitherTheTermNorTheDirectory() throws Exception {
+    void anElectionOnAFullDiskLosesNeitherTheTermNorTheDirectory() throws Exception {
         String leader = group.awaitLeader();
         String full = group.followerOf(leader);
         LogGroup.commit(group.running.get(leader), 1);
@@ -150,7 +150,7 @@ class FullDiskIT {
 
     /** This state results from a disk that was full only between two checks. */
     @Test
-    void aCoordinatorThatHasLostItsVoteEndsWhileItKnowsTheTerm() throws Exception {
+    void aCoordinatorThatLostItsVoteFileStopsAndKeepsTheTerm() throws Exception {
         String leader = group.awaitLeader();
         group.stop(group.followerOf(leader));
         group.stop(group.followerOf(leader));
@@ -172,7 +172,7 @@ class FullDiskIT {
     }
 
     @Test
-    void aFollowerWithoutRoomSaysSoAndNobodyWaitsForIt() throws Exception {
+    void aFollowerWithAFullDiskFailsWithoutBlockingTheLeader() throws Exception {
         String leader = group.awaitLeader();
         String full = group.followerOf(leader);
         disks.get(full).fill();

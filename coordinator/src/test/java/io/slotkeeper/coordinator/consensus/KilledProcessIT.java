@@ -41,9 +41,9 @@ class KilledProcessIT {
             long recovered = nextNumber(lines);
             assertThat(recovered).as("records after the restart").isGreaterThanOrEqualTo(before);
             long last = recovered;
-            for (long said = recovered; said >= 0; said = nextNumber(lines)) {
-                last = said;
-                if (said == recovered + count) {
+            for (long printed = recovered; printed >= 0; printed = nextNumber(lines)) {
+                last = printed;
+                if (printed == recovered + count) {
                     // Kills through the handle, because Process.destroyForcibly() would close the stream and lose the
                     // last lines.
                     process.toHandle().destroyForcibly();

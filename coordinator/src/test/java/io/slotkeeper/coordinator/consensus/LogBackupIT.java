@@ -25,7 +25,7 @@ class LogBackupIT {
     Path directory;
 
     @Test
-    void aGroupOfThreeGoesOnFromTheBackupOfOne() throws Exception {
+    void aGroupOfThreeStartsFromTheBackupOfASingleCoordinator() throws Exception {
         ClusterState state = history();
         byte[] backup = LogBackup.of(state);
         try (LogGroup three = new LogGroup(directory.resolve("three"), 3, TUNING)) {
@@ -52,7 +52,7 @@ class LogBackupIT {
     }
 
     @Test
-    void whatIsCutShortOrUsedAlreadyIsRefused() throws Exception {
+    void aTruncatedBackupAndANonEmptyDirectoryAreRefused() throws Exception {
         byte[] backup = LogBackup.of(history());
         assertThatThrownBy(() -> LogBackup.read(Path.of("backup"), Arrays.copyOf(backup, backup.length - 1)))
                 .isInstanceOf(DataDirectoryException.class);

@@ -146,11 +146,11 @@ final class LogGroup implements AutoCloseable {
     /** Commits {@code count} records. */
     static void commit(ConsensusLog log, int count) throws Exception {
         for (int i = 0; i < count; i++) {
-            log.propose(note(i)).toCompletableFuture().get(20, TimeUnit.SECONDS);
+            log.propose(sampleRecord(i)).toCompletableFuture().get(20, TimeUnit.SECONDS);
         }
     }
 
-    static DecisionRecorded note(int number) {
+    static DecisionRecorded sampleRecord(int number) {
         return new DecisionRecorded("s1", "NOTE", "note " + number, number);
     }
 

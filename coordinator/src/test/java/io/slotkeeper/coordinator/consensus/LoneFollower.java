@@ -102,7 +102,7 @@ final class LoneFollower implements AutoCloseable {
         disk = new CompletableFuture<>();
     }
 
-    void freeDisk() {
+    void resumeDisk() {
         disk.complete(null);
     }
 
@@ -157,12 +157,12 @@ final class LoneFollower implements AutoCloseable {
     }
 
     private static <Q, A, T> CompletableFuture<T> ask(
-            Function<StreamObserver<A>, StreamObserver<Q>> call, Q request, Function<A, T> gist) {
+            Function<StreamObserver<A>, StreamObserver<Q>> call, Q request, Function<A, T> extractor) {
         CompletableFuture<T> answer = new CompletableFuture<>();
         call.apply(new StreamObserver<>() {
                     @Override
                     public void onNext(A reply) {
-                        answer.complete(gist.apply(reply));
+                        answer.complete(extractor.apply(reply));
                     }
 
                     @Override
@@ -200,7 +200,7 @@ final class LoneFollower implements AutoCloseable {
 
     @Override
     public void close() throws IOException {
-        freeDisk();
+        resumeDisk();
         channel.shutdownNow();
         silent.close();
         server.close();

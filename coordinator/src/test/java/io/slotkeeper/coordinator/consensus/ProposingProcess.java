@@ -20,7 +20,7 @@ public final class ProposingProcess {
         long next = log.state().nextSequence();
         System.out.println("> " + (next - 1));
         while (true) {
-            log.propose(LogGroup.note((int) next)).toCompletableFuture().get();
+            log.propose(LogGroup.sampleRecord((int) next)).toCompletableFuture().get();
             System.out.println("> " + next);
             next++;
         }

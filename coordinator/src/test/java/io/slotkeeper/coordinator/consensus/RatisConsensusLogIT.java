@@ -54,7 +54,7 @@ class RatisConsensusLogIT {
 
     /** This relies on an internal Ratis field, which a later Ratis release may remove. */
     @Test
-    void aCoordinatorIsWatchedForPausesOnceThereAreOthers() throws Exception {
+    void thePauseMonitorRunsOnlyInAGroupOfSeveralMembers() throws Exception {
         try (LogGroup group = new LogGroup(directory, 1, ConsensusTuning.DEFAULT)) {
             RatisConsensusLog first = group.start("c1");
             group.awaitLeader();
@@ -91,7 +91,7 @@ class RatisConsensusLogIT {
     }
 
     @Test
-    void threeGoOnWithoutTheirLeader() throws Exception {
+    void aGroupOfThreeSurvivesTheLossOfItsLeader() throws Exception {
         try (LogGroup group = new LogGroup(directory, 3, new ConsensusTuning(40, 5_000)).startAll()) {
             String leader = group.awaitLeader();
             LogGroup.commit(group.running.get(leader), 20);
@@ -107,41 +107,41 @@ class RatisConsensusLogIT {
     }
 
     @Test
-    void aLeaderThatIsGoneIsFollowedWithoutWaitingForItsSilence() throws Exception {
-        assertFollowedAtOnce(Optional.empty());
+    void aStoppedLeaderIsReplacedBeforeTheElectionTimeout() throws Exception {
+        assertLeaderReplacedQuickly(Optional.empty());
     }
 
     @Test
-    void theSameWhereCoordinatorsHaveCertificates() throws Exception {
+    void aStoppedLeaderIsReplacedBeforeTheElectionTimeoutWithTls() throws Exception {
         Certificates.in(directory);
         Certificates made = Certificates.member(directory, "c1", ClusterRole.COORDINATOR.unit());
         ClusterFiles files = new ClusterFiles(made.authority(), made.certificate(), made.key());
         try (ClusterIdentity identity = ClusterIdentity.read(files, ClusterRole.COORDINATOR)) {
-            assertFollowedAtOnce(Optional.of(identity));
+            assertLeaderReplacedQuickly(Optional.of(identity));
         }
     }
 
-    private void assertFollowedAtOnce(Optional<ClusterIdentity> identity) throws Exception {
-        ConsensusTuning patient = ConsensusTuning.DEFAULT.withElectionTimeoutMillis(8_000);
-        try (LogGroup group = new LogGroup(directory, 3, patient, identity).startAll()) {
+    private void assertLeaderReplacedQuickly(Optional<ClusterIdentity> identity) throws Exception {
+        ConsensusTuning longTimeout = ConsensusTuning.DEFAULT.withElectionTimeoutMillis(8_000);
+        try (LogGroup group = new LogGroup(directory, 3, longTimeout, identity).startAll()) {
             String first = group.awaitLeader();
-            String heir = group.followerOf(first);
-            List<String> order = List.of("a1", first, heir, group.followerOf(first, heir));
+            String successor = group.followerOf(first);
+            List<String> order = List.of("a1", first, successor, group.followerOf(first, successor));
             group.running.values().forEach(log -> log.preferAsLeader(() -> order));
             LogGroup.commit(group.running.get(first), 10);
             // With the tenth record, the successor learns that the ninth is committed. A candidate that lacks a record
             // gets no votes.
             await().atMost(Duration.ofSeconds(20))
-                    .until(() -> group.running.get(heir).state().nextSequence() >= FIRST + 9);
+                    .until(() -> group.running.get(successor).state().nextSequence() >= FIRST + 9);
             group.stop(first);
             await().atMost(Duration.ofSeconds(7))
-                    .until(() -> group.running.get(heir).isLeader());
-            assertThat(group.running.get(heir).state().nextSequence()).isEqualTo(FIRST + 10);
+                    .until(() -> group.running.get(successor).isLeader());
+            assertThat(group.running.get(successor).state().nextSequence()).isEqualTo(FIRST + 10);
         }
     }
 
     @Test
-    void aFollowerThatWasAwayLongGetsASnapshot() throws Exception {
+    void aFollowerThatWasDownForLongGetsASnapshot() throws Exception {
         ConsensusTuning small = new ConsensusTuning(50, 5_000).withSegmentBytes(4096);
         try (LogGroup group = new LogGroup(directory, 3, small).startAll()) {
             String leader = group.awaitLeader();
@@ -166,9 +166,9 @@ class RatisConsensusLogIT {
         try (LogGroup group = new LogGroup(directory, 3, ConsensusTuning.DEFAULT).startAll()) {
             String leader = group.awaitLeader();
             LogGroup.commit(group.running.get(leader), 10);
-            String heir = group.running.get(leader).transferLeadership().orElseThrow();
+            String successor = group.running.get(leader).transferLeadership().orElseThrow();
             await().atMost(Duration.ofSeconds(20))
-                    .until(() -> group.running.get(heir).isLeader());
+                    .until(() -> group.running.get(successor).isLeader());
             assertThat(group.running.get(leader).isLeader()).isFalse();
             assertThat(group.running.get(leader).transferLeadership())
                     .as("a follower has nothing to hand over")
@@ -203,7 +203,7 @@ class RatisConsensusLogIT {
     }
 
     @Test
-    void aReplacementGoesOnAfterAnElectionInItsMiddle() throws Exception {
+    void aReplacementContinuesAfterAnElectionInterruptsIt() throws Exception {
         try (LogGroup group = new LogGroup(directory, 3, ConsensusTuning.DEFAULT).startAll()) {
             String leader = group.awaitLeader();
             String lost = group.followerOf(leader);
@@ -217,9 +217,9 @@ class RatisConsensusLogIT {
             assertThatThrownBy(() -> first.removeVoter(lost)).isInstanceOf(IllegalStateException.class);
             group.start(other);
 
-            untilDone(group, leading -> leading.removeVoter(lost));
+            retryOnLeader(group, leading -> leading.removeVoter(lost));
             RatisConsensusLog replacement = group.startReplacement(lost);
-            untilDone(group, leading -> leading.addVoter(replacement.self()));
+            retryOnLeader(group, leading -> leading.addVoter(replacement.self()));
 
             await().atMost(Duration.ofSeconds(20))
                     .until(() -> replacement.voters().size() == 3);
@@ -227,7 +227,7 @@ class RatisConsensusLogIT {
     }
 
     @Test
-    void aLeaderLeavesItsOwnVoteToTheNextOne() {
+    void aLeaderRefusesToRemoveItself() {
         try (LogGroup group = new LogGroup(directory, 3, ConsensusTuning.DEFAULT).startAll()) {
             String leader = group.awaitLeader();
             RatisConsensusLog leading = group.running.get(leader);
@@ -240,7 +240,7 @@ class RatisConsensusLogIT {
     }
 
     /** Retries a change until a leader accepts it, as a joining coordinator does. */
-    private static void untilDone(LogGroup group, Consumer<RatisConsensusLog> change) {
+    private static void retryOnLeader(LogGroup group, Consumer<RatisConsensusLog> change) {
         await().atMost(Duration.ofSeconds(30))
                 .ignoreException(IllegalStateException.class)
                 .untilAsserted(() -> change.accept(group.running.get(group.awaitLeader())));
@@ -282,7 +282,7 @@ class RatisConsensusLogIT {
     }
 
     @Test
-    void aLeaderWithoutAMajorityDoesNotKnowTheOutcome() throws Exception {
+    void proposalsHaveAnUnknownOutcomeWhenTheQuorumIsLost() throws Exception {
         try (LogGroup group = new LogGroup(directory, 3, new ConsensusTuning(1_000, 1_000)).startAll()) {
             String leader = group.awaitLeader();
             RatisConsensusLog log = group.running.get(leader);
@@ -296,7 +296,7 @@ class RatisConsensusLogIT {
             await().pollInterval(Duration.ofMillis(10))
                     .atMost(Duration.ofSeconds(30))
                     .until(() -> {
-                        proposals.add(log.propose(LogGroup.note(1)).toCompletableFuture());
+                        proposals.add(log.propose(LogGroup.sampleRecord(1)).toCompletableFuture());
                         return stopping.isDone();
                     });
             await().atMost(Duration.ofSeconds(20)).until(() -> !log.isLeader());
@@ -314,7 +314,7 @@ class RatisConsensusLogIT {
     }
 
     @Test
-    void aLeaderWithoutAMajorityThatIsKeptBusyLeadsUntilItIsToldToResign() throws Exception {
+    void aBusyLeaderWithoutAQuorumLeadsUntilItIsAskedToStepDown() throws Exception {
         try (LogGroup group = new LogGroup(directory, 3, new ConsensusTuning(1_000, 60_000)).startAll()) {
             String leader = group.awaitLeader();
             RatisConsensusLog log = group.running.get(leader);
@@ -322,7 +322,7 @@ class RatisConsensusLogIT {
             ScheduledExecutorService proposer = Executors.newSingleThreadScheduledExecutor();
             try {
                 var busy =
-                        proposer.scheduleAtFixedRate(() -> log.propose(LogGroup.note(1)), 0, 5, TimeUnit.MILLISECONDS);
+                        proposer.scheduleAtFixedRate(() -> log.propose(LogGroup.sampleRecord(1)), 0, 5, TimeUnit.MILLISECONDS);
                 assertThat(log.isIsolated()).isFalse();
                 group.options(leader).peers().keySet().stream()
                         .filter(id -> !id.equals(leader))
@@ -352,7 +352,7 @@ class RatisConsensusLogIT {
     }
 
     @Test
-    void aTakenPortIsNamed() throws Exception {
+    void theErrorForAPortInUseNamesTheFlag() throws Exception {
         try (LogGroup group = new LogGroup(directory, 1, ConsensusTuning.DEFAULT)) {
             group.start("c1");
             ConsensusOptions other =
@@ -366,7 +366,7 @@ class RatisConsensusLogIT {
 
     private static void assertNotLeader(ConsensusLog follower, String leader) {
         assertThatThrownBy(() ->
-                        follower.propose(LogGroup.note(0)).toCompletableFuture().get(20, TimeUnit.SECONDS))
+                        follower.propose(LogGroup.sampleRecord(0)).toCompletableFuture().get(20, TimeUnit.SECONDS))
                 .cause()
                 .isInstanceOfSatisfying(
                         NotLeaderException.class, e -> assertThat(e.leader()).contains(leader));

@@ -14,7 +14,7 @@ class InboxTest {
     private final Inbox inbox = new Inbox();
 
     @Test
-    void whatComesBeforeTheContextIsKeptInOrder() {
+    void tasksSubmittedBeforeAttachRunInOrder() {
         List<Integer> done = new ArrayList<>();
         Promise<Void> last = Promise.promise();
         inbox.put(() -> done.add(1));
@@ -28,7 +28,7 @@ class InboxTest {
     }
 
     @Test
-    void whatComesAfterTheEndIsDropped() {
+    void tasksSubmittedAfterCloseAreDropped() {
         inbox.attach(vertx.getOrCreateContext());
         inbox.close();
         RunningApi.await(vertx.close());

@@ -30,13 +30,13 @@ import org.junit.jupiter.api.Test;
 /** In these tests, coordinator c1 is the leader in term 7, or considers itself the leader. */
 class LeadershipCheckTest {
     private static final ControlEvent CONFIRMED = new ControlEvent.LeadershipConfirmed(3, 0);
-    private static final ControlEvent DOUBTED = new ControlEvent.LeadershipUnconfirmed(3);
+    private static final ControlEvent UNCONFIRMED = new ControlEvent.LeadershipUnconfirmed(3);
 
     private final Vertx vertx = Vertx.vertx();
-    private final MessageTransport lines = new ConnectionManager(vertx).transport();
-    private final BlockingQueue<ControlEvent> told = new LinkedBlockingQueue<>();
+    private final MessageTransport transport = new ConnectionManager(vertx).transport();
+    private final BlockingQueue<ControlEvent> events = new LinkedBlockingQueue<>();
     private volatile boolean isolated;
-    private final AtomicInteger resigned = new AtomicInteger();
+    private final AtomicInteger stepDowns = new AtomicInteger();
 
     @AfterEach
     void close() {
@@ -44,24 +44,24 @@ class LeadershipCheckTest {
     }
 
     @Test
-    void aloneItIsConfirmedWithoutAsking() {
+    void aSingleCoordinatorIsConfirmedWithoutRequests() {
         assertThat(check(new Leader(7, true), "c1"))
                 .isEqualTo(new ControlEvent.LeadershipConfirmed(3, FeatureLevel.LATEST));
     }
 
     @Test
     void theFeatureLevelIsTheLowestThatAnyCoordinatorAnnounces() {
-        answers("c2", "7 1");
+        replies("c2", "7 1");
         assertThat(check(new Leader(7, true), "c1", "c2"))
                 .isEqualTo(new ControlEvent.LeadershipConfirmed(3, FeatureLevel.V0_2));
         assertThat(check(new Leader(7, true), "c1", "c2", "c3")).isEqualTo(CONFIRMED);
-        answers("c2", "7 0");
+        replies("c2", "7 0");
         assertThat(check(new Leader(7, true), "c1", "c2")).isEqualTo(CONFIRMED);
     }
 
     @Test
-    void whoKeepsTheWayBackHasNothingWrittenThatTheReleaseBeforeCannotRead() {
-        answers("c2", "7 1");
+    void allowingRollbackCapsTheFeatureLevel() {
+        replies("c2", "7 1");
         assertThat(check(FeatureLevel.ROLLBACK, new Leader(7, true), "c1", "c2"))
                 .isEqualTo(new ControlEvent.LeadershipConfirmed(3, FeatureLevel.ROLLBACK));
     }
@@ -72,73 +72,73 @@ class LeadershipCheckTest {
                 "c1",
                 () -> Set.of("c1"),
                 FeatureLevel.LATEST,
-                lines,
+                transport,
                 new Inbox(),
                 new Leader(7, true),
                 null,
                 state -> {});
-        new LeadershipCheck(lines, ports, told::add).serve();
+        new LeadershipCheck(transport, ports, events::add).serve();
 
-        assertThat(lines.request(AddressNames.term("c1"), new byte[1], 1000).await())
+        assertThat(transport.request(AddressNames.term("c1"), new byte[1], 1000).await())
                 .isEqualTo(("7 " + FeatureLevel.LATEST).getBytes(US_ASCII));
     }
 
     @Test
-    void whoDoesNotLeadInThatTermConfirmsNothing() {
-        assertThat(check(new Leader(7, false), "c1")).isEqualTo(DOUBTED);
-        assertThat(check(new Leader(8, true), "c1")).isEqualTo(DOUBTED);
+    void notConfirmedUnlessLeaderInThatTerm() {
+        assertThat(check(new Leader(7, false), "c1")).isEqualTo(UNCONFIRMED);
+        assertThat(check(new Leader(8, true), "c1")).isEqualTo(UNCONFIRMED);
     }
 
     @Test
-    void majorityOfThreeIsEnough() {
-        knows("c2", 7);
-        knows("c3", 9);
+    void twoOfThreeAreAQuorum() {
+        repliesWithTerm("c2", 7);
+        repliesWithTerm("c3", 9);
         assertThat(check(new Leader(7, true), "c1", "c2", "c3")).isEqualTo(CONFIRMED);
     }
 
     @Test
-    void whoHasNotHeardOfTheTermYetHasVotedInNoHigherOne() {
-        knows("c2", 6);
+    void aPeerWithALowerTermCountsTowardsTheQuorum() {
+        repliesWithTerm("c2", 6);
         assertThat(check(new Leader(7, true), "c1", "c2", "c3")).isEqualTo(CONFIRMED);
     }
 
     @Test
-    void higherTermsOfAMajorityEndIt() {
-        knows("c2", 8);
-        knows("c3", 8);
-        assertThat(check(new Leader(7, true), "c1", "c2", "c3")).isEqualTo(DOUBTED);
+    void notConfirmedWhenAQuorumHasAHigherTerm() {
+        repliesWithTerm("c2", 8);
+        repliesWithTerm("c3", 8);
+        assertThat(check(new Leader(7, true), "c1", "c2", "c3")).isEqualTo(UNCONFIRMED);
     }
 
     @Test
-    void silenceOfTheOthersConfirmsNothing() {
-        lines.handleRequests(
-                AddressNames.term("c2"), question -> Promise.<byte[]>promise().future());
-        assertThat(check(new Leader(7, true), "c1", "c2", "c3")).isEqualTo(DOUBTED);
+    void notConfirmedWhenThePeersDoNotReply() {
+        transport.handleRequests(
+                AddressNames.term("c2"), request -> Promise.<byte[]>promise().future());
+        assertThat(check(new Leader(7, true), "c1", "c2", "c3")).isEqualTo(UNCONFIRMED);
     }
 
     @Test
-    void whoIsDeposedByAMajorityResigns() {
-        knows("c2", 8);
-        knows("c3", 8);
+    void aDeposedLeaderStepsDown() {
+        repliesWithTerm("c2", 8);
+        repliesWithTerm("c3", 8);
         check(new Leader(7, true), "c1", "c2", "c3");
-        assertThat(resigned.get()).isEqualTo(1);
+        assertThat(stepDowns.get()).isEqualTo(1);
     }
 
     @Test
-    void whoIsOnlyNotHeardOnTheLinesGoesOnUnlessTheLogIsAloneToo() {
+    void aLeaderWithoutRepliesStepsDownOnlyIfRaftIsIsolatedToo() {
         check(new Leader(7, true), "c1", "c2", "c3");
-        assertThat(resigned.get()).isZero();
+        assertThat(stepDowns.get()).isZero();
         isolated = true;
         check(new Leader(7, true), "c1", "c2", "c3");
-        assertThat(resigned.get()).isEqualTo(1);
+        assertThat(stepDowns.get()).isEqualTo(1);
     }
 
-    private void knows(String coordinator, long term) {
-        answers(coordinator, term + " " + FeatureLevel.V0_1);
+    private void repliesWithTerm(String coordinator, long term) {
+        replies(coordinator, term + " " + FeatureLevel.V0_1);
     }
 
-    private void answers(String coordinator, String answer) {
-        lines.handleRequests(AddressNames.term(coordinator), question -> Future.succeededFuture(answer.getBytes(US_ASCII)));
+    private void replies(String coordinator, String answer) {
+        transport.handleRequests(AddressNames.term(coordinator), request -> Future.succeededFuture(answer.getBytes(US_ASCII)));
     }
 
     private ControlEvent check(ConsensusLog log, String... peers) {
@@ -147,19 +147,19 @@ class LeadershipCheckTest {
 
     private ControlEvent check(int level, ConsensusLog log, String... peers) {
         ControlPorts ports =
-                new ControlPorts("c1", () -> Set.of(peers), level, lines, new Inbox(), log, null, state -> {});
-        LeadershipCheck check = new LeadershipCheck(lines, ports, told::add);
+                new ControlPorts("c1", () -> Set.of(peers), level, transport, new Inbox(), log, null, state -> {});
+        LeadershipCheck check = new LeadershipCheck(transport, ports, events::add);
         vertx.getOrCreateContext().runOnContext(v -> check.confirm(new Effect.ConfirmLeadership(3, 7)));
         try {
-            ControlEvent first = told.poll(5, TimeUnit.SECONDS);
-            assertThat(told).as("only one event").isEmpty();
+            ControlEvent first = events.poll(5, TimeUnit.SECONDS);
+            assertThat(events).as("only one event").isEmpty();
             return first;
         } catch (InterruptedException e) {
             throw new AssertionError(e);
         }
     }
 
-    private final class Leader implements LogOfOne {
+    private final class Leader implements SingleMemberLog {
         private final long term;
         private final boolean leads;
 
@@ -185,7 +185,7 @@ class LeadershipCheckTest {
 
         @Override
         public void stepDown() {
-            resigned.incrementAndGet();
+            stepDowns.incrementAndGet();
         }
 
         @Override

@@ -34,7 +34,7 @@ class LiveProgressTest {
             new LiveProgress(1, 700, 70_000, 900, 50, 5000, 4000, "the agent of a3 is silent");
 
     private final Vertx vertx = Vertx.vertx();
-    private final MessageTransport lines = new ConnectionManager(vertx).transport();
+    private final MessageTransport transport = new ConnectionManager(vertx).transport();
     private final SimpleMeterRegistry registry = new SimpleMeterRegistry();
     private final Control follower = new Control(
             "c1", FeatureLevel.LATEST, ControlOptions.of(new ClusterSettings(1, 1)), DrillPermission.NONE, registry);
@@ -47,7 +47,7 @@ class LiveProgressTest {
         log.form(1);
         log.rebalance();
         follower.listener().stateReplaced(log.state());
-        RunningApi.await(follower.start(new LocalBus(vertx, lines), log, publisher));
+        RunningApi.await(follower.start(new LocalBus(vertx, transport), log, publisher));
         Awaitility.await().until(() -> follower.state().operations().current().isPresent());
     }
 
@@ -57,19 +57,19 @@ class LiveProgressTest {
     }
 
     @Test
-    void aFollowerTellsWhatTheLeaderKnows() {
-        new LiveProgressCalls(lines).serve("c2", () -> Future.succeededFuture(Optional.of(KNOWN_TO_LEADER)));
+    void aFollowerReturnsTheLeadersProgress() {
+        new LiveProgressCalls(transport).serve("c2", () -> Future.succeededFuture(Optional.of(KNOWN_TO_LEADER)));
         assertThat(RunningApi.await(follower.liveProgress())).contains(KNOWN_TO_LEADER);
     }
 
     @Test
-    void itHasItsOwnViewWhenTheLeaderCannotBeReached() {
+    void aFollowerReturnsItsOwnViewWhenTheLeaderIsUnreachable() {
         assertOwnView();
     }
 
     @Test
-    void itHasItsOwnViewWhenTheLeaderIsSilent() {
-        new LiveProgressCalls(lines)
+    void aFollowerReturnsItsOwnViewWhenTheLeaderDoesNotReply() {
+        new LiveProgressCalls(transport)
                 .serve("c2", () -> Promise.<Optional<LiveProgress>>promise().future());
         assertOwnView();
     }
@@ -80,7 +80,7 @@ class LiveProgressTest {
         assertThat(own.keys()).isZero();
     }
 
-    private final class FollowingLog extends FakeOperations implements LogOfOne {
+    private final class FollowingLog extends FakeOperations implements SingleMemberLog {
         FollowingLog() {
             super(publisher);
         }

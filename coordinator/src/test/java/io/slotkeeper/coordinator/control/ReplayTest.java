@@ -49,7 +49,7 @@ class ReplayTest {
     }
 
     @Test
-    void whatHappenedBeforeTheStartIsNeitherMeasuredNorPublishedAgain() {
+    void replayedChangesAreNeitherMeasuredNorPublishedAgain() {
         vertx.eventBus()
                 .<JsonObject>consumer(
                         "slotkeeper.slots", frame -> onBus.add(frame.body().getLong("version")));
@@ -73,7 +73,7 @@ class ReplayTest {
     }
 
     @Test
-    void onlyOperationsThatEndWhileItLeadsAreTold() {
+    void onlyOperationsThatEndDuringTheLeadershipAreReported() {
         List<Long> ended = new CopyOnWriteArrayList<>();
         control.onOperationEnded(operation -> ended.add(operation.id()));
         log.form(1);
@@ -88,7 +88,7 @@ class ReplayTest {
     }
 
     /** A log that is always the leader. It applies the test's records immediately, and only collects proposals. */
-    private final class LeadingLog extends FakeOperations implements LogOfOne {
+    private final class LeadingLog extends FakeOperations implements SingleMemberLog {
         private final List<SlotMapRecord> proposals = new CopyOnWriteArrayList<>();
         private long index;
 

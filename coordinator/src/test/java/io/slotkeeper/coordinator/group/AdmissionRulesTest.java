@@ -43,34 +43,34 @@ class AdmissionRulesTest {
         "c1, READY, false, READY, READY, ADMIT",
         "c1, READY, false, MEMBER, MEMBER, ADMIT",
     })
-    void theTable(String id, DirectoryState standing, boolean replace, String second, String third, Step step) {
+    void decidesAsInTheTable(String id, DirectoryState state, boolean replace, String second, String third, Step step) {
         Map<String, CoordinatorInfo> others = new TreeMap<>();
         String[] rest = PEERS.keySet().stream().filter(each -> !each.equals(id)).toArray(String[]::new);
         add(others, rest[0], second);
         add(others, rest[1], third);
-        assertThat(AdmissionRules.decide(of(id, standing), replace, others).step())
+        assertThat(AdmissionRules.decide(of(id, state), replace, others).step())
                 .isEqualTo(step);
     }
 
-    private static void add(Map<String, CoordinatorInfo> others, String id, String standing) {
-        if (!standing.equals("-")) {
-            others.put(id, of(id, DirectoryState.valueOf(standing)));
+    private static void add(Map<String, CoordinatorInfo> others, String id, String state) {
+        if (!state.equals("-")) {
+            others.put(id, of(id, DirectoryState.valueOf(state)));
         }
     }
 
-    private static CoordinatorInfo of(String id, DirectoryState standing) {
+    private static CoordinatorInfo of(String id, DirectoryState state) {
         return new CoordinatorInfo(
-                id, CoordinatorInfo.PROTOCOL, PEERS, NAMES, standing, standing == DirectoryState.EMPTY ? "" : "g", "");
+                id, CoordinatorInfo.PROTOCOL, PEERS, NAMES, state, state == DirectoryState.EMPTY ? "" : "g", "");
     }
 
     @Test
-    void whoWaitsSaysForWhom() {
+    void aWaitingCoordinatorNamesTheMissingPeers() {
         Verdict verdict = AdmissionRules.decide(of("c1", DirectoryState.EMPTY), false, Map.of("c2", of("c2", DirectoryState.EMPTY)));
         assertThat(verdict.text()).contains("c3 (h3:6701)").doesNotContain("c2 (");
     }
 
     @Test
-    void whoEntersTakesTheGroupOfTheFirst() {
+    void anEnteringCoordinatorUsesTheGroupIdOfTheFirst() {
         Map<String, CoordinatorInfo> others = Map.of("c1", of("c1", DirectoryState.READY), "c3", of("c3", DirectoryState.EMPTY));
         assertThat(AdmissionRules.decide(of("c2", DirectoryState.EMPTY), false, others).group())
                 .contains("g");
@@ -110,14 +110,14 @@ class AdmissionRulesTest {
         "MEMBER, false, h9:6701, false, ADMIT",
         "MEMBER, false, h3:6701, true, ADMIT",
     })
-    void whoeverCameOrWentSince(DirectoryState standing, boolean replace, String known, boolean leads, Step step) {
+    void decidesAfterMembershipChanges(DirectoryState state, boolean replace, String known, boolean leads, Step step) {
         TreeMap<String, String> group = new TreeMap<>(Map.of("c1", "h1:6701", "c4", "h4:6701"));
         if (!known.equals("-")) {
             group.put("c3", known);
         }
         CoordinatorInfo member =
                 new CoordinatorInfo("c1", CoordinatorInfo.PROTOCOL, group, NAMES, DirectoryState.MEMBER, "g", leads ? "c1" : "c4");
-        Verdict verdict = AdmissionRules.decide(of("c3", standing), replace, Map.of("c1", member));
+        Verdict verdict = AdmissionRules.decide(of("c3", state), replace, Map.of("c1", member));
         assertThat(verdict.step()).as(verdict.text()).isEqualTo(step);
         if (step == Step.JOIN) {
             assertThat(verdict.text()).contains("`slotkeeper coordinator add c3=h3:6701`");
@@ -136,9 +136,9 @@ class AdmissionRulesTest {
         "h9:6701, c1 c2, h8:6701, ADMIT",
         "h3:6701, c1 c2, h2:6701, ADMIT",
     })
-    void whoHasMovedLetsTheOthersElectALeader(String known, String there, String second, Step step) {
+    void aMovedCoordinatorWaitsForTheOthersToElectALeader(String known, String responding, String second, Step step) {
         Map<String, CoordinatorInfo> others = new TreeMap<>();
-        for (String id : there.split(" ", -1)) {
+        for (String id : responding.split(" ", -1)) {
             others.put(id, of(id, DirectoryState.MEMBER).withPeerAddress("c3", known));
         }
         others.computeIfPresent("c2", (id, other) -> other.withPeerAddress("c2", second));
@@ -163,11 +163,11 @@ class AdmissionRulesTest {
     }
 
     @Test
-    void anIntroductionSurvivesItsEncoding() {
-        CoordinatorInfo introduction = new CoordinatorInfo("c2", 1, PEERS, NAMES, DirectoryState.READY, "g", "c1");
-        assertThat(CoordinatorInfo.of(introduction.toJson())).contains(introduction);
+    void coordinatorInfoRoundTrips() {
+        CoordinatorInfo info = new CoordinatorInfo("c2", 1, PEERS, NAMES, DirectoryState.READY, "g", "c1");
+        assertThat(CoordinatorInfo.of(info.toJson())).contains(info);
         assertThat(CoordinatorInfo.of(new JsonObject().put("id", "c2"))).isEmpty();
-        assertThat(CoordinatorInfo.of(introduction.toJson().put("standing", "LATER")))
+        assertThat(CoordinatorInfo.of(info.toJson().put("standing", "LATER")))
                 .isEmpty();
     }
 }

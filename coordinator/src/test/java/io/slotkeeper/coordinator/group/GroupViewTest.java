@@ -31,29 +31,29 @@ class GroupViewTest {
 
     /** Uses stubs, because a split of real Hazelcast members cannot be triggered reliably. */
     @Test
-    void aCoordinatorThatMembershipHasLostIsNotAwayWhileItIsHeard() {
-        MessageTransport lines = new ConnectionManager(vertx).transport();
+    void aCoordinatorOutsideTheMemberListIsNotMissingWhileItsMessagesArrive() {
+        MessageTransport transport = new ConnectionManager(vertx).transport();
         GroupView view = new GroupView(VOTERS);
         view.start(
-                answering(ClusterBus.class, Map.of("vertx", vertx, "transport", lines, "members", List.of())),
-                answering(ConsensusLog.class, Map.of("self", VOTERS.get(0), "voters", VOTERS)),
+                stub(ClusterBus.class, Map.of("vertx", vertx, "transport", transport, "members", List.of())),
+                stub(ConsensusLog.class, Map.of("self", VOTERS.get(0), "voters", VOTERS)),
                 8080);
         assertThat(view.missingCoordinators()).isPresent();
 
-        byte[] told = new BinaryOutput()
+        byte[] announcement = new BinaryOutput()
                 .putText("c2")
                 .putText("127.0.0.1")
                 .putInt(8081)
                 .toByteArray();
         await().until(() -> {
-            lines.send(AddressNames.HTTP, told);
+            transport.send(AddressNames.HTTP, announcement);
             return view.missingCoordinators().isEmpty();
         });
 
         await().atMost(Duration.ofSeconds(30)).until(() -> view.missingCoordinators().isPresent());
     }
 
-    private static <T> T answering(Class<T> type, Map<String, Object> answers) {
+    private static <T> T stub(Class<T> type, Map<String, Object> answers) {
         return type.cast(Proxy.newProxyInstance(
                 type.getClassLoader(),
                 new Class<?>[] {type},

@@ -52,7 +52,7 @@ class JsonTextTest {
     }
 
     @Test
-    void knowsWhichNumbersAreWholeAndFit() throws IOException {
+    void detectsIntegersAndWhetherTheyFitALong() throws IOException {
         JsonNode numbers = read("[9223372036854775807, 9223372036854775808, 1.0]");
         assertThat(numbers.get(0).longValue()).isEqualTo(Long.MAX_VALUE);
         assertThat(numbers).extracting(JsonNode::canConvertToLong).containsExactly(true, false, true);
@@ -60,18 +60,18 @@ class JsonTextTest {
     }
 
     @Test
-    void blanksAreNoValue() throws IOException {
+    void whitespaceIsAMissingValue() throws IOException {
         assertThat(read(" \n").isMissingNode()).isTrue();
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"{", "[", "[1,", "{\"a\"", "{\"a\":}", "[}", "]", "{} {}", "{} x", "{\"a\":1,\"a\":1}"})
-    void refusesWhatIsNotOneValue(String text) {
+    void rejectsAnythingButOneCompleteValue(String text) {
         assertThatThrownBy(() -> read(text)).isInstanceOf(JsonProcessingException.class);
     }
 
     @Test
-    void refusesNestingBeforeTheStackEnds() {
+    void rejectsDeepNestingBeforeTheStackOverflows() {
         assertThatThrownBy(() -> read("[".repeat(60_000))).hasMessageContaining("nesting depth");
     }
 

@@ -32,7 +32,7 @@ class WithoutMapperTest {
     }
 
     @Test
-    void nothingCallsItOrPrintsATree() {
+    void noCodeCallsTheMapperOrPrintsATree() {
         NO_MAPPER.check(new ClassFileImporter()
                 .withImportOption(new ImportOption.DoNotIncludeTests())
                 .importPackages("io.slotkeeper.coordinator"));
@@ -42,7 +42,7 @@ class WithoutMapperTest {
 
     /** Coordinators of the first release send and expect the output of the databind codec. */
     @Test
-    void vertxDoesWithoutItAndWritesTheSame() {
+    void vertxWritesTheSameJsonWithoutTheMapper() {
         assertThat(Json.CODEC).isExactlyInstanceOf(JacksonCodec.class);
         JsonObject message = new JsonObject()
                 .put("bytes", new byte[] {-5, -1, 0, 62})

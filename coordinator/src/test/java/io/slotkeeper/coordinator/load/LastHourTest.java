@@ -12,7 +12,7 @@ class LastHourTest {
     private final LastHour hour = new LastHour();
 
     @Test
-    void readingsWithinOneStepBecomeOneValue() {
+    void samplesWithinOneStepAreAggregated() {
         for (long value : new long[] {10, 40, 10}) {
             hour.add(Metric.FAILOVERS, value, NOW, NOW);
             hour.add(Metric.LAG_BYTES, value, NOW, NOW);
@@ -25,7 +25,7 @@ class LastHourTest {
     }
 
     @Test
-    void afterAnHourAValueIsGoneAndItsPlaceTaken() {
+    void aValueExpiresAfterAnHourAndItsBucketIsReused() {
         hour.add(Metric.KEYS, 7, NOW, NOW);
         long later = NOW + LAST * LastHour.STEP_MILLIS;
         assertThat(hour.values(Metric.KEYS, later)[0]).isEqualTo(7);
@@ -36,7 +36,7 @@ class LastHourTest {
     }
 
     @Test
-    void whatIsOlderThanAnHourIsPassedOver() {
+    void samplesOlderThanAnHourAreIgnored() {
         hour.add(Metric.FAILOVERS, 1, NOW - LastHour.STEPS * LastHour.STEP_MILLIS, NOW);
         assertThat(hour.values(Metric.FAILOVERS, NOW)).containsOnly(LastHour.UNKNOWN);
     }

@@ -37,8 +37,8 @@ class NotificationsTest {
     private final BlockingQueue<String> posted = new LinkedBlockingQueue<>();
     private final AtomicInteger refusals = new AtomicInteger();
     private volatile ClusterState state = ClusterState.initial();
-    private volatile boolean leads = true;
-    private volatile HttpHandler answer = this::take;
+    private volatile boolean isLeader = true;
+    private volatile HttpHandler handler = this::accept;
     private HttpServer server;
     private Notifications notifications;
 
@@ -48,11 +48,11 @@ class NotificationsTest {
     @BeforeEach
     void serve() throws IOException {
         server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-        server.createContext("/", exchange -> answer.handle(exchange));
+        server.createContext("/", exchange -> handler.handle(exchange));
         server.start();
     }
 
-    private void take(HttpExchange exchange) throws IOException {
+    private void accept(HttpExchange exchange) throws IOException {
         String body = new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
         boolean refuse = refusals.getAndUpdate(left -> Math.max(0, left - 1)) > 0;
         if (!refuse) {
@@ -78,11 +78,11 @@ class NotificationsTest {
 
     private void start(Optional<Path> webhook, Optional<Path> command) {
         notifications = new Notifications(
-                new NotifyOptions(webhook, command, CODES), () -> state, () -> leads, registry, List.of(10L, 10L));
+                new NotifyOptions(webhook, command, CODES), () -> state, () -> isLeader, registry, List.of(10L, 10L));
         notifications.start();
     }
 
-    private void happens(String code, long atMillis) {
+    private void addEvent(String code, long atMillis) {
         state = new DecisionRecorded("s1", code, "It is \"so\".", atMillis)
                 .applyTo(state)
                 .state();
@@ -95,26 +95,26 @@ class NotificationsTest {
     }
 
     @Test
-    void chosenEntriesArePostedInTheirOrderAndAgainWhenTheyWereRefused() throws Exception {
+    void selectedEventsArePostedInOrderAndRetried() throws Exception {
         long now = System.currentTimeMillis();
-        happens("PRIMARY_CRASHED", now - 3_600_000);
+        addEvent("PRIMARY_CRASHED", now - 3_600_000);
         refusals.set(2);
         start(Optional.of(url()), Optional.empty());
-        happens("REPLICA_DOWN", now);
-        happens("PRIMARY_CRASHED", now);
-        var told = new ObjectMapper().readTree(posted.poll(20, TimeUnit.SECONDS));
-        assertThat(told.path("code").asText()).isEqualTo("PRIMARY_CRASHED");
-        assertThat(told.path("text").asText()).isEqualTo("It is \"so\".");
-        assertThat(told.path("sequence").asLong())
+        addEvent("REPLICA_DOWN", now);
+        addEvent("PRIMARY_CRASHED", now);
+        var delivered = new ObjectMapper().readTree(posted.poll(20, TimeUnit.SECONDS));
+        assertThat(delivered.path("code").asText()).isEqualTo("PRIMARY_CRASHED");
+        assertThat(delivered.path("text").asText()).isEqualTo("It is \"so\".");
+        assertThat(delivered.path("sequence").asLong())
                 .isEqualTo(state.history().get(2).sequence());
-        assertThat(told.has("cluster")).isTrue();
+        assertThat(delivered.has("cluster")).isTrue();
         assertThat(posted.poll(1, TimeUnit.SECONDS)).isNull();
         assertThat(outcomes("delivered")).isEqualTo(1);
     }
 
     @Test
     void theLoginInTheUrlIsSentAsBasicAuthorizationAndNeverQuoted() throws Exception {
-        answer = exchange -> {
+        handler = exchange -> {
             posted.add(exchange.getRequestURI() + " "
                     + exchange.getRequestHeaders().getFirst("Authorization"));
             exchange.sendResponseHeaders(401, -1);
@@ -131,62 +131,62 @@ class NotificationsTest {
     }
 
     @Test
-    void onlyTheLeaderTells() throws Exception {
-        leads = false;
+    void onlyTheLeaderNotifies() throws Exception {
+        isLeader = false;
         start(Optional.of(url()), Optional.empty());
-        happens("PRIMARY_CRASHED", System.currentTimeMillis());
+        addEvent("PRIMARY_CRASHED", System.currentTimeMillis());
         assertThat(posted.poll(2, TimeUnit.SECONDS)).isNull();
-        leads = true;
+        isLeader = true;
         assertThat(posted.poll(20, TimeUnit.SECONDS)).contains("PRIMARY_CRASHED");
     }
 
     @Test
-    void aProgramReadsItAndOneThatFailsIsGivenUpInTheEnd() throws Exception {
+    void aFailingProgramIsRetriedAndTheEventIsThenDropped() throws Exception {
         Path program = Files.writeString(
                 directory.resolve("notify.sh"), "#!/bin/sh\ncat >> " + directory.resolve("delivered") + "\nexit 1\n");
         assertThat(program.toFile().setExecutable(true)).isTrue();
         start(Optional.empty(), Optional.of(program));
-        happens("PRIMARY_CRASHED", System.currentTimeMillis());
+        addEvent("PRIMARY_CRASHED", System.currentTimeMillis());
         Awaitility.await().until(() -> outcomes("lost") == 1);
         assertThat(Files.readAllLines(directory.resolve("delivered"))).hasSize(3).allMatch(line -> line.startsWith("{"));
     }
 
     @Test
-    void aWebhookThatDoesNotAnswerHoldsUpNoProgram() throws Exception {
-        Path told = directory.resolve("delivered");
-        Path program = Files.writeString(directory.resolve("notify.sh"), "#!/bin/sh\ncat >> " + told + "\n");
+    void anUnresponsiveWebhookDoesNotDelayTheProgram() throws Exception {
+        Path delivered = directory.resolve("delivered");
+        Path program = Files.writeString(directory.resolve("notify.sh"), "#!/bin/sh\ncat >> " + delivered + "\n");
         assertThat(program.toFile().setExecutable(true)).isTrue();
-        answer = exchange -> {};
+        handler = exchange -> {};
         start(Optional.of(url()), Optional.of(program));
-        happens("PRIMARY_CRASHED", System.currentTimeMillis());
+        addEvent("PRIMARY_CRASHED", System.currentTimeMillis());
 
         Awaitility.await().until(() -> outcomes("delivered") == 1);
-        assertThat(told).content().contains("PRIMARY_CRASHED");
+        assertThat(delivered).content().contains("PRIMARY_CRASHED");
     }
 
     @Test
-    void anAnswerThatNeverEndsHoldsUpNothing() throws Exception {
-        answer = exchange -> {
+    void anEndlessResponseBodyDoesNotBlockDelivery() throws Exception {
+        handler = exchange -> {
             exchange.sendResponseHeaders(200, 0);
             exchange.getResponseBody().flush();
         };
-        happens("PRIMARY_CRASHED", System.currentTimeMillis());
-        happens("PRIMARY_CRASHED", System.currentTimeMillis());
+        addEvent("PRIMARY_CRASHED", System.currentTimeMillis());
+        addEvent("PRIMARY_CRASHED", System.currentTimeMillis());
         start(Optional.of(url()), Optional.empty());
 
         Awaitility.await().until(() -> outcomes("delivered") == 2);
     }
 
     @Test
-    void whoLeadsNoMoreTellsWhatIsLeftOfItsTime() throws Exception {
-        answer = exchange -> {
-            if (leads) {
-                happens("PRIMARY_CRASHED", System.currentTimeMillis());
-                leads = false;
+    void aFormerLeaderDeliversTheRemainingEventsOfItsTerm() throws Exception {
+        handler = exchange -> {
+            if (isLeader) {
+                addEvent("PRIMARY_CRASHED", System.currentTimeMillis());
+                isLeader = false;
             }
-            take(exchange);
+            accept(exchange);
         };
-        happens("PRIMARY_CRASHED", System.currentTimeMillis());
+        addEvent("PRIMARY_CRASHED", System.currentTimeMillis());
         start(Optional.of(url()), Optional.empty());
 
         Awaitility.await().until(() -> posted.size() == 2);
@@ -203,7 +203,7 @@ class NotificationsTest {
     }
 
     @Test
-    void whatAFileHoldsIsInNoMessage() throws IOException {
+    void errorsNeverQuoteTheUrlFile() throws IOException {
         Path file = Files.writeString(directory.resolve("wrong"), "hooks.example.com/secret part");
         assertThatThrownBy(() -> NotifyOptions.requireAddress(file))
                 .hasMessageContaining(file.toString())

@@ -24,7 +24,7 @@ class ChangeLogTest {
     }
 
     @Test
-    void itKeepsTheNewestChanges() {
+    void keepsOnlyTheNewestChanges() {
         for (long version = 1; version <= 5; version++) {
             log.append(change(version));
         }
@@ -38,7 +38,7 @@ class ChangeLogTest {
     }
 
     @Test
-    void itForgetsWhatCameBeforeAReplacement() {
+    void aResetDiscardsEarlierChanges() {
         log.append(change(1));
         log.resetTo(40);
         assertThat(log.change(1)).isEmpty();

@@ -29,11 +29,11 @@ class SilentClientTest {
             SubscriberGroup group = publisher.openGroup(context);
             int port = RunningApi.await(listen(vertx, context, group));
             WebSocketClient client = vertx.createWebSocketClient();
-            WebSocket lively = RunningApi.await(client.connect(port, "127.0.0.1", "/v1/slots/stream"));
+            WebSocket responsive = RunningApi.await(client.connect(port, "127.0.0.1", "/v1/slots/stream"));
             try (RawStream silent = RawStream.open(port, "")) {
                 assertThat(silent.readToEnd()).isPositive();
             }
-            assertThat(lively.isClosed()).isFalse();
+            assertThat(responsive.isClosed()).isFalse();
             // The client must stay referenced until here, because Vert.x closes an unreferenced client.
             RunningApi.await(client.close());
         } finally {

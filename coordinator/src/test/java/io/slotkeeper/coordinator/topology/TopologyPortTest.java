@@ -53,7 +53,7 @@ class TopologyPortTest {
     }
 
     private boolean start(TopologyOptions options) {
-        var sources = new TopologyPort.Sources(api.operations, api.publisher, new NoNeighbours(), "127.0.0.1");
+        var sources = new TopologyPort.Sources(api.operations, api.publisher, new NoPeers(), "127.0.0.1");
         return RunningApi.await(TopologyPort.start(api.vertx, "127.0.0.1", options, sources))
                 .isOpen();
     }
@@ -92,7 +92,7 @@ class TopologyPortTest {
     }
 
     @Test
-    void answersArraysAndLinesHoweverTheyAreCut() throws IOException {
+    void answersArrayAndInlineCommandsSplitAnywhere() throws IOException {
         startOpen();
         Socket socket = connect();
         send(socket, "*2|$4|PI");
@@ -102,7 +102,7 @@ class TopologyPortTest {
 
     /** A cluster client that does not know the slot's owner may send a value of any size to this port. */
     @Test
-    void keepsNothingOfLongValues() throws IOException {
+    void doesNotBufferLongValues() throws IOException {
         startOpen();
         Socket socket = connect();
         String megabyte = "x".repeat(1 << 20);
@@ -125,7 +125,7 @@ class TopologyPortTest {
     }
 
     @Test
-    void anEndlessLineIsCutOff() throws IOException {
+    void anOversizedInlineCommandIsRejected() throws IOException {
         startOpen();
         Socket socket = connect();
         send(socket, "y".repeat(9000));
@@ -133,7 +133,7 @@ class TopologyPortTest {
     }
 
     @Test
-    void whatComesAfterTheLastWordIsPassedOver() throws IOException {
+    void inputAfterAProtocolErrorIsIgnored() throws IOException {
         startOpen();
         Socket socket = connect();
         ByteArrayOutputStream answers = new ByteArrayOutputStream();
@@ -148,21 +148,21 @@ class TopologyPortTest {
 
     /** A client that keeps sending requests without reading the replies must not exhaust the coordinator's memory. */
     @Test
-    void waitsForThoseWhoDoNotRead() throws IOException {
+    void appliesBackpressureToAClientThatDoesNotRead() throws IOException {
         startOpen();
-        Socket deaf = connect();
-        byte[] questions = "*2\r\n$7\r\nCLUSTER\r\n$5\r\nSLOTS\r\n".repeat(1000).getBytes(StandardCharsets.US_ASCII);
+        Socket nonReader = connect();
+        byte[] requests = "*2\r\n$7\r\nCLUSTER\r\n$5\r\nSLOTS\r\n".repeat(1000).getBytes(StandardCharsets.US_ASCII);
         AtomicInteger sent = new AtomicInteger();
-        Thread asker = new Thread(() -> {
+        Thread sender = new Thread(() -> {
             try {
                 while (sent.incrementAndGet() < 5000) {
-                    deaf.getOutputStream().write(questions);
+                    nonReader.getOutputStream().write(requests);
                 }
             } catch (IOException e) {
                 // The socket is closed at the end of the test.
             }
         });
-        asker.start();
+        sender.start();
         AtomicInteger before = new AtomicInteger();
         Awaitility.await().pollInterval(Duration.ofMillis(500)).until(() -> before.getAndSet(sent.get()) == sent.get());
         assertThat(sent).as("the coordinator has stopped reading requests").hasValueLessThan(5000);
@@ -172,7 +172,7 @@ class TopologyPortTest {
     }
 
     @Test
-    void subscribersHearOfAnotherPrimary() throws IOException {
+    void subscribersAreNotifiedOfANewPrimary() throws IOException {
         startOpen();
         Socket socket = connect();
         send(socket, "SUBSCRIBE +switch-master|");
@@ -183,7 +183,7 @@ class TopologyPortTest {
     }
 
     @Test
-    void clientsOutsideHaveAPortOfTheirOwn() throws IOException {
+    void externalClientsHaveTheirOwnPort() throws IOException {
         int outsidePort = FreePorts.reserve();
         start(TopologyOptions.forPort(port).withOutsidePort(outsidePort));
         api.operations.apply(new ExternalAddressChanged("a1", Optional.of(new Address("redis.example", 31_000)), 1));
@@ -197,7 +197,7 @@ class TopologyPortTest {
     }
 
     @Test
-    void wantsOneOfThePasswords() throws IOException {
+    void requiresOneOfThePasswords() throws IOException {
         Path secrets = Files.createDirectory(dir.resolve("secrets"));
         // Some editors save a file with a byte-order mark and trailing whitespace.
         Files.writeString(secrets.resolve("password"), "\uFEFFnew é \r\n");
@@ -213,7 +213,7 @@ class TopologyPortTest {
     }
 
     @Test
-    void withoutPasswordsATokenOfTheApiCounts() throws IOException {
+    void acceptsAnApiTokenIfNoPasswordsAreConfigured() throws IOException {
         Path tokens = Files.writeString(dir.resolve("tokens"), "read 0123456789abcdef0123\n");
         start(TopologyOptions.forPort(port).withAccess(new AccessOptions(Optional.of(tokens), Optional.empty())));
         Socket socket = connect();
@@ -222,7 +222,7 @@ class TopologyPortTest {
     }
 
     @Test
-    void aTakenPortIsAnErrorOnlyWhenSomebodyHasAskedForIt() throws IOException {
+    void aPortInUseIsAnErrorOnlyIfItWasConfiguredExplicitly() throws IOException {
         try (ServerSocket taken = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
             assertThat(start(new TopologyOptions(taken.getLocalPort(), 0, true, AccessOptions.OPEN)))
                     .isFalse();
@@ -234,7 +234,7 @@ class TopologyPortTest {
     }
 
     /** The transport of a coordinator without peers. */
-    private static final class NoNeighbours implements MessageTransport {
+    private static final class NoPeers implements MessageTransport {
         @Override
         public Registration subscribe(String address, Consumer<byte[]> listener) {
             return () -> {};
@@ -261,7 +261,7 @@ class TopologyPortTest {
         }
 
         @Override
-        public Future<byte[]> request(String address, byte[] question, long timeoutMillis) {
+        public Future<byte[]> request(String address, byte[] request, long timeoutMillis) {
             return Future.failedFuture("no peers");
         }
 

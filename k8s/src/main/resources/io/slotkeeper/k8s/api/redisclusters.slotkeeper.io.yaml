@@ -579,317 +579,317 @@ spec:
                       aclfile:
                         description: "Set by Slotkeeper: leave it out."
                         enum:
-                        - "none, since Slotkeeper sets it: leave it out"
+                        - "no value, because Slotkeeper sets it; remove it"
                         x-kubernetes-preserve-unknown-fields: true
                       bind:
                         description: "Set by Slotkeeper: leave it out."
                         enum:
-                        - "none, since Slotkeeper sets it: leave it out"
+                        - "no value, because Slotkeeper sets it; remove it"
                         x-kubernetes-preserve-unknown-fields: true
                       cluster-allow-pubsubshard-when-down:
                         description: "Set by Slotkeeper: leave it out."
                         enum:
-                        - "none, since Slotkeeper sets it: leave it out"
+                        - "no value, because Slotkeeper sets it; remove it"
                         x-kubernetes-preserve-unknown-fields: true
                       cluster-allow-reads-when-down:
                         description: "Set by Slotkeeper: leave it out."
                         enum:
-                        - "none, since Slotkeeper sets it: leave it out"
+                        - "no value, because Slotkeeper sets it; remove it"
                         x-kubernetes-preserve-unknown-fields: true
                       cluster-allow-replica-migration:
                         description: "Set by Slotkeeper: leave it out."
                         enum:
-                        - "none, since Slotkeeper sets it: leave it out"
+                        - "no value, because Slotkeeper sets it; remove it"
                         x-kubernetes-preserve-unknown-fields: true
                       cluster-announce-bus-port:
                         description: "Set by Slotkeeper: leave it out."
                         enum:
-                        - "none, since Slotkeeper sets it: leave it out"
+                        - "no value, because Slotkeeper sets it; remove it"
                         x-kubernetes-preserve-unknown-fields: true
                       cluster-announce-client-ipv4:
                         description: "Set by Slotkeeper: leave it out."
                         enum:
-                        - "none, since Slotkeeper sets it: leave it out"
+                        - "no value, because Slotkeeper sets it; remove it"
                         x-kubernetes-preserve-unknown-fields: true
                       cluster-announce-client-ipv6:
                         description: "Set by Slotkeeper: leave it out."
                         enum:
-                        - "none, since Slotkeeper sets it: leave it out"
+                        - "no value, because Slotkeeper sets it; remove it"
                         x-kubernetes-preserve-unknown-fields: true
                       cluster-announce-hostname:
                         description: "Set by Slotkeeper: leave it out."
                         enum:
-                        - "none, since Slotkeeper sets it: leave it out"
+                        - "no value, because Slotkeeper sets it; remove it"
                         x-kubernetes-preserve-unknown-fields: true
                       cluster-announce-human-nodename:
                         description: "Set by Slotkeeper: leave it out."
                         enum:
-                        - "none, since Slotkeeper sets it: leave it out"
+                        - "no value, because Slotkeeper sets it; remove it"
                         x-kubernetes-preserve-unknown-fields: true
                       cluster-announce-ip:
                         description: "Set by Slotkeeper: leave it out."
                         enum:
-                        - "none, since Slotkeeper sets it: leave it out"
+                        - "no value, because Slotkeeper sets it; remove it"
                         x-kubernetes-preserve-unknown-fields: true
                       cluster-announce-port:
                         description: "Set by Slotkeeper: leave it out."
                         enum:
-                        - "none, since Slotkeeper sets it: leave it out"
+                        - "no value, because Slotkeeper sets it; remove it"
                         x-kubernetes-preserve-unknown-fields: true
                       cluster-announce-tls-port:
                         description: "Set by Slotkeeper: leave it out."
                         enum:
-                        - "none, since Slotkeeper sets it: leave it out"
+                        - "no value, because Slotkeeper sets it; remove it"
                         x-kubernetes-preserve-unknown-fields: true
                       cluster-config-file:
                         description: "Set by Slotkeeper: leave it out."
                         enum:
-                        - "none, since Slotkeeper sets it: leave it out"
+                        - "no value, because Slotkeeper sets it; remove it"
                         x-kubernetes-preserve-unknown-fields: true
                       cluster-enabled:
                         description: "Set by Slotkeeper: leave it out."
                         enum:
-                        - "none, since Slotkeeper sets it: leave it out"
+                        - "no value, because Slotkeeper sets it; remove it"
                         x-kubernetes-preserve-unknown-fields: true
                       cluster-link-sendbuf-limit:
                         description: "Set by Slotkeeper: leave it out."
                         enum:
-                        - "none, since Slotkeeper sets it: leave it out"
+                        - "no value, because Slotkeeper sets it; remove it"
                         x-kubernetes-preserve-unknown-fields: true
                       cluster-migration-barrier:
                         description: "Set by Slotkeeper: leave it out."
                         enum:
-                        - "none, since Slotkeeper sets it: leave it out"
+                        - "no value, because Slotkeeper sets it; remove it"
                         x-kubernetes-preserve-unknown-fields: true
                       cluster-node-timeout:
                         description: "Set by Slotkeeper: leave it out."
                         enum:
-                        - "none, since Slotkeeper sets it: leave it out"
+                        - "no value, because Slotkeeper sets it; remove it"
                         x-kubernetes-preserve-unknown-fields: true
                       cluster-port:
                         description: "Set by Slotkeeper: leave it out."
                         enum:
-                        - "none, since Slotkeeper sets it: leave it out"
+                        - "no value, because Slotkeeper sets it; remove it"
                         x-kubernetes-preserve-unknown-fields: true
                       cluster-preferred-endpoint-type:
                         description: "Set by Slotkeeper: leave it out."
                         enum:
-                        - "none, since Slotkeeper sets it: leave it out"
+                        - "no value, because Slotkeeper sets it; remove it"
                         x-kubernetes-preserve-unknown-fields: true
                       cluster-replica-no-failover:
                         description: "Set by Slotkeeper: leave it out."
                         enum:
-                        - "none, since Slotkeeper sets it: leave it out"
+                        - "no value, because Slotkeeper sets it; remove it"
                         x-kubernetes-preserve-unknown-fields: true
                       cluster-replica-validity-factor:
                         description: "Set by Slotkeeper: leave it out."
                         enum:
-                        - "none, since Slotkeeper sets it: leave it out"
+                        - "no value, because Slotkeeper sets it; remove it"
                         x-kubernetes-preserve-unknown-fields: true
                       cluster-require-full-coverage:
                         description: "Set by Slotkeeper: leave it out."
                         enum:
-                        - "none, since Slotkeeper sets it: leave it out"
+                        - "no value, because Slotkeeper sets it; remove it"
                         x-kubernetes-preserve-unknown-fields: true
                       cluster-slave-no-failover:
                         description: "Set by Slotkeeper: leave it out."
                         enum:
-                        - "none, since Slotkeeper sets it: leave it out"
+                        - "no value, because Slotkeeper sets it; remove it"
                         x-kubernetes-preserve-unknown-fields: true
                       cluster-slave-validity-factor:
                         description: "Set by Slotkeeper: leave it out."
                         enum:
-                        - "none, since Slotkeeper sets it: leave it out"
+                        - "no value, because Slotkeeper sets it; remove it"
                         x-kubernetes-preserve-unknown-fields: true
                       daemonize:
                         description: "Set by Slotkeeper: leave it out."
                         enum:
-                        - "none, since Slotkeeper sets it: leave it out"
+                        - "no value, because Slotkeeper sets it; remove it"
                         x-kubernetes-preserve-unknown-fields: true
                       dir:
                         description: "Set by Slotkeeper: leave it out."
                         enum:
-                        - "none, since Slotkeeper sets it: leave it out"
+                        - "no value, because Slotkeeper sets it; remove it"
                         x-kubernetes-preserve-unknown-fields: true
                       include:
                         description: "Set by Slotkeeper: leave it out."
                         enum:
-                        - "none, since Slotkeeper sets it: leave it out"
+                        - "no value, because Slotkeeper sets it; remove it"
                         x-kubernetes-preserve-unknown-fields: true
                       loadmodule:
                         description: "Set by Slotkeeper: leave it out."
                         enum:
-                        - "none, since Slotkeeper sets it: leave it out"
+                        - "no value, because Slotkeeper sets it; remove it"
                         x-kubernetes-preserve-unknown-fields: true
                       logfile:
                         description: "Set by Slotkeeper: leave it out."
                         enum:
-                        - "none, since Slotkeeper sets it: leave it out"
+                        - "no value, because Slotkeeper sets it; remove it"
                         x-kubernetes-preserve-unknown-fields: true
                       masterauth:
                         description: "Set by Slotkeeper: leave it out."
                         enum:
-                        - "none, since Slotkeeper sets it: leave it out"
+                        - "no value, because Slotkeeper sets it; remove it"
                         x-kubernetes-preserve-unknown-fields: true
                       masteruser:
                         description: "Set by Slotkeeper: leave it out."
                         enum:
-                        - "none, since Slotkeeper sets it: leave it out"
+                        - "no value, because Slotkeeper sets it; remove it"
                         x-kubernetes-preserve-unknown-fields: true
                       min-replicas-to-write:
                         description: "Set by Slotkeeper: leave it out."
                         enum:
-                        - "none, since Slotkeeper sets it: leave it out"
+                        - "no value, because Slotkeeper sets it; remove it"
                         x-kubernetes-preserve-unknown-fields: true
                       min-slaves-to-write:
                         description: "Set by Slotkeeper: leave it out."
                         enum:
-                        - "none, since Slotkeeper sets it: leave it out"
+                        - "no value, because Slotkeeper sets it; remove it"
                         x-kubernetes-preserve-unknown-fields: true
                       port:
                         description: "Set by Slotkeeper: leave it out."
                         enum:
-                        - "none, since Slotkeeper sets it: leave it out"
+                        - "no value, because Slotkeeper sets it; remove it"
                         x-kubernetes-preserve-unknown-fields: true
                       protected-mode:
                         description: "Set by Slotkeeper: leave it out."
                         enum:
-                        - "none, since Slotkeeper sets it: leave it out"
+                        - "no value, because Slotkeeper sets it; remove it"
                         x-kubernetes-preserve-unknown-fields: true
                       repl-diskless-sync:
                         description: "Set by Slotkeeper: leave it out."
                         enum:
-                        - "none, since Slotkeeper sets it: leave it out"
+                        - "no value, because Slotkeeper sets it; remove it"
                         x-kubernetes-preserve-unknown-fields: true
                       repl-diskless-sync-delay:
                         description: "Set by Slotkeeper: leave it out."
                         enum:
-                        - "none, since Slotkeeper sets it: leave it out"
+                        - "no value, because Slotkeeper sets it; remove it"
                         x-kubernetes-preserve-unknown-fields: true
                       replicaof:
                         description: "Set by Slotkeeper: leave it out."
                         enum:
-                        - "none, since Slotkeeper sets it: leave it out"
+                        - "no value, because Slotkeeper sets it; remove it"
                         x-kubernetes-preserve-unknown-fields: true
                       requirepass:
                         description: "Set by Slotkeeper: leave it out."
                         enum:
-                        - "none, since Slotkeeper sets it: leave it out"
+                        - "no value, because Slotkeeper sets it; remove it"
                         x-kubernetes-preserve-unknown-fields: true
                       slaveof:
                         description: "Set by Slotkeeper: leave it out."
                         enum:
-                        - "none, since Slotkeeper sets it: leave it out"
+                        - "no value, because Slotkeeper sets it; remove it"
                         x-kubernetes-preserve-unknown-fields: true
                       tls-auth-clients:
                         description: "Set by Slotkeeper: leave it out."
                         enum:
-                        - "none, since Slotkeeper sets it: leave it out"
+                        - "no value, because Slotkeeper sets it; remove it"
                         x-kubernetes-preserve-unknown-fields: true
                       tls-ca-cert-dir:
                         description: "Set by Slotkeeper: leave it out."
                         enum:
-                        - "none, since Slotkeeper sets it: leave it out"
+                        - "no value, because Slotkeeper sets it; remove it"
                         x-kubernetes-preserve-unknown-fields: true
                       tls-ca-cert-file:
                         description: "Set by Slotkeeper: leave it out."
                         enum:
-                        - "none, since Slotkeeper sets it: leave it out"
+                        - "no value, because Slotkeeper sets it; remove it"
                         x-kubernetes-preserve-unknown-fields: true
                       tls-cert-file:
                         description: "Set by Slotkeeper: leave it out."
                         enum:
-                        - "none, since Slotkeeper sets it: leave it out"
+                        - "no value, because Slotkeeper sets it; remove it"
                         x-kubernetes-preserve-unknown-fields: true
                       tls-ciphers:
                         description: "Set by Slotkeeper: leave it out."
                         enum:
-                        - "none, since Slotkeeper sets it: leave it out"
+                        - "no value, because Slotkeeper sets it; remove it"
                         x-kubernetes-preserve-unknown-fields: true
                       tls-ciphersuites:
                         description: "Set by Slotkeeper: leave it out."
                         enum:
-                        - "none, since Slotkeeper sets it: leave it out"
+                        - "no value, because Slotkeeper sets it; remove it"
                         x-kubernetes-preserve-unknown-fields: true
                       tls-client-cert-file:
                         description: "Set by Slotkeeper: leave it out."
                         enum:
-                        - "none, since Slotkeeper sets it: leave it out"
+                        - "no value, because Slotkeeper sets it; remove it"
                         x-kubernetes-preserve-unknown-fields: true
                       tls-client-key-file:
                         description: "Set by Slotkeeper: leave it out."
                         enum:
-                        - "none, since Slotkeeper sets it: leave it out"
+                        - "no value, because Slotkeeper sets it; remove it"
                         x-kubernetes-preserve-unknown-fields: true
                       tls-client-key-file-pass:
                         description: "Set by Slotkeeper: leave it out."
                         enum:
-                        - "none, since Slotkeeper sets it: leave it out"
+                        - "no value, because Slotkeeper sets it; remove it"
                         x-kubernetes-preserve-unknown-fields: true
                       tls-cluster:
                         description: "Set by Slotkeeper: leave it out."
                         enum:
-                        - "none, since Slotkeeper sets it: leave it out"
+                        - "no value, because Slotkeeper sets it; remove it"
                         x-kubernetes-preserve-unknown-fields: true
                       tls-dh-params-file:
                         description: "Set by Slotkeeper: leave it out."
                         enum:
-                        - "none, since Slotkeeper sets it: leave it out"
+                        - "no value, because Slotkeeper sets it; remove it"
                         x-kubernetes-preserve-unknown-fields: true
                       tls-key-file:
                         description: "Set by Slotkeeper: leave it out."
                         enum:
-                        - "none, since Slotkeeper sets it: leave it out"
+                        - "no value, because Slotkeeper sets it; remove it"
                         x-kubernetes-preserve-unknown-fields: true
                       tls-key-file-pass:
                         description: "Set by Slotkeeper: leave it out."
                         enum:
-                        - "none, since Slotkeeper sets it: leave it out"
+                        - "no value, because Slotkeeper sets it; remove it"
                         x-kubernetes-preserve-unknown-fields: true
                       tls-port:
                         description: "Set by Slotkeeper: leave it out."
                         enum:
-                        - "none, since Slotkeeper sets it: leave it out"
+                        - "no value, because Slotkeeper sets it; remove it"
                         x-kubernetes-preserve-unknown-fields: true
                       tls-prefer-server-ciphers:
                         description: "Set by Slotkeeper: leave it out."
                         enum:
-                        - "none, since Slotkeeper sets it: leave it out"
+                        - "no value, because Slotkeeper sets it; remove it"
                         x-kubernetes-preserve-unknown-fields: true
                       tls-protocols:
                         description: "Set by Slotkeeper: leave it out."
                         enum:
-                        - "none, since Slotkeeper sets it: leave it out"
+                        - "no value, because Slotkeeper sets it; remove it"
                         x-kubernetes-preserve-unknown-fields: true
                       tls-replication:
                         description: "Set by Slotkeeper: leave it out."
                         enum:
-                        - "none, since Slotkeeper sets it: leave it out"
+                        - "no value, because Slotkeeper sets it; remove it"
                         x-kubernetes-preserve-unknown-fields: true
                       tls-session-cache-size:
                         description: "Set by Slotkeeper: leave it out."
                         enum:
-                        - "none, since Slotkeeper sets it: leave it out"
+                        - "no value, because Slotkeeper sets it; remove it"
                         x-kubernetes-preserve-unknown-fields: true
                       tls-session-cache-timeout:
                         description: "Set by Slotkeeper: leave it out."
                         enum:
-                        - "none, since Slotkeeper sets it: leave it out"
+                        - "no value, because Slotkeeper sets it; remove it"
                         x-kubernetes-preserve-unknown-fields: true
                       tls-session-caching:
                         description: "Set by Slotkeeper: leave it out."
                         enum:
-                        - "none, since Slotkeeper sets it: leave it out"
+                        - "no value, because Slotkeeper sets it; remove it"
                         x-kubernetes-preserve-unknown-fields: true
                       unixsocket:
                         description: "Set by Slotkeeper: leave it out."
                         enum:
-                        - "none, since Slotkeeper sets it: leave it out"
+                        - "no value, because Slotkeeper sets it; remove it"
                         x-kubernetes-preserve-unknown-fields: true
                       user:
                         description: "Set by Slotkeeper: leave it out."
                         enum:
-                        - "none, since Slotkeeper sets it: leave it out"
+                        - "no value, because Slotkeeper sets it; remove it"
                         x-kubernetes-preserve-unknown-fields: true
                     type: "object"
                     x-kubernetes-preserve-unknown-fields: true

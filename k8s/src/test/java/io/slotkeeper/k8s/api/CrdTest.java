@@ -26,7 +26,7 @@ class CrdTest {
     Path directory;
 
     @Test
-    void theFileIsWhatFollowsFromTheTypes() throws IOException {
+    void theFileMatchesTheTypes() throws IOException {
         String text = Serialization.asYaml(GeneratedCrd.generate(directory));
         if (Boolean.getBoolean("slotkeeper.docs.write")) {
             Files.createDirectories(FILE.getParent());
@@ -84,7 +84,7 @@ class CrdTest {
 
     /** The descriptions are all that {@code kubectl explain} shows. */
     @Test
-    void everyFieldSaysWhatItMeansAndWhatHoldsWithoutIt() {
+    void everyFieldDocumentsItsMeaningAndDefault() {
         List<String> wrong = new ArrayList<>();
         inspect("", root(), wrong);
         assertThat(wrong).isEmpty();
@@ -105,15 +105,15 @@ class CrdTest {
             if (!description.endsWith(".")) {
                 wrong.add(at + " has no description that ends with a period");
             }
-            boolean alwaysThere =
+            boolean alwaysPresent =
                     schema.getRequired().contains(name) || at.endsWith("[].name") || !at.startsWith(".spec.");
-            boolean tellsDefault = Pattern.compile("Default: |[Ww]ithout (it|any|one)\\b|leave it out")
+            boolean documentsDefault = Pattern.compile("Default: |[Ww]ithout (it|any|one)\\b|leave it out")
                     .matcher(description)
                     .find();
             // The fields of a group have their own defaults.
             boolean isGroup =
                     property.getDefault() != null && property.getDefault().isObject();
-            if (!alwaysThere && !isGroup && !tellsDefault) {
+            if (!alwaysPresent && !isGroup && !documentsDefault) {
                 wrong.add(at + " does not document its default");
             }
             inspect(at, property, wrong);

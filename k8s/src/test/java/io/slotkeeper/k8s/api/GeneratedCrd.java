@@ -31,7 +31,7 @@ final class GeneratedCrd {
             "^[+-]?([0-9]+(\\.[0-9]*)?|\\.[0-9]+)([KMGTPE]i|[numkMGTPE]|[eE][+-]?[0-9]+)?$";
 
     /** Descriptions for the fields of Kubernetes types, keyed by {@code parent.field}. */
-    private static final Map<String, String> FOREIGN = Map.ofEntries(
+    private static final Map<String, String> KUBERNETES_FIELD_DESCRIPTIONS = Map.ofEntries(
             Map.entry(".spec", "Desired state of the cluster."),
             Map.entry(".status", "Observed state of the cluster, as of the last reconciliation."),
             Map.entry("imagePullSecrets.name", "Name of the Secret."),
@@ -77,7 +77,7 @@ final class GeneratedCrd {
         CustomResourceDefinitionVersion version = crd.getSpec().getVersions().get(0);
         version.getAdditionalPrinterColumns().sort(Comparator.comparingInt(GeneratedCrd::declaredAt));
         JSONSchemaProps root = version.getSchema().getOpenAPIV3Schema();
-        withoutDoubles(root);
+        removeDuplicateRules(root);
         limitQuantities(root);
         limitName(root);
         keyConditions(root.getProperties().get("status").getProperties().get("conditions"));
@@ -105,9 +105,9 @@ final class GeneratedCrd {
      * Removes duplicate rules. The generator finds an annotation of a record component on both the field and the
      * accessor.
      */
-    private static void withoutDoubles(JSONSchemaProps schema) {
+    private static void removeDuplicateRules(JSONSchemaProps schema) {
         schema.setXKubernetesValidations(List.copyOf(new LinkedHashSet<>(schema.getXKubernetesValidations())));
-        schema.getProperties().values().forEach(GeneratedCrd::withoutDoubles);
+        schema.getProperties().values().forEach(GeneratedCrd::removeDuplicateRules);
     }
 
     private static void limitQuantities(JSONSchemaProps schema) {
@@ -150,7 +150,7 @@ final class GeneratedCrd {
                             new JSONSchemaPropsBuilder()
                                     .withDescription("Set by Slotkeeper: leave it out.")
                                     .withXKubernetesPreserveUnknownFields(true)
-                                    .withEnum(new TextNode("none, since Slotkeeper sets it: leave it out"))
+                                    .withEnum(new TextNode("no value, because Slotkeeper sets it; remove it"))
                                     .build());
         }
     }
@@ -160,16 +160,16 @@ final class GeneratedCrd {
      * not show.
      */
     private static void describe(String name, JSONSchemaProps schema) {
-        JsonNode usual = schema.getDefault();
-        if (usual != null && usual.isValueNode()) {
-            schema.setDescription(schema.getDescription() + " Default: " + usual.asText() + ".");
+        JsonNode defaultValue = schema.getDefault();
+        if (defaultValue != null && defaultValue.isValueNode()) {
+            schema.setDescription(schema.getDescription() + " Default: " + defaultValue.asText() + ".");
         }
         Map<String, JSONSchemaProps> fields = schema.getItems() == null
                 ? schema.getProperties()
                 : schema.getItems().getSchema().getProperties();
         fields.forEach((field, inner) -> {
             if (inner.getDescription() == null) {
-                inner.setDescription(FOREIGN.get(name + "." + field));
+                inner.setDescription(KUBERNETES_FIELD_DESCRIPTIONS.get(name + "." + field));
             }
             describe(field, inner);
         });

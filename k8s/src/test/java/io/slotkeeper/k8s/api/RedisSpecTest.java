@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 
 class RedisSpecTest {
     @Test
-    void valuesBecomeWhatRedisReads() {
+    void yamlValuesAreConvertedToRedisSyntax() {
         RedisSpec redis = Serialization.unmarshal(
                 "{\"config\": {\"appendonly\": true, \"activedefrag\": false, \"maxclients\": 10000, \"maxmemory\": 1e9,"
                         + " \"hz\": 12.5, \"save\": \"60 1\"}}",

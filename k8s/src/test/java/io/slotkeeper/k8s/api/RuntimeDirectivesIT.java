@@ -23,31 +23,31 @@ class RuntimeDirectivesIT {
     Path directory;
 
     @Test
-    void aRunningServerTakesThemAndHasWhatTheTableSays() throws Exception {
+    void aRunningServerAcceptsEachDirectiveAndHasTheListedDefault() throws Exception {
         assumeTrue(isInstalled("redis-server") && isInstalled("redis-cli"), "requires redis-server on the PATH");
         Process server = new ProcessBuilder("redis-server", "--port", "0", "--unixsocket", "s")
                 .directory(directory.toFile())
                 .redirectOutput(ProcessBuilder.Redirect.DISCARD)
                 .start();
         try {
-            Awaitility.await().atMost(Duration.ofSeconds(20)).until(() -> ask("PING")
+            Awaitility.await().atMost(Duration.ofSeconds(20)).until(() -> redisCli("PING")
                     .equals("PONG"));
             List<String> wrong = new ArrayList<>();
             int known = 0;
             for (String name : RuntimeDirectives.all()) {
-                String before = ask("CONFIG", "GET", name);
+                String before = redisCli("CONFIG", "GET", name);
                 if (before.isEmpty()) {
                     continue; // The directive belongs to a later Redis release.
                 }
                 known++;
                 String present = before.substring(before.indexOf('\n') + 1);
-                String answer = ask(
+                String reply = redisCli(
                         "CONFIG",
                         "SET",
                         name,
                         RuntimeDirectives.configSetValue(name, Optional.empty()).orElse(present));
-                if (!answer.equals("OK") || !ask("CONFIG", "GET", name).equals(before)) {
-                    wrong.add(before + ": " + answer);
+                if (!reply.equals("OK") || !redisCli("CONFIG", "GET", name).equals(before)) {
+                    wrong.add(before + ": " + reply);
                 }
             }
             assertThat(wrong).isEmpty();
@@ -57,16 +57,16 @@ class RuntimeDirectivesIT {
         }
     }
 
-    private String ask(String... command) throws IOException, InterruptedException {
-        List<String> words = new ArrayList<>(List.of("redis-cli", "-s", "s"));
-        words.addAll(Arrays.asList(command));
-        Process client = new ProcessBuilder(words)
+    private String redisCli(String... command) throws IOException, InterruptedException {
+        List<String> arguments = new ArrayList<>(List.of("redis-cli", "-s", "s"));
+        arguments.addAll(Arrays.asList(command));
+        Process client = new ProcessBuilder(arguments)
                 .directory(directory.toFile())
                 .redirectErrorStream(true)
                 .start();
-        String answer = new String(client.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        String reply = new String(client.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         client.waitFor();
-        return answer.stripTrailing();
+        return reply.stripTrailing();
     }
 
     private static boolean isInstalled(String program) {

@@ -24,13 +24,13 @@ class RuntimeDirectivesTest {
                 "client-output-buffer-limit | pubsub 64mb 16mb 60    | normal 0 0 0 slave 268435456 67108864 60 pubsub"
                         + " 33554432 8388608 60 pubsub 64mb 16mb 60"
             })
-    void aRunningServerGetsWhatItWouldHaveReadAtItsStart(String name, String argument, String value) {
+    void theConfigSetValueMatchesWhatTheServerReadsAtStartup(String name, String argument, String value) {
         assertThat(RuntimeDirectives.configSetValue(name, Optional.ofNullable(argument))).isEqualTo(Optional.ofNullable(value));
     }
 
     /** The coordinators refuse these directives, or the agents depend on them. */
     @Test
-    void noneIsSlotkeepersOwn() {
+    void noRuntimeDirectiveIsReserved() {
         assertThat(RuntimeDirectives.all()).noneMatch(ReservedDirectives::contains);
         assertThat(RuntimeDirectives.all())
                 .doesNotContain("min-replicas-max-lag", "replica-ignore-maxmemory", "repl-diskless-sync-max-replicas");

@@ -31,7 +31,7 @@ class LeaveCommandTest {
     }
 
     @Test
-    void aNodeThatIsDrainedMayGo() {
+    void aDrainedNodeMayStop() {
         server.answer("POST /v1/nodes/pod-1/drain", 200, "{}");
         assertThat(leave("5s")).isZero();
         assertThat(server.requests()).containsExactly("POST /v1/nodes/pod-1/drain");
@@ -39,15 +39,15 @@ class LeaveCommandTest {
     }
 
     @Test
-    void aNodeThatNobodyKnowsMayGo() {
+    void anUnknownNodeMayStop() {
         server.answer("POST /v1/nodes/pod-1/drain", 404, RestServer.problem("UNKNOWN_NODE", "there is no pod-1"));
         assertThat(leave("5s")).isZero();
         assertThat(server.requests()).hasSize(1);
     }
 
     @Test
-    void aRefusalIsTriedAgainUntilTheTimeIsOver() {
-        refused();
+    void aRefusedDrainIsRetriedUntilTheTimeout() {
+        refuseDrain();
         server.answer("GET /v1/shards/s1", 200, "{\"replicas\":[{}]}");
         assertThat(leave("4s")).isNotZero();
         assertThat(server.requests().stream()
@@ -61,14 +61,14 @@ class LeaveCommandTest {
     }
 
     @Test
-    void withoutAReplicaNothingIsWaitedFor() {
-        refused();
+    void aPrimaryWithoutAReplicaFailsImmediately() {
+        refuseDrain();
         server.answer("GET /v1/shards/s1", 200, "{\"replicas\":[]}");
         assertThat(leave("1m")).isEqualTo(1);
         assertThat(server.requests()).hasSize(3);
     }
 
-    private void refused() {
+    private void refuseDrain() {
         server.answer("POST /v1/nodes/pod-1/drain", 409, RestServer.problem("NO_ELIGIBLE_REPLICA", "not in sync"));
         server.answer("GET /v1/nodes/pod-1", 200, "{\"role\":\"primary\",\"shard\":\"s1\"}");
     }

@@ -38,10 +38,10 @@ class RestCoordinatorsTest {
 
     RestCoordinatorsTest() throws IOException {
         server = new RestServer();
-        coordinators = askedAfter(URI.create("http://127.0.0.1:9"));
+        coordinators = clientThatFirstTries(URI.create("http://127.0.0.1:9"));
     }
 
-    private CoordinatorApi askedAfter(URI other) {
+    private CoordinatorApi clientThatFirstTries(URI other) {
         Map<String, URI> addresses = new LinkedHashMap<>(Map.of("demo-coordinator-1", other));
         addresses.put("demo-coordinator-0", server.address());
         return new RestCoordinators(addresses, Optional.of("the-token"));
@@ -53,7 +53,7 @@ class RestCoordinatorsTest {
     }
 
     @Test
-    void readsTheStatusOfTheFirstThatAnswers() {
+    void readsTheStatusOfTheFirstCoordinatorThatResponds() {
         server.answer("GET /v1/status", 200, STATUS);
         server.answer("GET /v1/operations", 200, OPERATIONS);
         CoordinatorsView view = coordinators.view();
@@ -87,14 +87,14 @@ class RestCoordinatorsTest {
     }
 
     @Test
-    void onlyTheLeaderItselfSaysThatItLeads() throws IOException {
+    void onlyTheLeadersOwnStatusProvesLeadership() throws IOException {
         server.answer("GET /v1/status", 200, STATUS);
         server.answer("GET /v1/operations", 200, OPERATIONS);
         try (RestServer follower = new RestServer()) {
             follower.answer("GET /v1/status", 200, """
                     {"id":"demo-coordinator-1","leader":"demo-coordinator-0","version":3}""");
             follower.answer("GET /v1/operations", 200, "{}");
-            CoordinatorApi group = askedAfter(follower.address());
+            CoordinatorApi group = clientThatFirstTries(follower.address());
             assertThat(group.view().version()).isEqualTo(42);
 
             server.close();
@@ -105,7 +105,7 @@ class RestCoordinatorsTest {
     }
 
     @Test
-    void aCoordinatorOfAnotherClusterIsNotBelieved() {
+    void aCoordinatorOfAnotherClusterIsRejected() {
         server.answer("GET /v1/status", 200, STATUS.replace("demo-", "other-"));
         server.answer("GET /v1/operations", 200, OPERATIONS);
 
@@ -132,7 +132,7 @@ class RestCoordinatorsTest {
     }
 
     @Test
-    void anOperationIsBegunWithWhatItIsAbout() {
+    void aRefusedOperationHasItsCode() {
         server.answer("POST /v1/operations", 409, RestServer.problem("NOT_ENOUGH_NODES", "a shard needs 2 nodes"));
         assertThatThrownBy(() -> coordinators.startOperation(
                         "add-shard", "", List.of("demo-shard-3-0"), new MigrationSpec(null, null, null)))
@@ -141,7 +141,7 @@ class RestCoordinatorsTest {
     }
 
     @Test
-    void coordinatorsOfTheFirstReleaseKnowNoDeclarations() {
+    void coordinatorsOfTheFirstReleaseDoNotSupportManagedSettings() {
         assertThatThrownBy(() -> coordinators.declareSetting("maxmemory", "1gb"))
                 .isInstanceOfSatisfying(
                         CoordinatorsException.class, e -> assertThat(e.code()).isEqualTo("UNKNOWN_PATH"));
@@ -151,7 +151,7 @@ class RestCoordinatorsTest {
     }
 
     @Test
-    void nobodyThereIsACodeToo() {
+    void unreachableCoordinatorsHaveTheirOwnCode() {
         server.close();
         assertThatThrownBy(coordinators::view)
                 .isInstanceOfSatisfying(CoordinatorsException.class, e -> assertThat(e.code())

@@ -39,10 +39,10 @@ class InstallFilesTest {
     private static final Path ROOT = Path.of("deploy");
     private static final CustomResources API = new CustomResources();
     private static final ObjectMapper YAML = new ObjectMapper(new YAMLFactory());
-    private static final Pattern PLACE = Pattern.compile("\\{\\{ (toJson )?\\.([A-Za-z.]+) }}");
+    private static final Pattern PLACEHOLDER = Pattern.compile("\\{\\{ (toJson )?\\.([A-Za-z.]+) }}");
 
     @Test
-    void theFilesAreWhatTheCodeSays() throws IOException {
+    void theFilesMatchTheCode() throws IOException {
         for (Map.Entry<String, String> file : InstallFiles.all().entrySet()) {
             Path path = ROOT.resolve(file.getKey());
             if (Boolean.getBoolean("slotkeeper.docs.write")) {
@@ -87,7 +87,7 @@ class InstallFilesTest {
     }
 
     @Test
-    void whoWorksWithANamespaceMayUseItsClusters() throws IOException {
+    void theViewAndEditRolesIncludeRedisClusters() throws IOException {
         JsonNode view = YAML.readTree(file("manifests/clusterrole-view.yaml"));
         JsonNode edit = YAML.readTree(file("manifests/clusterrole-edit.yaml"));
         assertThat(view.path("metadata")
@@ -123,14 +123,14 @@ class InstallFilesTest {
     }
 
     private static String helm(String template, JsonNode values) {
-        Matcher places = PLACE.matcher(template);
-        return places.replaceAll(place -> {
-            if (place.group(2).equals("Release.Namespace")) {
+        Matcher placeholders = PLACEHOLDER.matcher(template);
+        return placeholders.replaceAll(placeholder -> {
+            if (placeholder.group(2).equals("Release.Namespace")) {
                 return InstallFiles.NAMESPACE;
             }
             JsonNode value =
-                    values.at("/" + place.group(2).substring("Values.".length()).replace('.', '/'));
-            return Matcher.quoteReplacement(place.group(1) == null ? value.asText() : value.toString());
+                    values.at("/" + placeholder.group(2).substring("Values.".length()).replace('.', '/'));
+            return Matcher.quoteReplacement(placeholder.group(1) == null ? value.asText() : value.toString());
         });
     }
 
@@ -226,7 +226,7 @@ class InstallFilesTest {
 
     @ParameterizedTest
     @CsvSource({"demo,true", "a,true", "demo-2,true", "2demo,false", "my.demo,false", "demo-,false"})
-    void onlyNamesThatServicesCanHaveAreTaken(String name, boolean good) throws IOException {
+    void onlyValidServiceNamesAreAccepted(String name, boolean good) throws IOException {
         JsonNode cluster = cluster("{}");
         ((ObjectNode) cluster.path("metadata")).put("name", name);
         assertThat(problems(Optional.empty(), cluster).toString())
@@ -243,7 +243,7 @@ class InstallFilesTest {
      */
     @ParameterizedTest
     @MethodSource("oddValues")
-    void whatTheSchemaAcceptsCanBeRead(String pointer, JsonNode value) throws IOException {
+    void everyValueThatTheSchemaAcceptsCanBeParsed(String pointer, JsonNode value) throws IOException {
         JsonNode cluster = withDefaults(
                 cluster("{storage: {size: 1Gi}, maintenanceWindows: [{start: '00:00', minutes: 1}], redis: {resources:"
                         + " {limits: {memory: 1Gi}}}, placement: {tolerations: [{tolerationSeconds: 1}]}}"));
@@ -298,7 +298,7 @@ class InstallFilesTest {
                 "{}                      | {coordinators: {storageClassName: fast}} | $.spec.coordinators.storageClassName",
                 "{shards: 3}             | {shards: 500}               |"
             })
-    void theRulesRefuseWhatCannotBeChanged(String before, String after, String where) throws IOException {
+    void theRulesRefuseChangesToImmutableFields(String before, String after, String where) throws IOException {
         List<String> problems = problems(Optional.of(withDefaults(cluster(before))), cluster(after));
         if (where == null) {
             assertThat(problems).isEmpty();

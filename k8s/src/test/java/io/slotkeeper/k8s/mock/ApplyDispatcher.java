@@ -42,10 +42,10 @@ class ApplyDispatcher extends KubernetesCrudDispatcher {
     private volatile int writes;
 
     /** Thrown when a custom resource violates its schema or validation rules. */
-    private static final class Invalid extends RuntimeException {
+    private static final class InvalidResourceException extends RuntimeException {
         private static final long serialVersionUID = 1L;
 
-        Invalid(String message) {
+        InvalidResourceException(String message) {
             super(message);
         }
     }
@@ -79,7 +79,7 @@ class ApplyDispatcher extends KubernetesCrudDispatcher {
     @Override
     public MockResponse dispatch(RecordedRequest request) {
         calls.add(Call.of(request));
-        if (isBeyondTheLastWrite(request)) {
+        if (countWriteAndCheckKilled(request)) {
             // Use 401, because the client would retry a server error.
             return failure(401, "the operator was killed");
         }
@@ -98,7 +98,7 @@ class ApplyDispatcher extends KubernetesCrudDispatcher {
                 return request.getPath().endsWith("/selfsubjectrulesreviews")
                         ? leasesAllowed()
                         : super.dispatch(request);
-            } catch (Invalid e) {
+            } catch (InvalidResourceException e) {
                 return failure(UNPROCESSABLE, e.getMessage());
             }
         }
@@ -113,14 +113,14 @@ class ApplyDispatcher extends KubernetesCrudDispatcher {
             return;
         }
         Optional<JsonNode> old = Optional.ofNullable(before).map(map::get).map(ApplyDispatcher::parse);
-        JsonNode wanted = parse(now);
-        CUSTOM_RESOURCES.addDefaults(wanted);
-        List<String> problems = CUSTOM_RESOURCES.problems(old, wanted);
+        JsonNode desired = parse(now);
+        CUSTOM_RESOURCES.addDefaults(desired);
+        List<String> problems = CUSTOM_RESOURCES.problems(old, desired);
         if (!problems.isEmpty()) {
-            throw new Invalid("RedisCluster.slotkeeper.io \""
-                    + wanted.path("metadata").path("name").asText() + "\" is invalid: " + String.join(", ", problems));
+            throw new InvalidResourceException("RedisCluster.slotkeeper.io \""
+                    + desired.path("metadata").path("name").asText() + "\" is invalid: " + String.join(", ", problems));
         }
-        super.processEvent(path, query, before, null, wanted.toString());
+        super.processEvent(path, query, before, null, desired.toString());
     }
 
     private static JsonNode parse(String json) {
@@ -135,7 +135,7 @@ class ApplyDispatcher extends KubernetesCrudDispatcher {
      * Counts a write, and returns whether the call must fail. Calls arrive one at a time from the Kubernetes operator's
      * thread.
      */
-    private boolean isBeyondTheLastWrite(RecordedRequest request) {
+    private boolean countWriteAndCheckKilled(RecordedRequest request) {
         boolean write = !request.getMethod().equals("GET");
         int before = writes;
         writes = before + (write ? 1 : 0);
@@ -168,41 +168,41 @@ class ApplyDispatcher extends KubernetesCrudDispatcher {
         String type = Optional.ofNullable(request.getHeader("Content-Type")).orElse("");
         String path = withoutQuery(request.getPath());
         if (type.startsWith("application/merge-patch")) {
-            MockResponse there = handleGet(path);
-            return there.code() == 200
+            MockResponse existing = handleGet(path);
+            return existing.code() == 200
                     ? handleUpdate(request(
                             HttpMethod.PUT,
                             path,
                             merge(
-                                    (ObjectNode) read(there),
+                                    (ObjectNode) read(existing),
                                     parse(request.getBody().readUtf8()))))
-                    : there;
+                    : existing;
         }
         if (!type.startsWith("application/apply-patch")) {
             return super.handlePatch(request);
         }
-        JsonNode wanted = Serialization.unmarshal(request.getBody().readUtf8(), JsonNode.class);
+        JsonNode desired = Serialization.unmarshal(request.getBody().readUtf8(), JsonNode.class);
         boolean status = path.endsWith(STATUS);
         String resource = status ? path.substring(0, path.length() - STATUS.length()) : path;
-        MockResponse there = handleGet(resource);
-        if (there.code() == 404) {
+        MockResponse existing = handleGet(resource);
+        if (existing.code() == 404) {
             calls.add(Call.creation(request, path));
-            MockResponse made =
-                    handleCreate(request(HttpMethod.POST, resource.substring(0, resource.lastIndexOf('/')), wanted));
-            applied.put(manager(path, read(made)), wanted);
-            return made;
+            MockResponse created =
+                    handleCreate(request(HttpMethod.POST, resource.substring(0, resource.lastIndexOf('/')), desired));
+            applied.put(manager(path, read(created)), desired);
+            return created;
         }
-        JsonNode live = read(there);
+        JsonNode live = read(existing);
         String manager = manager(path, live);
-        JsonNode uid = wanted.path("metadata").path("uid");
+        JsonNode uid = desired.path("metadata").path("uid");
         if (uid.isTextual() && !uid.equals(live.path("metadata").path("uid"))) {
             return new MockResponse().setResponseCode(409).setBody("{}");
         }
         JsonNode patch = status
-                ? JSON.createObjectNode().set("status", wanted.path("status").deepCopy())
-                : wanted.deepCopy();
-        addRemovals((ObjectNode) patch, applied.getOrDefault(manager, JSON.createObjectNode()), wanted);
-        applied.put(manager, wanted);
+                ? JSON.createObjectNode().set("status", desired.path("status").deepCopy())
+                : desired.deepCopy();
+        addRemovals((ObjectNode) patch, applied.getOrDefault(manager, JSON.createObjectNode()), desired);
+        applied.put(manager, desired);
         if (changesNothing(live, patch)) {
             return new MockResponse().setResponseCode(200).setBody(live.toString());
         }
@@ -220,11 +220,11 @@ class ApplyDispatcher extends KubernetesCrudDispatcher {
     /** Merges as specified in RFC 7386. The mock's own merge patch appends to lists. */
     private static JsonNode merge(ObjectNode live, JsonNode patch) {
         patch.properties().forEach(field -> {
-            JsonNode there = live.path(field.getKey());
+            JsonNode existing = live.path(field.getKey());
             if (field.getValue().isNull()) {
                 live.remove(field.getKey());
             } else if (field.getValue().isObject()) {
-                merge(there.isObject() ? (ObjectNode) there : live.putObject(field.getKey()), field.getValue());
+                merge(existing.isObject() ? (ObjectNode) existing : live.putObject(field.getKey()), field.getValue());
             } else {
                 live.set(field.getKey(), field.getValue());
             }
@@ -255,11 +255,11 @@ class ApplyDispatcher extends KubernetesCrudDispatcher {
         return patch.properties().stream().allMatch(field -> isSame(live.path(field.getKey()), field.getValue()));
     }
 
-    private static boolean isSame(JsonNode there, JsonNode wanted) {
-        if (wanted.isObject() && there.isObject()) {
-            return changesNothing(there, wanted);
+    private static boolean isSame(JsonNode existing, JsonNode desired) {
+        if (desired.isObject() && existing.isObject()) {
+            return changesNothing(existing, desired);
         }
-        return wanted.isNull() ? there.isMissingNode() : there.equals(wanted);
+        return desired.isNull() ? existing.isMissingNode() : existing.equals(desired);
     }
 
     private static JsonNode read(MockResponse response) {

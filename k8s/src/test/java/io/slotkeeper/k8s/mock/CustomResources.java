@@ -65,9 +65,9 @@ public final class CustomResources {
     private static void addDefaults(JsonNode schema, JsonNode value) {
         if (value instanceof ObjectNode object) {
             schema.path("properties").properties().forEach(property -> {
-                JsonNode usual = property.getValue().path("default");
-                if (!object.has(property.getKey()) && !usual.isMissingNode()) {
-                    object.set(property.getKey(), usual.deepCopy());
+                JsonNode defaultValue = property.getValue().path("default");
+                if (!object.has(property.getKey()) && !defaultValue.isMissingNode()) {
+                    object.set(property.getKey(), defaultValue.deepCopy());
                 }
                 addDefaults(property.getValue(), object.path(property.getKey()));
             });

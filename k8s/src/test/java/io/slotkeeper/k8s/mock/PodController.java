@@ -23,7 +23,7 @@ import java.util.function.Consumer;
 public final class PodController {
     private final KubernetesClient client;
     private final Set<String> broken = new HashSet<>();
-    private final Set<String> useless = new HashSet<>();
+    private final Set<String> neverReady = new HashSet<>();
     private int addresses;
 
     /** Creates a controller for the StatefulSets of one namespace. */
@@ -37,14 +37,14 @@ public final class PodController {
     }
 
     /** Makes new pods with this name run without becoming ready. */
-    public void makeUseless(String name) {
-        useless.add(name);
+    public void makeNeverReady(String name) {
+        neverReady.add(name);
     }
 
     /** Lets new pods with this name become ready again. */
-    public void mendPod(String name) {
+    public void repairPod(String name) {
         broken.remove(name);
-        useless.remove(name);
+        neverReady.remove(name);
     }
 
     /** Puts the agent of an existing pod into CrashLoopBackOff while its server keeps running. */
@@ -104,7 +104,7 @@ public final class PodController {
                 String name = set.getMetadata().getName() + "-" + i;
                 wanted.add(name);
                 if (pods.stream().noneMatch(pod -> pod.getMetadata().getName().equals(name))) {
-                    make(set, name);
+                    create(set, name);
                 }
                 ready += isReady(name) ? 1 : 0;
             }
@@ -122,7 +122,7 @@ public final class PodController {
                 .forEach(pod -> client.resource(pod).delete());
     }
 
-    private void make(StatefulSet set, String name) {
+    private void create(StatefulSet set, String name) {
         Pod pod = new PodBuilder()
                 .withNewMetadata()
                 .withName(name)
@@ -139,9 +139,9 @@ public final class PodController {
                 .withSpec(set.getSpec().getTemplate().getSpec())
                 .build();
         pod.getSpec().setNodeName("machine");
-        Pod made = client.resource(pod).create();
+        Pod created = client.resource(pod).create();
         addresses++;
-        made.setStatus(new PodStatusBuilder()
+        created.setStatus(new PodStatusBuilder()
                 .withPodIP("10.0.0." + addresses)
                 .withConditions(List.of(new PodConditionBuilder()
                         .withType("Ready")
@@ -149,11 +149,11 @@ public final class PodController {
                         .build()))
                 .withContainerStatuses(broken.contains(name) ? List.of(cannotBePulled()) : List.of())
                 .build());
-        client.resource(made).updateStatus();
+        client.resource(created).updateStatus();
     }
 
     private boolean isReady(String name) {
-        return !broken.contains(name) && !useless.contains(name);
+        return !broken.contains(name) && !neverReady.contains(name);
     }
 
     private static ContainerStatus cannotBePulled() {

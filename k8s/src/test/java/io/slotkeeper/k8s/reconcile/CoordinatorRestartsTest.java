@@ -49,7 +49,7 @@ class CoordinatorRestartsTest {
         "-nn,   true,     ,",
         "O,     false,    ,"
     })
-    void noneThatServesIsRestartedWhileAnotherIsAway(
+    void noReadyCoordinatorIsRestartedWhileAnotherIsDown(
             String letters, boolean waits, String replaced, RollPlan.Reason blocked) {
         List<Pod> pods = IntStream.range(0, letters.length())
                 .filter(ordinal -> letters.charAt(ordinal) != '-')

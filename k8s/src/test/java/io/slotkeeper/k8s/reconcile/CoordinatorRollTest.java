@@ -11,29 +11,29 @@ import org.junit.jupiter.api.Test;
  * The rolling update of a StatefulSet deletes its last pod even if earlier pods are down, so the Kubernetes operator
  * has to hold it back.
  */
-class CoordinatorRollTest extends LooksAtACluster {
+class CoordinatorRollTest extends ReconcilerFixture {
     private static final String FIRST = "demo-coordinator-0";
     private static final String SMALL = "shards: 1\nreplicasPerShard: 0\n";
 
     @Test
-    void theRollWaitsForACoordinatorThatIsAwayAndChangesThatOneFirst() {
+    void theUpdateWaitsForACoordinatorThatIsDownAndReplacesItFirst() {
         coordinators = new FakeCoordinators("demo", 1, 1);
-        user(SMALL);
-        look();
+        applySpec(SMALL);
+        reconcileOnce();
         pods.run();
         pods.breakPod(FIRST);
         first().delete();
         pods.run();
 
-        user(SMALL + "coordinators: {image: 'coordinator:2'}");
-        look();
+        applySpec(SMALL + "coordinators: {image: 'coordinator:2'}");
+        reconcileOnce();
         assertThat(strategy()).isEqualTo("OnDelete");
-        look();
+        reconcileOnce();
         assertThat(status("UpdateBlocked")).isEqualTo("True CoordinatorAway");
 
-        pods.mendPod(FIRST);
+        pods.repairPod(FIRST);
         pods.run();
-        look();
+        reconcileOnce();
         Pod back = first().require();
         assertThat(back.getSpec().getContainers().get(0).getImage()).isEqualTo("coordinator:2");
         assertThat(strategy()).isEqualTo("RollingUpdate");

@@ -21,12 +21,12 @@ class DriftTest {
                 "{requests: {cpu: '1'}}                  | {requests: {cpu: '1'}, limits: {cpu: '1'}}           | false",
                 "{requests: {cpu: '1'}}                  | {}                                                   | true"
             })
-    void quantitiesAreComparedAsNumbers(String wanted, String live, boolean differs) {
-        assertThat(Drift.differs(pod(wanted), pod(live))).isEqualTo(differs);
+    void quantitiesAreComparedAsNumbers(String desired, String live, boolean differs) {
+        assertThat(Drift.differs(pod(desired), pod(live))).isEqualTo(differs);
     }
 
     @Test
-    void whatComesAfterAnEmptyFieldCountsToo() {
+    void fieldsAfterAnEmptyFieldAreCompared() {
         assertThat(Drift.differs(selected("{}", "one"), selected("null", "one")))
                 .isFalse();
         assertThat(Drift.differs(selected("{}", "one"), selected("null", "other")))

@@ -17,83 +17,83 @@ import org.junit.jupiter.api.Test;
 @Tag("full")
 class KilledOperatorTest {
     @Test
-    void whoeverComesNextFinishesTheWork() {
+    void aRestartedOperatorFinishesEveryChange() {
         int kills = 0;
         int before = -1;
         for (int write = 1; kills > before; write++) {
             before = kills;
-            Life life = new Life(write);
+            Run run = new Run(write);
             try {
-                kills += life.live();
+                kills += run.execute();
             } finally {
-                life.stop();
+                run.stop();
             }
         }
         System.out.println("killed before each of " + kills + " writes");
         assertThat(kills).isGreaterThan(30);
     }
 
-    private static final class Life extends LooksAtACluster {
-        private static final int ENOUGH = 40;
+    private static final class Run extends ReconcilerFixture {
+        private static final int MAX_RECONCILIATIONS = 40;
 
         private final int lastWrite;
         private int writes;
         private int kills;
 
         /** Creates a run that kills the Kubernetes operator before the n-th write of each change. */
-        Life(int n) {
+        Run(int n) {
             lastWrite = n;
             coordinators = new FakeCoordinators("demo", 1, 2);
             coordinators.registered(() ->
                     redisPods().stream().map(pod -> pod.getMetadata().getName()).toList());
-            aMachine();
+            createKubernetesNode();
         }
 
         /** Applies all changes, and returns how often the Kubernetes operator was killed. */
-        int live() {
-            user("{shards: 1}");
-            until(() -> redisPods().size() == 2);
+        int execute() {
+            applySpec("{shards: 1}");
+            reconcileUntil(() -> redisPods().size() == 2);
             Map<String, String> before = uids();
-            user("{shards: 1, redis: {image: 'redis:8'}}");
-            until(() -> uids().values().stream().noneMatch(before::containsValue)
+            applySpec("{shards: 1, redis: {image: 'redis:8'}}");
+            reconcileUntil(() -> uids().values().stream().noneMatch(before::containsValue)
                     && redisPods().size() == 2);
             Map<String, String> rolled = uids();
-            user("{shards: 1, redis: {image: 'redis:8', config: {maxmemory: 1gb}}}");
-            until(() -> coordinators.settings().containsKey("maxmemory"));
-            user("{shards: 2, redis: {image: 'redis:8', config: {maxmemory: 1gb}}}");
-            until(() -> coordinators.shards().size() == 2);
-            user("{shards: 1, redis: {image: 'redis:8', config: {maxmemory: 1gb}}}");
-            until(() -> coordinators.shards().size() == 1 && redisPods().size() == 2);
+            applySpec("{shards: 1, redis: {image: 'redis:8', config: {maxmemory: 1gb}}}");
+            reconcileUntil(() -> coordinators.settings().containsKey("maxmemory"));
+            applySpec("{shards: 2, redis: {image: 'redis:8', config: {maxmemory: 1gb}}}");
+            reconcileUntil(() -> coordinators.shards().size() == 2);
+            applySpec("{shards: 1, redis: {image: 'redis:8', config: {maxmemory: 1gb}}}");
+            reconcileUntil(() -> coordinators.shards().size() == 1 && redisPods().size() == 2);
             assertThat(uids()).as(toString()).isEqualTo(rolled);
             assertThat(shardSets()).as(toString()).hasSize(1);
             assertThat(status("ScalingBlocked")).as(toString()).isEqualTo("False AsExpected");
             assertThat(status("Degraded")).as(toString()).isEqualTo("False AsExpected");
             assertThat(coordinators.switchovers()).as(toString()).hasSizeBetween(1, 2);
-            assertThat(coordinators.begun()).as(toString()).hasSize(2);
+            assertThat(coordinators.startedOperations()).as(toString()).hasSize(2);
             return kills;
         }
 
-        private void until(BooleanSupplier done) {
+        private void reconcileUntil(BooleanSupplier done) {
             writes = 0;
-            for (int i = 0; i < ENOUGH; i++) {
-                lookAndMaybeDie();
+            for (int i = 0; i < MAX_RECONCILIATIONS; i++) {
+                reconcileUntilKilled();
                 pods.run();
                 coordinators.finishAll(Optional.of(now));
-                if (isCalm() && done.getAsBoolean()) {
+                if (isSettled() && done.getAsBoolean()) {
                     return;
                 }
             }
             throw new AssertionError(this + " does not converge: " + cluster().getStatus());
         }
 
-        private boolean isCalm() {
+        private boolean isSettled() {
             return cluster().getStatus() != null && status("Progressing").equals("False AsExpected");
         }
 
-        private void lookAndMaybeDie() {
+        private void reconcileUntilKilled() {
             api.failFromWrite(Math.max(0, lastWrite - writes));
             try {
-                look();
+                reconcileOnce();
             } catch (KubernetesClientException e) {
                 kills++;
             } finally {

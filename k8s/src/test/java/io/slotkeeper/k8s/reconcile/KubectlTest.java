@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests what a user of the real kubectl sees while the Kubernetes operator runs. */
-class KubectlTest extends LooksAtACluster {
+class KubectlTest extends ReconcilerFixture {
     private static final Path SAMPLE = Path.of("deploy/samples/minimal.yaml");
 
     @TempDir
@@ -27,7 +27,7 @@ class KubectlTest extends LooksAtACluster {
     private record Run(int exitCode, String output) {}
 
     @BeforeEach
-    void thereIsKubectl() {
+    void assumeKubectl() {
         assumeTrue(
                 Arrays.stream(System.getenv("PATH").split(File.pathSeparator))
                         .anyMatch(directory -> Files.isExecutable(Path.of(directory, "kubectl"))),
@@ -72,7 +72,7 @@ class KubectlTest extends LooksAtACluster {
     }
 
     @Test
-    void serverSideApplyGoesTogetherWithTheOperatorsStatus() throws IOException, InterruptedException {
+    void serverSideApplyKeepsTheOperatorsStatus() throws IOException, InterruptedException {
         succeeds("apply", "--server-side", "-f", SAMPLE.toString());
         settle();
         String version = cluster().getMetadata().getResourceVersion();
@@ -82,7 +82,7 @@ class KubectlTest extends LooksAtACluster {
     }
 
     @Test
-    void whatIsWrongIsSaidAndNotStored() throws IOException, InterruptedException {
+    void anInvalidSpecIsRejectedWithAReason() throws IOException, InterruptedException {
         Run even = kubectl("apply", "-f", file("{coordinators: {count: 2}}"));
         assertThat(even.exitCode()).isNotZero();
         assertThat(even.output()).contains("the number of coordinators must be 1, 3 or 5");
@@ -94,9 +94,9 @@ class KubectlTest extends LooksAtACluster {
 
     /** YAML parses an unquoted {@code yes} as a boolean, and unquoted digits as a number. */
     @Test
-    void settingsOfRedisNeedNoQuotes() throws IOException, InterruptedException {
+    void redisSettingsNeedNoQuotes() throws IOException, InterruptedException {
         succeeds("apply", "-f", file("{redis: {config: {appendonly: yes, activedefrag: off, maxclients: 10000}}}"));
-        look();
+        reconcileOnce();
         assertThat(api.client()
                         .configMaps()
                         .inNamespace("ns")
@@ -107,7 +107,7 @@ class KubectlTest extends LooksAtACluster {
                 .contains("appendonly yes\n", "activedefrag no\n", "maxclients 10000\n");
         Run ours = kubectl("apply", "-f", file("{redis: {config: {port: 6380}}}"));
         assertThat(ours.exitCode()).isNotZero();
-        assertThat(ours.output()).contains("none, since Slotkeeper sets it: leave it out");
+        assertThat(ours.output()).contains("no value, because Slotkeeper sets it; remove it");
     }
 
     @Test
@@ -126,7 +126,7 @@ class KubectlTest extends LooksAtACluster {
         assertThat(succeeds("scale", "rdc", "demo", "--replicas=4"))
                 .isEqualTo("rediscluster.slotkeeper.io/demo scaled");
         assertThat(cluster().getSpec().shards()).isEqualTo(4);
-        look();
+        reconcileOnce();
         assertThat(shardSets()).hasSize(4);
         Run tooMany = kubectl("scale", "rdc", "demo", "--replicas=501");
         assertThat(tooMany.exitCode()).isNotZero();
@@ -134,13 +134,13 @@ class KubectlTest extends LooksAtACluster {
     }
 
     @Test
-    void describeTellsWhatTheOperatorDid() throws IOException, InterruptedException {
+    void describeShowsTheOperatorsEvents() throws IOException, InterruptedException {
         succeeds("apply", "-f", SAMPLE.toString());
         settle();
         coordinators.refuse(Optional.of("the replica is 12 bytes behind"));
         succeeds("apply", "-f", file("{storage: {size: 1Gi}, redis: {image: 'redis:8'}}"));
         for (int i = 0; i < 4; i++) {
-            look();
+            reconcileOnce();
             pods.run();
         }
         assertThat(succeeds("describe", "rdc", "demo"))
@@ -150,7 +150,7 @@ class KubectlTest extends LooksAtACluster {
     }
 
     @Test
-    void explainKnowsEveryField() throws IOException, InterruptedException {
+    void explainShowsFieldDescriptions() throws IOException, InterruptedException {
         assertThat(succeeds("explain", "rdc.spec.shards"))
                 .contains("Number of shards. Each shard owns a share of the hash slots. Default: 3.");
     }

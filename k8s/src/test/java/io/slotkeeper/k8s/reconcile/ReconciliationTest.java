@@ -14,10 +14,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests how resources are created, kept in sync with the spec, and deleted. */
-class ReconciliationTest extends LooksAtACluster {
+class ReconciliationTest extends ReconcilerFixture {
     @Test
-    void createsEverythingAndASecondLookChangesNothing() {
-        user("{}");
+    void createsEverythingAndASecondReconciliationChangesNothing() {
+        applySpec("{}");
         settle();
         assertThat(status("Ready")).isEqualTo("True AllShardsServe");
         assertThat(status("Progressing")).isEqualTo("False AsExpected");
@@ -30,7 +30,7 @@ class ReconciliationTest extends LooksAtACluster {
 
         Map<String, String> before = versions();
         int calls = api.calls().size();
-        look();
+        reconcileOnce();
         assertThat(versions()).isEqualTo(before);
         assertThat(api.calls().subList(calls, api.calls().size()))
                 .as("only reads")
@@ -38,8 +38,8 @@ class ReconciliationTest extends LooksAtACluster {
     }
 
     @Test
-    void podsLearnTheZoneOfTheirMachine() {
-        user("{}");
+    void podsAreAnnotatedWithTheZoneOfTheirKubernetesNode() {
+        applySpec("{}");
         settle();
         assertThat(redisPods()).hasSize(6).allSatisfy(pod -> assertThat(
                         pod.getMetadata().getAnnotations())
@@ -47,8 +47,8 @@ class ReconciliationTest extends LooksAtACluster {
     }
 
     @Test
-    void whatSomebodyChangedOrDeletedComesBack() {
-        user("{}");
+    void changedOrDeletedResourcesAreRestored() {
+        applySpec("{}");
         settle();
         ConfigMap conf = api.client()
                 .configMaps()
@@ -59,7 +59,7 @@ class ReconciliationTest extends LooksAtACluster {
         conf.getData().put("redis.conf", "port 1\n");
         api.client().resource(conf).update();
         api.client().services().inNamespace("ns").withName("demo-stream").delete();
-        look();
+        reconcileOnce();
         assertThat(api.client()
                         .configMaps()
                         .inNamespace("ns")
@@ -76,11 +76,11 @@ class ReconciliationTest extends LooksAtACluster {
     }
 
     @Test
-    void whatTheSpecNoLongerAsksForGoes() {
-        user("monitoring: {dashboard: true}");
+    void resourcesRemovedFromTheSpecAreDeleted() {
+        applySpec("monitoring: {dashboard: true}");
         settle();
         assertThat(dashboard()).isNotNull();
-        user("network: {policies: false}");
+        applySpec("network: {policies: false}");
         settle();
         assertThat(dashboard()).isNull();
         assertThat(api.client()
@@ -94,20 +94,20 @@ class ReconciliationTest extends LooksAtACluster {
 
     @Test
     void aPausedClusterIsLeftAlone() {
-        user("{}");
+        applySpec("{}");
         settle();
-        user("paused: true\nredis: {image: 'redis:8'}");
+        applySpec("paused: true\nredis: {image: 'redis:8'}");
         Map<String, String> before = versions();
         api.client().services().inNamespace("ns").withName("demo-stream").delete();
         before.remove("Service/demo-stream");
-        look();
+        reconcileOnce();
         assertThat(versions()).isEqualTo(before);
         assertThat(status("Progressing")).isEqualTo("False Paused");
         assertThat(status("Ready")).as("still observed").isEqualTo("True AllShardsServe");
     }
 
     @Test
-    void whatBelongsToSomebodyElseIsLeftAlone() {
+    void resourcesOfOtherOwnersAreNotChanged() {
         Service theirs = api.client()
                 .resource(new ServiceBuilder()
                         .withNewMetadata()
@@ -119,8 +119,8 @@ class ReconciliationTest extends LooksAtACluster {
                         .endSpec()
                         .build())
                 .create();
-        user("{}");
-        look();
+        applySpec("{}");
+        reconcileOnce();
         assertThat(status("Degraded")).isEqualTo("True NameTaken");
         assertThat(condition("Degraded").getMessage())
                 .startsWith("the Service demo already exists and does not belong to this cluster");
@@ -133,12 +133,12 @@ class ReconciliationTest extends LooksAtACluster {
 
     @Test
     void volumesGrowAndNothingElseChanges() {
-        user("storage: {size: 1Gi}");
+        applySpec("storage: {size: 1Gi}");
         settle();
         claim("data-demo-shard-0-0", "1Gi");
         claim("data-demo-shard-0-1", "4Gi");
         Map<String, String> before = uids();
-        user("storage: {size: 2Gi}");
+        applySpec("storage: {size: 2Gi}");
         settle();
         assertThat(size("data-demo-shard-0-0")).isEqualTo("2Gi");
         assertThat(size("data-demo-shard-0-1")).isEqualTo("4Gi");
@@ -151,8 +151,8 @@ class ReconciliationTest extends LooksAtACluster {
                 403,
                 "persistentvolumeclaims \"data-demo-shard-0-0\" is forbidden: only dynamically provisioned pvc can be resized"
                         + " and the storageclass that provisions the pvc must support resize");
-        user("storage: {size: 3Gi}");
-        look();
+        applySpec("storage: {size: 3Gi}");
+        reconcileOnce();
         assertThat(status("Degraded")).isEqualTo("True VolumeCannotGrow");
         assertThat(condition("Degraded").getMessage()).contains("must support resize");
     }
@@ -197,9 +197,9 @@ class ReconciliationTest extends LooksAtACluster {
                 "save: null            | 'save' must be a single-line string",
                 "cluster-of-tomorrow: 1 | 'cluster-of-tomorrow' is set by Slotkeeper: remove it"
             })
-    void aSpecThatCannotWorkIsRefusedWhole(String config, String reason) {
-        user("redis: {config: {" + config + "}}");
-        look();
+    void anInvalidSpecIsRefusedEntirely(String config, String reason) {
+        applySpec("redis: {config: {" + config + "}}");
+        reconcileOnce();
         assertThat(status("Degraded")).isEqualTo("True InvalidSpec");
         assertThat(condition("Degraded").getMessage()).contains(reason);
         assertThat(api.client().services().inNamespace("ns").list().getItems()).isEmpty();

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Checks that a volume claim is deleted only when the Kubernetes operator removes its pod. */
-class RedisVolumesTest extends LooksAtACluster {
+class RedisVolumesTest extends ReconcilerFixture {
     private static final String SPEC = "{shards: 1, storage: {size: 1Gi}%s}";
     private static final String FIRST = "data-demo-shard-0-0";
     private static final String SECOND = "data-demo-shard-0-1";
@@ -23,7 +23,7 @@ class RedisVolumesTest extends LooksAtACluster {
         coordinators = new FakeCoordinators("demo", 1, 2);
         coordinators.registered(() ->
                 redisPods().stream().map(pod -> pod.getMetadata().getName()).toList());
-        user(SPEC.formatted(""));
+        applySpec(SPEC.formatted(""));
         settle();
         List.of(FIRST, SECOND).forEach(this::createClaim);
     }
@@ -31,12 +31,12 @@ class RedisVolumesTest extends LooksAtACluster {
     @Test
     void clusterThatIsStoppedByScalingToZeroKeepsItsClaims() {
         assertThat(whenScaled()).isEqualTo("Retain");
-        user(SPEC.formatted(", paused: true"));
+        applySpec(SPEC.formatted(", paused: true"));
         patchSet("{'replicas':0}");
-        look();
+        reconcileOnce();
 
-        user(SPEC.formatted(""));
-        look();
+        applySpec(SPEC.formatted(""));
+        reconcileOnce();
 
         assertThat(set().getSpec().getReplicas()).isEqualTo(2);
         assertThat(claims()).containsExactlyInAnyOrder(FIRST, SECOND);
@@ -44,25 +44,25 @@ class RedisVolumesTest extends LooksAtACluster {
 
     @Test
     void policyOfAnEarlierReleaseIsCorrectedWhileTheClusterIsPaused() {
-        user(SPEC.formatted(", paused: true"));
+        applySpec(SPEC.formatted(", paused: true"));
         patchSet("{'persistentVolumeClaimRetentionPolicy':{'whenScaled':'Delete'}}");
         assertThat(whenScaled()).isEqualTo("Delete");
 
-        look();
+        reconcileOnce();
 
         assertThat(whenScaled()).isEqualTo("Retain");
     }
 
     @Test
     void claimOfARemovedReplicaIsDeletedAfterItHasLeftItsShard() {
-        user(SPEC.formatted(", replicasPerShard: 0"));
-        look();
-        assertThat(coordinators.begun()).containsExactly("remove-replica [demo-shard-0-1]");
+        applySpec(SPEC.formatted(", replicasPerShard: 0"));
+        reconcileOnce();
+        assertThat(coordinators.startedOperations()).containsExactly("remove-replica [demo-shard-0-1]");
         assertThat(claims()).containsExactlyInAnyOrder(FIRST, SECOND);
 
-        coordinators.last("done", "DONE", "", Optional.of(now));
-        look();
-        look();
+        coordinators.setLastOperationState("done", "DONE", "", Optional.of(now));
+        reconcileOnce();
+        reconcileOnce();
 
         assertThat(claims()).containsExactly(FIRST);
     }

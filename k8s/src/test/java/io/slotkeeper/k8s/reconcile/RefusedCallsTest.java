@@ -7,12 +7,12 @@ import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import org.junit.jupiter.api.Test;
 
 /** Tests requests that the API server refuses. */
-class RefusedCallsTest extends LooksAtACluster {
+class RefusedCallsTest extends ReconcilerFixture {
     @Test
-    void anOperatorWithoutRightsSaysSoAndGoesOnWhenItHasThem() {
-        user("{}");
+    void missingPermissionsAreReportedUntilTheyAreGranted() {
+        applySpec("{}");
         api.refuse("PATCH", "/statefulsets/", 403, "statefulsets.apps is forbidden: no rights");
-        look();
+        reconcileOnce();
         assertThat(status("Degraded")).isEqualTo("True NotPermitted");
         assertThat(condition("Degraded").getMessage()).contains("statefulsets.apps is forbidden");
         api.refuseNothing();
@@ -21,36 +21,36 @@ class RefusedCallsTest extends LooksAtACluster {
     }
 
     @Test
-    void aPodThatChangesAtTheSameMomentIsNoTrouble() {
-        user("{}");
-        look();
+    void aConflictOnAPodDoesNotDegradeTheCluster() {
+        applySpec("{}");
+        reconcileOnce();
         pods.run();
         api.refuse("PATCH", "/pods/", 409, "Precondition failed: UID in precondition");
-        look();
+        reconcileOnce();
         assertThat(status("Degraded")).isEqualTo("False AsExpected");
         api.refuseNothing();
         settle();
 
         api.refuse("DELETE", "/pods/", 409, "the object has been modified");
-        user("redis: {image: 'redis:8'}");
-        look();
+        applySpec("redis: {image: 'redis:8'}");
+        reconcileOnce();
         assertThat(status("Degraded")).isEqualTo("False AsExpected");
         assertThat(cluster().getStatus().update()).as("the pod was not replaced").isEmpty();
         api.refuseNothing();
-        look();
+        reconcileOnce();
         assertThat(redisPods()).hasSize(5);
     }
 
     @Test
-    void aQuotaIsNoMissingRight() {
-        user("{}");
+    void anExceededQuotaIsNotReportedAsAMissingPermission() {
+        applySpec("{}");
         api.refuse(
                 "PATCH", "/services/", 403, "services \"demo\" is forbidden: exceeded quota: small, used: services=5");
-        look();
+        reconcileOnce();
         assertThat(status("Degraded")).isEqualTo("True QuotaExceeded");
         api.refuseNothing();
         pods.breakPod("demo-shard-0-1");
-        look();
+        reconcileOnce();
         pods.run();
         api.client().pods().inNamespace("ns").withName("demo-shard-0-1").delete();
         StatefulSet set = shardSets().stream()
@@ -60,7 +60,7 @@ class RefusedCallsTest extends LooksAtACluster {
         event(set, "SuccessfulCreate", "create Pod demo-shard-0-0 in StatefulSet demo-shard-0 successful", "10:00:09Z");
         event(set, "FailedCreate", "create Pod demo-shard-0-1 failed: exceeded quota: small", "10:00:08Z");
         event(set, "FailedCreate", "create Pod demo-shard-0-1 failed: an older reason", "10:00:07Z");
-        look();
+        reconcileOnce();
         assertThat(condition("Progressing").getMessage())
                 .endsWith("demo-shard-0 has 1 of 2 pods ready, and 1 not created yet: create Pod demo-shard-0-1 failed:"
                         + " exceeded quota: small");
@@ -85,11 +85,11 @@ class RefusedCallsTest extends LooksAtACluster {
 
     @Test
     void aRefusedChangeIsReported() {
-        user("{}");
+        applySpec("{}");
         settle();
         api.refuse("PATCH", "/statefulsets/demo-shard-0", 422, "spec: Forbidden: updates to statefulset spec");
-        user("redis: {image: 'redis:8'}");
-        look();
+        applySpec("redis: {image: 'redis:8'}");
+        reconcileOnce();
         assertThat(status("Degraded")).isEqualTo("True RefusedByApiServer");
         assertThat(status("Ready")).isEqualTo("True AllShardsServe");
     }

@@ -13,16 +13,16 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 /** Tests changes of the pod template. Pods are replaced one at a time, replicas first. */
-class RollingUpdateTest extends LooksAtACluster {
+class RollingUpdateTest extends ReconcilerFixture {
     @Test
-    void rollsReplicasFirstThenHandsOverThenTheOldPrimary() {
-        user("{}");
+    void replacesReplicasThenSwitchesOverThenReplacesTheOldPrimary() {
+        applySpec("{}");
         settle();
-        user("redis: {config: {tcp-backlog: 1024}}");
+        applySpec("redis: {config: {tcp-backlog: 1024}}");
         StringBuilder order = new StringBuilder();
         Map<String, String> uids = uids();
         for (int i = 0; i < 30; i++) {
-            look();
+            reconcileOnce();
             assertThat(missingPods()).as("number of missing pods").isLessThanOrEqualTo(1);
             pods.run();
             for (Map.Entry<String, String> pod : uids().entrySet()) {
@@ -40,7 +40,7 @@ class RollingUpdateTest extends LooksAtACluster {
 
     @Test
     void kubectlRolloutRestartIsARollingUpdate() {
-        user("{}");
+        applySpec("{}");
         settle();
         StatefulSet set = shardSets().get(1);
         set.getSpec()
@@ -51,7 +51,7 @@ class RollingUpdateTest extends LooksAtACluster {
         api.client().resource(set).update();
         Map<String, String> before = uids();
         for (int i = 0; i < 10; i++) {
-            look();
+            reconcileOnce();
             assertThat(missingPods()).isLessThanOrEqualTo(1);
             pods.run();
         }
@@ -63,59 +63,59 @@ class RollingUpdateTest extends LooksAtACluster {
     }
 
     @Test
-    void rollWaitsForAShardThatIsNotSafeAndSaysWhy() {
-        user("{}");
+    void theUpdateWaitsForAnUnsafeShardAndReportsTheReason() {
+        applySpec("{}");
         settle();
         coordinators.finding("s1", "REPLICA_DOWN: demo-shard-0-1 is down.");
         coordinators.finding("s2", "REPLICA_DOWN: demo-shard-1-1 is down.");
         coordinators.finding("s3", "REPLICA_DOWN: demo-shard-2-1 is down.");
-        user("redis: {config: {tcp-backlog: 1024}}");
+        applySpec("redis: {config: {tcp-backlog: 1024}}");
         Map<String, String> before = uids();
-        look();
+        reconcileOnce();
         assertThat(uids()).isEqualTo(before);
         assertThat(status("UpdateBlocked")).isEqualTo("True ShardNotSafe");
         assertThat(condition("UpdateBlocked").getMessage())
                 .isEqualTo("shard s1: REPLICA_DOWN: demo-shard-0-1 is down.");
         coordinators.finding("s3", "");
-        look();
+        reconcileOnce();
         assertThat(uids()).as("another shard that is safe goes first").hasSize(5);
     }
 
     @Test
-    void rollStopsAtAPodThatDoesNotComeBackAndGoesOnWhenItDoes() {
-        user("update: {stepTimeoutSeconds: 60}");
+    void theUpdateStopsAtAPodThatCannotStartAndResumesLater() {
+        applySpec("update: {stepTimeoutSeconds: 60}");
         settle();
         pods.breakPod("demo-shard-0-1");
-        user("update: {stepTimeoutSeconds: 60}\nredis: {image: 'redis:broken'}");
-        look();
+        applySpec("update: {stepTimeoutSeconds: 60}\nredis: {image: 'redis:broken'}");
+        reconcileOnce();
         pods.run();
         now = now.plus(Duration.ofSeconds(61));
-        look();
+        reconcileOnce();
         assertThat(status("UpdateBlocked")).isEqualTo("True StepTimedOut");
         assertThat(condition("UpdateBlocked").getMessage())
                 .startsWith("demo-shard-0-1 was replaced at 2026-11-25T10:00");
         assertThat(coordinators.switchovers()).isEmpty();
 
         // The user reverts the change. The pod that cannot start is then outdated itself, and is replaced.
-        pods.mendPod("demo-shard-0-1");
-        user("update: {stepTimeoutSeconds: 600}");
+        pods.repairPod("demo-shard-0-1");
+        applySpec("update: {stepTimeoutSeconds: 600}");
         for (int i = 0; i < 30; i++) {
-            look();
+            reconcileOnce();
             pods.run();
         }
         settle();
         assertThat(status("UpdateBlocked")).isEqualTo("False AsExpected");
-        assertThat(rolled()).isTrue();
+        assertThat(areAllPodsUpdated()).isTrue();
     }
 
     @Test
     void aRefusedSwitchoverBlocksTheRollWithTheReason() {
-        user("{}");
+        applySpec("{}");
         settle();
         coordinators.refuse(Optional.of("the replica is 12 bytes behind [REPLICA_NOT_IN_SYNC]"));
-        user("redis: {image: 'redis:8'}");
+        applySpec("redis: {image: 'redis:8'}");
         for (int i = 0; i < 4; i++) {
-            look();
+            reconcileOnce();
             pods.run();
         }
         assertThat(status("UpdateBlocked")).isEqualTo("True SwitchoverRefused");
@@ -124,35 +124,35 @@ class RollingUpdateTest extends LooksAtACluster {
     }
 
     @Test
-    void rollNeedsALeaderAndAWindow() {
-        user("{}");
+    void theUpdateNeedsALeaderAndAMaintenanceWindow() {
+        applySpec("{}");
         settle();
         coordinators.reachable(false);
-        user("redis: {image: 'redis:8'}");
-        look();
+        applySpec("redis: {image: 'redis:8'}");
+        reconcileOnce();
         assertThat(status("UpdateBlocked")).isEqualTo("True CoordinatorsUnreachable");
         assertThat(status("Degraded")).isEqualTo("True CoordinatorsUnreachable");
         assertThat(redisPods()).hasSize(6);
         coordinators.reachable(true);
-        user("redis: {image: 'redis:8'}\nmaintenanceWindows: [{start: '02:00', minutes: 60}]");
-        look();
+        applySpec("redis: {image: 'redis:8'}\nmaintenanceWindows: [{start: '02:00', minutes: 60}]");
+        reconcileOnce();
         assertThat(status("UpdateBlocked")).isEqualTo("True OutsideMaintenanceWindow");
         now = Instant.parse("2026-11-26T02:30:00Z");
-        look();
+        reconcileOnce();
         assertThat(redisPods()).hasSize(5);
     }
 
     @Test
-    void anOnlyNodeIsRestartedOnlyWhenTheUserSaysSo() {
+    void aNodeWithoutAReplicaIsRestartedOnlyIfDowntimeIsAllowed() {
         coordinators = new FakeCoordinators("demo", 3, 1);
-        user("replicasPerShard: 0");
+        applySpec("replicasPerShard: 0");
         settle();
-        user("replicasPerShard: 0\nredis: {image: 'redis:8'}");
-        look();
+        applySpec("replicasPerShard: 0\nredis: {image: 'redis:8'}");
+        reconcileOnce();
         assertThat(status("UpdateBlocked")).isEqualTo("True NoReplica");
         assertThat(redisPods()).hasSize(3);
-        user("replicasPerShard: 0\nredis: {image: 'redis:8'}\nupdate: {allowDowntime: true}");
-        look();
+        applySpec("replicasPerShard: 0\nredis: {image: 'redis:8'}\nupdate: {allowDowntime: true}");
+        reconcileOnce();
         assertThat(redisPods()).hasSize(2);
     }
 
@@ -160,7 +160,7 @@ class RollingUpdateTest extends LooksAtACluster {
         return 6 - redisPods().size();
     }
 
-    private boolean rolled() {
+    private boolean areAllPodsUpdated() {
         Map<String, String> wanted = new TreeMap<>();
         shardSets()
                 .forEach(set -> wanted.put(

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Checks that coordinator operations scale the cluster to the size in the spec. */
-class ScalingTest extends LooksAtACluster {
+class ScalingTest extends ReconcilerFixture {
     @BeforeEach
     void podsRegister() {
         coordinators.registered(() ->
@@ -21,41 +21,41 @@ class ScalingTest extends LooksAtACluster {
     @Test
     void sizeFollowsTheSpecUntilTheClusterIsFormed() {
         coordinators.formed(false);
-        user("shards: 5");
+        applySpec("shards: 5");
         settle();
         assertThat(sizes())
                 .containsExactly(
                         "demo-shard-0 2", "demo-shard-1 2", "demo-shard-2 2", "demo-shard-3 2", "demo-shard-4 2");
         PodTemplateSpec first = coordinatorTemplate();
-        user("shards: 3");
-        look();
+        applySpec("shards: 3");
+        reconcileOnce();
         assertThat(shardSets()).hasSize(3);
-        assertThat(coordinators.begun()).isEmpty();
+        assertThat(coordinators.startedOperations()).isEmpty();
         PodTemplateSpec second = coordinatorTemplate();
         assertThat(second).as("coordinators read the size when they start").isNotEqualTo(first);
 
         coordinators.formed(true);
-        user("shards: 4");
-        look();
+        applySpec("shards: 4");
+        reconcileOnce();
         assertThat(coordinatorTemplate()).as("coordinators of a formed cluster are not restarted").isEqualTo(second);
     }
 
     @Test
     void aNewShardIsFormedOfTheNewPods() {
-        formed();
-        user("shards: 4");
-        look();
+        formCluster();
+        applySpec("shards: 4");
+        reconcileOnce();
         assertThat(shardSets()).hasSize(4);
-        assertThat(coordinators.begun()).as("the new pods do not exist yet").isEmpty();
+        assertThat(coordinators.startedOperations()).as("the new pods do not exist yet").isEmpty();
         assertThat(status("Progressing")).isEqualTo("True Scaling");
         pods.run();
-        look();
-        assertThat(coordinators.begun()).containsExactly("add-shard [demo-shard-3-0, demo-shard-3-1]");
-        look();
+        reconcileOnce();
+        assertThat(coordinators.startedOperations()).containsExactly("add-shard [demo-shard-3-0, demo-shard-3-1]");
+        reconcileOnce();
         assertThat(cluster().getStatus().operation().kind()).isEqualTo("add-shard");
         assertThat(cluster().getStatus().operation().progress()).isEqualTo("512 of 4096 slots");
-        done();
-        assertThat(coordinators.begun()).hasSize(1);
+        completeOperation();
+        assertThat(coordinators.startedOperations()).hasSize(1);
         assertThat(status("Progressing")).isEqualTo("False AsExpected");
         assertThat(cluster().getStatus().replicas()).isEqualTo(4);
         assertThat(cluster().getStatus().operation()).isNull();
@@ -63,14 +63,14 @@ class ScalingTest extends LooksAtACluster {
 
     @Test
     void aShardIsRemovedBeforeItsPodsAre() {
-        formed();
-        user("shards: 2");
-        look();
-        assertThat(coordinators.begun()).containsExactly("remove-shard s3 []");
+        formCluster();
+        applySpec("shards: 2");
+        reconcileOnce();
+        assertThat(coordinators.startedOperations()).containsExactly("remove-shard s3 []");
         coordinators.shards().remove("s3");
-        look();
+        reconcileOnce();
         assertThat(shardSets()).as("the operation is still emptying the nodes").hasSize(3);
-        done();
+        completeOperation();
         assertThat(sizes()).containsExactly("demo-shard-0 2", "demo-shard-1 2");
         assertThat(status("ScalingBlocked")).isEqualTo("False AsExpected");
         assertThat(redisPods()).hasSize(6);
@@ -80,11 +80,11 @@ class ScalingTest extends LooksAtACluster {
 
     /** This happens after the coordinators are restored from a backup that is older than the shard. */
     @Test
-    void podsWithKeysStayThoughTheMapIsWithoutThem() {
-        formed();
+    void podsWithKeysAreKeptEvenIfTheyAreNotInTheSlotMap() {
+        formCluster();
         coordinators.forget("s3");
-        user("shards: 2");
-        look();
+        applySpec("shards: 2");
+        reconcileOnce();
 
         assertThat(shardSets()).hasSize(3);
         assertThat(status("ScalingBlocked")).isEqualTo("True KeysInNoShard");
@@ -94,89 +94,89 @@ class ScalingTest extends LooksAtACluster {
     void replicasJoinAndLeave() {
         coordinators = new FakeCoordinators("demo", 1, 2);
         podsRegister();
-        user("shards: 1");
+        applySpec("shards: 1");
         settle();
-        user("{shards: 1, replicasPerShard: 2}");
-        look();
+        applySpec("{shards: 1, replicasPerShard: 2}");
+        reconcileOnce();
         assertThat(sizes()).containsExactly("demo-shard-0 3");
         pods.run();
-        look();
-        assertThat(coordinators.begun()).containsExactly("add-replica s1 [demo-shard-0-2]");
-        done();
+        reconcileOnce();
+        assertThat(coordinators.startedOperations()).containsExactly("add-replica s1 [demo-shard-0-2]");
+        completeOperation();
 
         coordinators.switchover("s1", "demo-shard-0-2");
-        user("{shards: 1, replicasPerShard: 0}");
-        look();
+        applySpec("{shards: 1, replicasPerShard: 0}");
+        reconcileOnce();
         assertThat(coordinators.primary("s1")).as("the remaining pod is the primary").isEqualTo("demo-shard-0-0");
-        look();
-        assertThat(coordinators.begun()).last().isEqualTo("remove-replica [demo-shard-0-1, demo-shard-0-2]");
+        reconcileOnce();
+        assertThat(coordinators.startedOperations()).last().isEqualTo("remove-replica [demo-shard-0-1, demo-shard-0-2]");
         assertThat(sizes()).containsExactly("demo-shard-0 3");
-        done();
+        completeOperation();
         assertThat(sizes()).containsExactly("demo-shard-0 1");
     }
 
     @Test
     void aRefusalOfTheCoordinatorsIsReported() {
-        formed();
+        formCluster();
         coordinators.refuse(Optional.of("the keys of s3 do not fit into the others"));
-        user("shards: 2");
-        look();
+        applySpec("shards: 2");
+        reconcileOnce();
         assertThat(status("ScalingBlocked")).isEqualTo("True NOT_ENOUGH_MEMORY");
         assertThat(condition("ScalingBlocked").getMessage()).contains("the keys of s3 do not fit");
         assertThat(shardSets()).hasSize(3);
-        user("shards: 3");
-        look();
+        applySpec("shards: 3");
+        reconcileOnce();
         assertThat(status("ScalingBlocked")).isEqualTo("False AsExpected");
     }
 
     @Test
-    void anOperationThatPausedItselfBlocksAndOneThatWasAbortedIsTriedAgainLater() {
-        formed();
-        user("shards: 2");
-        look();
-        coordinators.last("paused", "TARGET_OUT_OF_MEMORY", "s1 is full", Optional.empty());
-        look();
+    void aPausedOperationBlocksScalingAndAnAbortedOneIsRetried() {
+        formCluster();
+        applySpec("shards: 2");
+        reconcileOnce();
+        coordinators.setLastOperationState("paused", "TARGET_OUT_OF_MEMORY", "s1 is full", Optional.empty());
+        reconcileOnce();
         assertThat(status("ScalingBlocked")).isEqualTo("True TARGET_OUT_OF_MEMORY");
         assertThat(condition("ScalingBlocked").getMessage())
                 .contains("s1 is full")
                 .contains("slotkeeper operations 1");
-        coordinators.last("aborted", "ABORTED", "by a user", Optional.of(now));
-        look();
-        assertThat(coordinators.begun()).hasSize(1);
+        coordinators.setLastOperationState("aborted", "ABORTED", "by a user", Optional.of(now));
+        reconcileOnce();
+        assertThat(coordinators.startedOperations()).hasSize(1);
         assertThat(status("ScalingBlocked")).isEqualTo("True ABORTED");
         now = now.plusSeconds(61);
-        look();
-        assertThat(coordinators.begun()).hasSize(2);
+        reconcileOnce();
+        assertThat(coordinators.startedOperations()).hasSize(2);
     }
 
     @Test
-    void anOperationHoldsUpOnlyPodsThatRunAndOnlyUntilItPauses() {
-        formed();
-        user("shards: 2");
-        look();
+    void anOperationDelaysUpdatesOfRunningPodsOnlyUntilItPauses() {
+        formCluster();
+        applySpec("shards: 2");
+        reconcileOnce();
         pods.breakPod("demo-shard-1-1");
         api.client().pods().inNamespace("ns").withName("demo-shard-1-1").delete();
         pods.run();
 
-        user("{shards: 2, redis: {resources: {limits: {memory: 5Gi}}}}");
-        look();
+        applySpec("{shards: 2, redis: {resources: {limits: {memory: 5Gi}}}}");
+        reconcileOnce();
         assertThat(uids()).hasSize(5).doesNotContainKey("demo-shard-1-1");
-        pods.mendPod("demo-shard-1-1");
+        pods.repairPod("demo-shard-1-1");
         pods.run();
-        look();
+        reconcileOnce();
         assertThat(uids()).hasSize(6);
 
-        coordinators.last("paused", "TARGET_OUT_OF_MEMORY", "s1 is full", Optional.empty());
-        look();
+        coordinators.setLastOperationState("paused", "TARGET_OUT_OF_MEMORY", "s1 is full", Optional.empty());
+        reconcileOnce();
         assertThat(uids()).hasSize(5).doesNotContainKey("demo-shard-0-1");
     }
 
     @Test
-    void nothingShrinksWhileTheCoordinatorsAreAwayOrHaveLostTheirMap() {
-        formed();
+    void nothingShrinksWhileTheCoordinatorsAreUnreachableOrHaveNoMap() {
+        formCluster();
         coordinators.reachable(false);
-        user("shards: 1");
-        look();
+        applySpec("shards: 1");
+        reconcileOnce();
         assertThat(shardSets()).hasSize(3);
         coordinators.reachable(true);
         coordinators.formed(false);
@@ -184,19 +184,19 @@ class ScalingTest extends LooksAtACluster {
         assertThat(shardSets()).as("coordinators that have lost their map").hasSize(3);
         coordinators.formed(true);
         api.client().resource(set("demo-shard-2")).delete();
-        look();
+        reconcileOnce();
         assertThat(shardSets()).as("the deleted StatefulSet is recreated").hasSize(3);
     }
 
     /** Completes the newest operation, and reconciles until nothing changes. */
-    private void done() {
-        coordinators.last("done", "DONE", "", Optional.of(now));
-        look();
-        look();
+    private void completeOperation() {
+        coordinators.setLastOperationState("done", "DONE", "", Optional.of(now));
+        reconcileOnce();
+        reconcileOnce();
     }
 
-    private void formed() {
-        user("{}");
+    private void formCluster() {
+        applySpec("{}");
         settle();
         assertThat(status("Progressing")).isEqualTo("False AsExpected");
     }

@@ -14,25 +14,25 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
 /** Tests which passwords, certificates and tokens the user must provide, and how they are rotated. */
-class SecretsTest extends LooksAtACluster {
+class SecretsTest extends ReconcilerFixture {
     @Test
     void aPasswordIsRolledOutInThreeSteps() {
         password("old");
-        user("auth: {secretName: pw}");
+        applySpec("auth: {secretName: pw}");
         settle();
         passwords("old", "new");
-        allPodsAreReplaced();
+        assertAllPodsAreReplaced();
         passwords("new", "old");
-        allPodsAreReplaced();
+        assertAllPodsAreReplaced();
         password("new");
-        allPodsAreReplaced();
+        assertAllPodsAreReplaced();
         assertThat(coordinators.switchovers()).hasSize(9);
     }
 
-    private void allPodsAreReplaced() {
+    private void assertAllPodsAreReplaced() {
         Map<String, String> before = uids();
         for (int i = 0; i < 30 && uids().values().stream().anyMatch(before::containsValue); i++) {
-            look();
+            reconcileOnce();
             pods.run();
         }
         settle();
@@ -44,7 +44,7 @@ class SecretsTest extends LooksAtACluster {
     @Test
     void aPasswordThatRunningServersDoNotKnowIsNotRolledOut() {
         password("old");
-        user("auth: {secretName: pw}");
+        applySpec("auth: {secretName: pw}");
         settle();
         Map<String, String> before = uids();
         password("new");
@@ -57,7 +57,7 @@ class SecretsTest extends LooksAtACluster {
                 .doesNotContain("'new'", "'old'");
 
         passwords("old", "new");
-        allPodsAreReplaced();
+        assertAllPodsAreReplaced();
         password("new");
         settle();
         assertThat(status("UpdateBlocked")).isEqualTo("True PasswordNotAccepted");
@@ -66,21 +66,21 @@ class SecretsTest extends LooksAtACluster {
     }
 
     @Test
-    void changesNeedATokenThatIsMadeOnceAndThenIsTheUsers() {
-        user("{}");
+    void theApiTokenIsGeneratedOnceAndNeverOverwritten() {
+        applySpec("{}");
         settle();
-        Secret made = tokens().get();
-        String token = ApiTokens.admin(made).orElseThrow();
+        Secret generated = tokens().get();
+        String token = ApiTokens.admin(generated).orElseThrow();
         assertThat(token).hasSize(64);
-        assertThat(new String(Base64.getDecoder().decode(made.getData().get("tokens")), StandardCharsets.US_ASCII))
+        assertThat(new String(Base64.getDecoder().decode(generated.getData().get("tokens")), StandardCharsets.US_ASCII))
                 .isEqualTo("admin " + token + "\nread *\n");
-        assertThat(made.hasOwnerReferenceFor(cluster())).isTrue();
-        look();
-        assertThat(tokens().get().getData()).isEqualTo(made.getData());
+        assertThat(generated.hasOwnerReferenceFor(cluster())).isTrue();
+        reconcileOnce();
+        assertThat(tokens().get().getData()).isEqualTo(generated.getData());
 
         tokens().edit(secret ->
                 new SecretBuilder(secret).removeFromData("admin").build());
-        look();
+        reconcileOnce();
         assertThat(status("Degraded")).isEqualTo("True SecretMissing");
         assertThat(condition("Degraded").getMessage())
                 .contains("demo-api lacks admin")
@@ -92,14 +92,14 @@ class SecretsTest extends LooksAtACluster {
     }
 
     @Test
-    void aMissingCertificateIsNamedAndNothingIsMade() {
-        user("tls: {secretName: certs}");
-        look();
+    void aMissingCertificateIsReportedAndNothingIsCreated() {
+        applySpec("tls: {secretName: certs}");
+        reconcileOnce();
         assertThat(status("Degraded")).isEqualTo("True SecretMissing");
         assertThat(condition("Degraded").getMessage())
                 .contains("tls.secretName is certs, but there is no such Secret: create it");
         certificates("tls.crt");
-        look();
+        reconcileOnce();
         assertThat(condition("Degraded").getMessage()).contains("the Secret certs lacks tls.key and ca.crt");
         assertThat(api.client().apps().statefulSets().inNamespace("ns").list().getItems())
                 .isEmpty();
@@ -121,15 +121,15 @@ class SecretsTest extends LooksAtACluster {
     }
 
     @Test
-    void aMissingPasswordIsNamedAndNothingIsMade() {
-        user("auth: {secretName: pw}");
-        look();
+    void aMissingPasswordIsReportedAndNothingIsCreated() {
+        applySpec("auth: {secretName: pw}");
+        reconcileOnce();
         assertThat(status("Degraded")).isEqualTo("True SecretMissing");
         assertThat(condition("Degraded").getMessage()).contains("there is no such Secret: create it");
         assertThat(api.client().apps().statefulSets().inNamespace("ns").list().getItems())
                 .isEmpty();
         password("");
-        look();
+        reconcileOnce();
         assertThat(condition("Degraded").getMessage()).contains("missing or empty");
         password("x");
         settle();

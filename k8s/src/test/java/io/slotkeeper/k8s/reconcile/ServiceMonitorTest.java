@@ -9,11 +9,11 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Tests the ServiceMonitor, whose resource type may not be installed. */
-class ServiceMonitorTest extends LooksAtACluster {
+class ServiceMonitorTest extends ReconcilerFixture {
     @Test
     void aMissingPrometheusOperatorStopsNothingElse() {
         api.refuse("PATCH", "/servicemonitors/", 404, "the server could not find the requested resource");
-        user("monitoring: {serviceMonitor: true}");
+        applySpec("monitoring: {serviceMonitor: true}");
         settle();
         assertThat(status("Degraded")).isEqualTo("True TypeNotInstalled");
         assertThat(status("Ready")).isEqualTo("True AllShardsServe");
@@ -22,47 +22,47 @@ class ServiceMonitorTest extends LooksAtACluster {
     }
 
     @Test
-    void aServiceMonitorThatIsNoLongerWantedGoes() {
-        user("monitoring: {serviceMonitor: true}");
+    void aDisabledServiceMonitorIsDeleted() {
+        applySpec("monitoring: {serviceMonitor: true}");
         settle();
         assertThat(serviceMonitors()).hasSize(1);
-        user("{}");
-        look();
+        applySpec("{}");
+        reconcileOnce();
         assertThat(serviceMonitors()).isEmpty();
     }
 
     @Test
-    void aServiceMonitorThatWasSwitchedOffWhileASecretWasMissingGoesToo() {
+    void aServiceMonitorDisabledWhileASecretWasMissingIsDeleted() {
         password("x");
-        user("auth: {secretName: pw}\nmonitoring: {serviceMonitor: true}");
+        applySpec("auth: {secretName: pw}\nmonitoring: {serviceMonitor: true}");
         settle();
         api.client().secrets().inNamespace("ns").withName("pw").delete();
-        user("auth: {secretName: pw}");
-        look();
+        applySpec("auth: {secretName: pw}");
+        reconcileOnce();
         assertThat(status("Degraded")).isEqualTo("True SecretMissing");
         password("x");
-        look();
+        reconcileOnce();
         assertThat(serviceMonitors()).isEmpty();
     }
 
     @Test
     void aServiceMonitorIsAppliedOnlyWhenItDiffers() {
-        user("monitoring: {serviceMonitor: true}");
+        applySpec("monitoring: {serviceMonitor: true}");
         settle();
         int calls = api.calls().size();
-        look();
+        reconcileOnce();
         assertThat(api.calls().subList(calls, api.calls().size()))
                 .as("only reads")
                 .allMatch(call -> call.verb().equals("list") || call.verb().equals("get"));
-        user("monitoring: {serviceMonitor: true, serviceMonitorLabels: {release: prometheus}}");
-        look();
+        applySpec("monitoring: {serviceMonitor: true, serviceMonitorLabels: {release: prometheus}}");
+        reconcileOnce();
         assertThat(serviceMonitors()).singleElement().satisfies(monitor -> assertThat(
                         monitor.getMetadata().getLabels())
                 .containsEntry("release", "prometheus"));
     }
 
     @Test
-    void aServiceMonitorOfSomebodyElseIsLeftAlone() {
+    void aServiceMonitorOfAnotherOwnerIsNotChanged() {
         GenericKubernetesResource theirs = api.client()
                 .resource(new GenericKubernetesResourceBuilder()
                         .withApiVersion("monitoring.coreos.com/v1")
@@ -73,11 +73,11 @@ class ServiceMonitorTest extends LooksAtACluster {
                         .endMetadata()
                         .build())
                 .create();
-        user("{}");
+        applySpec("{}");
         settle();
         assertThat(serviceMonitors()).containsExactly(theirs);
-        user("monitoring: {serviceMonitor: true}");
-        look();
+        applySpec("monitoring: {serviceMonitor: true}");
+        reconcileOnce();
         assertThat(serviceMonitors()).containsExactly(theirs);
         assertThat(status("Degraded")).isEqualTo("True NameTaken");
     }

@@ -25,7 +25,7 @@ class SpecChecksTest {
                 "tls-made-up-tomorrow: yes             | remove it",
                 "Maxclients: 100                       | lower case"
             })
-    void whatWouldCostDataIsRefusedWithTheReason(String line, String reason) {
+    void unsafeDirectivesAreRefusedWithTheReason(String line, String reason) {
         assertThat(problem(line)).hasValueSatisfying(text -> assertThat(text)
                 .startsWith("redis.config: '" + line.substring(0, line.indexOf(':')) + "'")
                 .contains(reason));
@@ -41,7 +41,7 @@ class SpecChecksTest {
                 "appendonly: yes",
                 "save: 60 1000"
             })
-    void theRestIsTheUsers(String line) {
+    void otherDirectivesAreAccepted(String line) {
         assertThat(problem(line)).isEmpty();
     }
 

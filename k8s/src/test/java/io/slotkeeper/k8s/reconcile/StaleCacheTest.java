@@ -12,14 +12,14 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** The Kubernetes operator's cached copy of a cluster may be older than its own last write. */
-class StaleCacheTest extends LooksAtACluster {
+class StaleCacheTest extends ReconcilerFixture {
     @Test
     void theStepsOfARollingUpdateAreNotForgotten() {
-        user("{}");
+        applySpec("{}");
         settle();
-        user("redis: {image: 'redis:8'}");
+        applySpec("redis: {image: 'redis:8'}");
         RedisCluster before = cluster();
-        look();
+        reconcileOnce();
         assertThat(cluster().getStatus().update()).extracting("pod").containsExactly("demo-shard-0-1");
 
         reconcile(before);
@@ -27,8 +27,8 @@ class StaleCacheTest extends LooksAtACluster {
     }
 
     @Test
-    void aClusterThatIsGoneIsNotMadeAgain() {
-        user("{}");
+    void aDeletedClusterIsNotRecreated() {
+        applySpec("{}");
         RedisCluster before = cluster();
         api.client().resource(before).delete();
         reconcile(before);

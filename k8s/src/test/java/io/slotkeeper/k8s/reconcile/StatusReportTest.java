@@ -26,7 +26,7 @@ class StatusReportTest {
 
     @ParameterizedTest
     @CsvSource({", AsExpected", "OutsideMaintenanceWindow, ShardsNotWell", "StepTimedOut, ShardsNotWell"})
-    void aDiagnosisIsExpectedOnlyWhileTheRollGoesOn(RollPlan.Reason blocked, String degraded) {
+    void aFindingIsToleratedOnlyWhileTheUpdateProgresses(RollPlan.Reason blocked, String degraded) {
         coordinators.finding("s1", "REPLICA_DOWN: demo-shard-0-1 is down.");
         report.rolling(new RollPlan(
                 List.of(), List.of(), Optional.ofNullable(blocked).map(reason -> new RollPlan.Blocked(reason, "")), 5));
@@ -36,7 +36,7 @@ class StatusReportTest {
     }
 
     @Test
-    void aRollSaysWhyPodsAreMissing() {
+    void aRollingUpdateReportsWhyPodsAreMissing() {
         List<StatefulSet> sets = Rendering.of(RenderRequest.ofSpec(cluster, Images.ofRelease("1.2.3"), "")).stream()
                 .filter(StatefulSet.class::isInstance)
                 .map(StatefulSet.class::cast)

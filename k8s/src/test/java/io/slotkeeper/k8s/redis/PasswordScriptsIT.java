@@ -50,7 +50,7 @@ class PasswordScriptsIT {
     private final List<Process> started = new ArrayList<>();
 
     @BeforeEach
-    void aPod() throws IOException {
+    void createPod() throws IOException {
         assumeTrue(isInstalled("redis-server") && isInstalled("redis-cli"), "requires redis-server on the PATH");
         assumeTrue(isFree(), "port 6379 of " + ADDRESS + " cannot be used");
         for (String directory : List.of("conf", "run", "data", "auth")) {
@@ -100,7 +100,7 @@ class PasswordScriptsIT {
 
     /** Both {@code kubectl port-forward} and {@code kubectl exec} connect through the pod's loopback address. */
     @Test
-    void aServerAnswersItsOwnPodToo() throws Exception {
+    void aServerAlsoListensOnTheLoopbackAddress() throws Exception {
         local = "127.77.0.2";
         secret("one", "");
         run("start.sh");
@@ -115,8 +115,8 @@ class PasswordScriptsIT {
         run("start.sh");
         Awaitility.await().atMost(Duration.ofSeconds(20)).until(this::isReady);
 
-        assertThat(ask("SET", "key", "1")).contains("NOREPLICAS");
-        assertThat(ask("CONFIG", "GET", "repl-diskless-sync-delay")).contains("999999999");
+        assertThat(redisCli("SET", "key", "1")).contains("NOREPLICAS");
+        assertThat(redisCli("CONFIG", "GET", "repl-diskless-sync-delay")).contains("999999999");
     }
 
     @ParameterizedTest
@@ -137,10 +137,10 @@ class PasswordScriptsIT {
                 .containsExactly("vset-force-single-threaded-execution " + expected);
     }
 
-    private static String ask(String... command) throws IOException {
-        List<String> words = new ArrayList<>(List.of("redis-cli", "-h", ADDRESS));
-        words.addAll(List.of(command));
-        ProcessBuilder builder = new ProcessBuilder(words).redirectErrorStream(true);
+    private static String redisCli(String... command) throws IOException {
+        List<String> arguments = new ArrayList<>(List.of("redis-cli", "-h", ADDRESS));
+        arguments.addAll(List.of(command));
+        ProcessBuilder builder = new ProcessBuilder(arguments).redirectErrorStream(true);
         builder.environment().put("REDISCLI_AUTH", "one");
         return new String(builder.start().getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     }

@@ -47,7 +47,7 @@ class RenderingTest {
     }
 
     @Test
-    void extrasComeOnlyWhenAskedFor() {
+    void optionalResourcesAreRenderedOnlyOnRequest() {
         RedisCluster cluster = Clusters.of("demo", """
                 monitoring: {serviceMonitor: true, dashboard: true}
                 network: {policies: false}
@@ -96,7 +96,7 @@ class RenderingTest {
     }
 
     @Test
-    void backupsAreMadeByTheCommandOfPlainHosts() {
+    void backupJobsRunTheStandardBackupCommand() {
         CronJob job = ofType(Clusters.of("demo", """
                         backup: {schedule: '15 2 * * *', volumeClaim: backups, throttle: 50M}
                         auth: {secretName: pw}
@@ -168,7 +168,7 @@ class RenderingTest {
     }
 
     @Test
-    void imagesOfSlotkeeperNeedNoRegistryOnceTheyAreThere() {
+    void slotkeeperImagesArePulledOnlyIfNotPresent() {
         assertThat(pods(Clusters.named("demo")))
                 .flatExtracting(RenderingTest::containers)
                 .filteredOn(container -> !container.getName().equals("redis"))
@@ -178,14 +178,14 @@ class RenderingTest {
     }
 
     @Test
-    void allPodsPullTheirImagesByTheSecretsOfTheSpec() {
+    void allPodsUseTheImagePullSecrets() {
         assertThat(pods(Clusters.of("demo", "imagePullSecrets: [{name: registry}]")))
                 .allSatisfy(pod ->
                         assertThat(pod.getImagePullSecrets()).extracting("name").containsExactly("registry"));
     }
 
     @Test
-    void aPodHandsOverBeforeItEnds() {
+    void aPodIsDrainedBeforeItTerminates() {
         StatefulSet set = shard(Clusters.named("demo"), 0);
         PodSpec pod = set.getSpec().getTemplate().getSpec();
         Container agent = pod.getInitContainers().get(0);
@@ -208,7 +208,7 @@ class RenderingTest {
     }
 
     @Test
-    void oneBudgetForEachShardLetsOnePodGo() {
+    void eachShardHasABudgetOfOneUnavailablePod() {
         List<PodDisruptionBudget> budgets = ofType(Clusters.named("demo"), PodDisruptionBudget.class);
         assertThat(budgets)
                 .map(budget -> budget.getSpec().getMaxUnavailable().getIntVal())
@@ -219,7 +219,7 @@ class RenderingTest {
     }
 
     @Test
-    void othersReachRedisRestAndMetricsOnly() {
+    void otherPodsReachOnlyRedisRestAndMetrics() {
         List<NetworkPolicy> policies =
                 ofType(Clusters.of("demo", "coordinators: {bridgePort: 7100}"), NetworkPolicy.class);
         assertThat(policies)
@@ -256,7 +256,7 @@ class RenderingTest {
      * ignore.
      */
     @Test
-    void theTopologyPortIsGuardedAsTheNodesAre() {
+    void theTopologyPortIsSecuredLikeTheNodes() {
         assertThat(Serialization.asYaml(render(Clusters.named("demo"))))
                 .containsPattern("SLOTKEEPER_TOPOLOGY_PASSWORDS\"\\s+value: \"none\"")
                 .doesNotContain("SLOTKEEPER_OUTSIDE", "--topology", "--outside");
@@ -276,7 +276,7 @@ class RenderingTest {
     }
 
     @Test
-    void withTlsNothingSpeaksInTheClear() {
+    void tlsDisablesAllPlaintextRedisTraffic() {
         String yaml = Serialization.asYaml(render(Clusters.of("demo", "tls: {secretName: certs}")));
         assertThat(yaml)
                 .contains("secretName: \"certs\"", "--redis-tls", "--redis-ca-file=/etc/slotkeeper/tls/ca.crt")
@@ -285,7 +285,7 @@ class RenderingTest {
     }
 
     @Test
-    void podsAreReplacedForWhatTheyAreMadeOfAndForNothingElse() {
+    void onlyChangesToThePodTemplateReplacePods() {
         String before = template(spec -> {});
         assertThat(template(spec -> spec.append("replicasPerShard: 2\n"))).isEqualTo(before);
         assertThat(template(spec -> spec.append("shards: 5\n"))).isEqualTo(before);

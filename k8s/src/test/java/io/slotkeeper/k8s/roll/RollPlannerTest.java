@@ -32,7 +32,7 @@ class RollPlannerTest {
         "o,  oo,    , ShardNotSafe, demo-shard-0",
         "ns, nn,    , ,"
     })
-    void aRollThatStandsSaysWhyUnlessAReplacedPodStillHasTime(
+    void aStalledUpdateReportsAReasonUnlessAStepIsWithinItsTimeout(
             String first, String second, Integer seconds, RollPlan.Reason reason, String named) {
         List<UpdateStep> steps = seconds == null
                 ? List.of()
@@ -45,7 +45,7 @@ class RollPlannerTest {
 
         assertThat(roll.actions()).isEmpty();
         assertThat(roll.blocked().map(RollPlan.Blocked::reason)).isEqualTo(Optional.ofNullable(reason));
-        roll.blocked().ifPresent(why -> assertThat(why.text()).startsWith(named + " "));
+        roll.blocked().ifPresent(block -> assertThat(block.text()).startsWith(named + " "));
     }
 
     private static ShardPods set(String name, String letters) {

@@ -15,8 +15,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Scales a shard from two pods down to one. The removed pod's volume is deleted with it. */
 class ScalePlannerTest {
-    private static final String STAYS = "demo-shard-0-0";
-    private static final String GOES = "demo-shard-0-1";
+    private static final String KEPT_POD = "demo-shard-0-0";
+    private static final String REMOVED_POD = "demo-shard-0-1";
 
     @ParameterizedTest
     @CsvSource({
@@ -33,15 +33,15 @@ class ScalePlannerTest {
         List<Finding> findings = finding == null ? List.of() : List.of(new Finding(finding, "details"));
         Shard shard = new Shard("s1", state, 16_384, findings);
         List<Node> nodes = List.of(
-                new Node(STAYS, Optional.of("s1"), true, primaryUp, false, 0),
-                new Node(GOES, Optional.of("s1"), false, false, false, 7));
+                new Node(KEPT_POD, Optional.of("s1"), true, primaryUp, false, 0),
+                new Node(REMOVED_POD, Optional.of("s1"), false, false, false, 7));
 
         assertThat(next(List.of(shard), nodes)).isEqualTo(expected);
     }
 
     @Test
     void keysInNoShardBlockWithoutAMapToo() {
-        assertThat(next(List.of(), List.of(new Node(GOES, Optional.empty(), false, true, false, 7))))
+        assertThat(next(List.of(), List.of(new Node(REMOVED_POD, Optional.empty(), false, true, false, 7))))
                 .isEqualTo("KeysInNoShard");
     }
 
@@ -50,23 +50,23 @@ class ScalePlannerTest {
     void replicasLeaveBeforeASmallerShardIsAdded() {
         String added = "demo-shard-1-0";
         List<Node> nodes = List.of(
-                new Node(STAYS, Optional.of("s1"), true, true, false, 7),
-                new Node(GOES, Optional.of("s1"), false, true, true, 7),
+                new Node(KEPT_POD, Optional.of("s1"), true, true, false, 7),
+                new Node(REMOVED_POD, Optional.of("s1"), false, true, true, 7),
                 new Node(added, Optional.empty(), false, true, false, 0));
         CoordinatorsView view = new CoordinatorsView(
                 Optional.of("c"), 1, true, "", List.of(new Shard("s1", "active", 16_384, List.of())), nodes, List.of());
         List<RedisStatefulSet> sets = List.of(
-                new RedisStatefulSet(0, 2, List.of(new RedisStatefulSet.Pod(STAYS, 0, true), new RedisStatefulSet.Pod(GOES, 1, true))),
+                new RedisStatefulSet(0, 2, List.of(new RedisStatefulSet.Pod(KEPT_POD, 0, true), new RedisStatefulSet.Pod(REMOVED_POD, 1, true))),
                 new RedisStatefulSet(1, 1, List.of(new RedisStatefulSet.Pod(added, 0, true))));
 
         assertThat(new ScalePlanner(2, 1, view, Instant.EPOCH).plan(sets).step())
-                .hasValue(new ScalePlan.StartOperation("remove-replica", "", List.of(GOES)));
+                .hasValue(new ScalePlan.StartOperation("remove-replica", "", List.of(REMOVED_POD)));
     }
 
     /** Returns the kind of the planned operation, or the reason why scaling is blocked. */
     private static String next(List<Shard> shards, List<Node> nodes) {
         CoordinatorsView view = new CoordinatorsView(Optional.of("c"), 1, true, "", shards, nodes, List.of());
-        RedisStatefulSet set = new RedisStatefulSet(0, 2, List.of(new RedisStatefulSet.Pod(STAYS, 0, true), new RedisStatefulSet.Pod(GOES, 1, false)));
+        RedisStatefulSet set = new RedisStatefulSet(0, 2, List.of(new RedisStatefulSet.Pod(KEPT_POD, 0, true), new RedisStatefulSet.Pod(REMOVED_POD, 1, false)));
         ScalePlan scale = new ScalePlanner(1, 1, view, Instant.EPOCH).plan(List.of(set));
         return scale.step()
                 .map(step -> ((ScalePlan.StartOperation) step).kind())

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 
 class ClientAccessTest {
     @Test
-    void theEndOfALineIsNoPartOfAToken() {
+    void aTrailingLineBreakIsStrippedFromAToken() {
         assertThat(ClientAccess.read(null, "0123456789abcdef\r\n", null).token())
                 .hasValue("0123456789abcdef");
     }

@@ -167,16 +167,16 @@ class ArchitectureTest {
     }
 
     @Test
-    void everyRuleBites() {
-        assertRefused(JDK_ONLY, UsesThreads.class);
-        assertRefused(JDK_ONLY, UsesNetwork.class);
-        assertRefused(NO_HIDDEN_INPUT_TYPES, UsesRandom.class);
-        assertRefused(NO_HIDDEN_INPUT_CALLS, ReadsNanoTime.class);
-        assertRefused(NO_HIDDEN_INPUT_CALLS, ReadsInstant.class);
-        assertRefused(NO_HIDDEN_INPUT_CALLS, ReadsClockByReference.class);
-        assertRefused(NO_HIDDEN_INPUT_CALLS, DrawsUuid.class);
-        assertRefused(NO_SYNCHRONIZED, Synchronizes.class);
-        assertRefused(NO_VOLATILE, Synchronizes.class);
+    void everyRuleDetectsAViolation() {
+        assertViolates(JDK_ONLY, UsesThreads.class);
+        assertViolates(JDK_ONLY, UsesNetwork.class);
+        assertViolates(NO_HIDDEN_INPUT_TYPES, UsesRandom.class);
+        assertViolates(NO_HIDDEN_INPUT_CALLS, ReadsNanoTime.class);
+        assertViolates(NO_HIDDEN_INPUT_CALLS, ReadsInstant.class);
+        assertViolates(NO_HIDDEN_INPUT_CALLS, ReadsClockByReference.class);
+        assertViolates(NO_HIDDEN_INPUT_CALLS, GeneratesUuid.class);
+        assertViolates(NO_SYNCHRONIZED, Synchronizes.class);
+        assertViolates(NO_VOLATILE, Synchronizes.class);
     }
 
     /**
@@ -199,7 +199,7 @@ class ArchitectureTest {
                 || (owner.isAssignableTo(BaseStream.class) && method.equals("parallel"));
     }
 
-    private static void assertRefused(ArchRule rule, Class<?> offender) {
+    private static void assertViolates(ArchRule rule, Class<?> offender) {
         JavaClasses imported = new ClassFileImporter().importClasses(offender);
         assertThat(rule.evaluate(imported).hasViolation())
                 .as("%s violates: %s", offender.getSimpleName(), rule.getDescription())
@@ -230,7 +230,7 @@ class ArchitectureTest {
         static final LongSupplier CLOCK = System::currentTimeMillis;
     }
 
-    static final class DrawsUuid {
+    static final class GeneratesUuid {
         static UUID draw() {
             return UUID.randomUUID();
         }

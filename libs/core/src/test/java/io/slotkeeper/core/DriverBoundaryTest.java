@@ -40,7 +40,7 @@ class DriverBoundaryTest {
             "isBlacklisted");
 
     @Test
-    void onlyTheChooserNamesADriver() {
+    void onlyShardDriversDependsOnAConcreteDriver() {
         noClasses()
                 .that()
                 .doNotHaveSimpleName("ShardDrivers")
@@ -51,7 +51,7 @@ class DriverBoundaryTest {
     }
 
     @Test
-    void failoverLogicBuildsNoCommandOfADriver() {
+    void failoverLogicBuildsNoDriverSpecificCommand() {
         noClasses()
                 .should()
                 .dependOnClassesThat()

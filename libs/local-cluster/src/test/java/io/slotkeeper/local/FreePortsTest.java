@@ -48,7 +48,7 @@ class FreePortsTest {
     }
 
     @Test
-    void otherProcessesSeeWhatIsReserved() throws Exception {
+    void aReservationIsVisibleToOtherProcesses() throws Exception {
         int port = FreePorts.reserve();
         assertThatThrownBy(() -> new DatagramSocket(port, InetAddress.getLoopbackAddress()))
                 .isInstanceOf(BindException.class);
@@ -69,7 +69,7 @@ class FreePortsTest {
      * meantime.
      */
     @Test
-    void lookingAtAPortDoesNotTakeItWhileProcessesAreStarted() throws Exception {
+    void checkingAPortDoesNotOccupyItWhileProcessesStart() throws Exception {
         int port = FreePorts.reserve();
         FutureTask<Void> starts = new FutureTask<>(() -> {
             for (int i = 0; i < 100; i++) {

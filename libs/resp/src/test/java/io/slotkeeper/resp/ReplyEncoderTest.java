@@ -13,12 +13,12 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Checks the encoding of replies against the RESP specification. */
 class ReplyEncoderTest {
     static Stream<Arguments> replies() {
-        Reply word = Reply.text("é\n");
+        Reply bulkString = Reply.text("é\n");
         return Stream.of(
                 arguments(Reply.OK, "+OK|", "+OK|"),
                 arguments(Reply.error("ERR no\r\n+OK"), "-ERR no  +OK|", "-ERR no  +OK|"),
                 arguments(Reply.number(-5), ":-5|", ":-5|"),
-                arguments(word, "$2|é\n|", "$2|é\n|"),
+                arguments(bulkString, "$2|é\n|", "$2|é\n|"),
                 arguments(Reply.NIL, "$-1|", "_|"),
                 arguments(Reply.items(), "*0|", "*0|"),
                 arguments(Reply.items(Reply.number(1), Reply.texts(List.of("a"))), "*2|:1|*1|$1|a|", "*2|:1|*1|$1|a|"),
@@ -28,9 +28,9 @@ class ReplyEncoderTest {
 
     @ParameterizedTest
     @MethodSource("replies")
-    void writesBothVersions(Reply reply, String second, String third) {
-        assertThat(written(reply, 2)).isEqualTo(second);
-        assertThat(written(reply, 3)).isEqualTo(third);
+    void encodesResp2AndResp3(Reply reply, String resp2, String resp3) {
+        assertThat(written(reply, 2)).isEqualTo(resp2);
+        assertThat(written(reply, 3)).isEqualTo(resp3);
     }
 
     private static String written(Reply reply, int protocol) {

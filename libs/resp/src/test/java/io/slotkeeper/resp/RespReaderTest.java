@@ -15,7 +15,7 @@ class RespReaderTest {
     }
 
     @Test
-    void readsEveryKindOfAnswer() throws IOException {
+    void readsEveryReplyType() throws IOException {
         RespReader reader = reading("+OK\r\n-NOPERM no\r\n:7\r\n$4\r\na\r\nb\r\n$-1\r\n*2\r\n$1\r\na\r\n*0\r\n");
 
         assertThat(reader.read()).hasToString("+OK");
@@ -30,7 +30,7 @@ class RespReaderTest {
     }
 
     @Test
-    void refusesWhatIsNoAnswer() {
+    void rejectsMalformedReplies() {
         assertThatThrownBy(reading("\r\n")::read).hasMessageContaining("empty line");
         assertThatThrownBy(reading("$many\r\n")::read).hasMessageContaining("invalid length");
         assertThatThrownBy(reading("$5\r\nabc")::read).isInstanceOf(EOFException.class);

@@ -19,7 +19,7 @@ import java.util.Set;
  */
 public final class BusProcess {
     private static final long PERIOD_MILLIS = 20;
-    private static final Set<String> SAID = new HashSet<>();
+    private static final Set<String> PRINTED = new HashSet<>();
 
     private BusProcess() {}
 
@@ -28,14 +28,14 @@ public final class BusProcess {
         BusMember self = new BusMember(args[1], role, "z");
         BusOptions options = new BusOptions(
                 self, "127.0.0.1", Integer.parseInt(args[2]), List.of(args[3].split(",")), Optional.empty());
-        say("STARTED");
-        HazelcastBus.start(options).onSuccess(bus -> run(bus, self)).onFailure(e -> say("FAILED " + e.getMessage()));
+        print("STARTED");
+        HazelcastBus.start(options).onSuccess(bus -> run(bus, self)).onFailure(e -> print("FAILED " + e.getMessage()));
     }
 
     private static void run(ClusterBus bus, BusMember self) {
-        say("UP");
-        bus.onJoined(member -> say("JOINED " + member.name()));
-        bus.onLeft(member -> say("LEFT " + member.name()));
+        print("UP");
+        bus.onJoined(member -> print("JOINED " + member.name()));
+        bus.onLeft(member -> print("LEFT " + member.name()));
         if (self.role() == Role.COORDINATOR) {
             coordinate(bus.vertx(), bus.transport());
         } else {
@@ -43,26 +43,26 @@ public final class BusProcess {
         }
     }
 
-    private static void serve(Vertx vertx, MessageTransport lines, String name) {
-        lines.handleRequests(AddressNames.agent(name, "i"), Future::succeededFuture);
-        vertx.setPeriodic(PERIOD_MILLIS, id -> lines.send(AddressNames.REPORTS, name.getBytes(StandardCharsets.UTF_8)));
+    private static void serve(Vertx vertx, MessageTransport transport, String name) {
+        transport.handleRequests(AddressNames.agent(name, "i"), Future::succeededFuture);
+        vertx.setPeriodic(PERIOD_MILLIS, id -> transport.send(AddressNames.REPORTS, name.getBytes(StandardCharsets.UTF_8)));
     }
 
-    private static void coordinate(Vertx vertx, MessageTransport lines) {
-        lines.subscribe(AddressNames.REPORTS, message -> sayOnce("RECEIVED " + new String(message, StandardCharsets.UTF_8)));
+    private static void coordinate(Vertx vertx, MessageTransport transport) {
+        transport.subscribe(AddressNames.REPORTS, message -> printOnce("RECEIVED " + new String(message, StandardCharsets.UTF_8)));
         for (String agent : List.of("a1", "a2")) {
-            vertx.setPeriodic(PERIOD_MILLIS, id -> lines.request(AddressNames.agent(agent, "i"), new byte[] {1}, 500)
-                    .onSuccess(reply -> sayOnce("ANSWERED " + agent)));
+            vertx.setPeriodic(PERIOD_MILLIS, id -> transport.request(AddressNames.agent(agent, "i"), new byte[] {1}, 500)
+                    .onSuccess(reply -> printOnce("ANSWERED " + agent)));
         }
     }
 
-    private static synchronized void sayOnce(String line) {
-        if (SAID.add(line)) {
-            say(line);
+    private static synchronized void printOnce(String line) {
+        if (PRINTED.add(line)) {
+            print(line);
         }
     }
 
-    private static synchronized void say(String line) {
+    private static synchronized void print(String line) {
         System.out.println("> " + line);
         System.out.flush();
     }

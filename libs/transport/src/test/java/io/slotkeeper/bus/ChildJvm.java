@@ -62,7 +62,7 @@ final class ChildJvm implements AutoCloseable {
                 .until(() -> firstSeenNanos.containsKey(line));
     }
 
-    boolean hasSaid(String line) {
+    boolean hasPrinted(String line) {
         return firstSeenNanos.containsKey(line);
     }
 

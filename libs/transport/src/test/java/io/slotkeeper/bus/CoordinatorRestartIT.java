@@ -60,7 +60,7 @@ class CoordinatorRestartIT {
     }
 
     @Test
-    void killedAgentIsMissedAtOnce() throws Exception {
+    void aKilledAgentIsDetectedImmediately() throws Exception {
         try (ChildJvm coordinator = coordinator();
                 ChildJvm a1 = agent(1);
                 ChildJvm a2 = agent(2)) {
@@ -77,7 +77,7 @@ class CoordinatorRestartIT {
 
     /** The first coordinator is the Hazelcast master. One of the other coordinators detects its crash late. */
     @Test
-    void coordinatorsThatAreLeftStayTogether() throws Exception {
+    void theRemainingCoordinatorsStayInOneCluster() throws Exception {
         seeds = "127.0.0.1:" + ports[0] + ",127.0.0.1:" + ports[1] + ",127.0.0.1:" + ports[2];
         try (ChildJvm first = coordinator()) {
             first.await("UP");
@@ -98,8 +98,8 @@ class CoordinatorRestartIT {
                         second.await("JOINED c1");
                         again.await("JOINED c3");
                     }
-                    assertThat(second.hasSaid("LEFT c3")).isFalse();
-                    assertThat(third.hasSaid("LEFT c2")).isFalse();
+                    assertThat(second.hasPrinted("LEFT c3")).isFalse();
+                    assertThat(third.hasPrinted("LEFT c2")).isFalse();
                 }
             }
         }
@@ -131,9 +131,9 @@ class CoordinatorRestartIT {
         return last;
     }
 
-    private static long report(String what, long fromNanos, long toNanos) {
+    private static long report(String label, long fromNanos, long toNanos) {
         long millis = TimeUnit.NANOSECONDS.toMillis(toNanos - fromNanos);
-        System.out.println("MEASURED " + what + ": " + millis + " ms");
+        System.out.println("MEASURED " + label + ": " + millis + " ms");
         return millis;
     }
 

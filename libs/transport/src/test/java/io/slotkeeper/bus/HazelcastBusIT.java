@@ -39,7 +39,7 @@ class HazelcastBusIT {
     record Foreign(String text) implements Serializable {}
 
     @Test
-    void aTakenPortIsNamedWithItsRemedy() throws Exception {
+    void theErrorForAPortInUseNamesTheFlag() throws Exception {
         try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             int port = taken.getLocalPort();
             assertThatThrownBy(() -> await(HazelcastBus.start(options("c1", Role.COORDINATOR, port, port))))
@@ -69,7 +69,7 @@ class HazelcastBusIT {
 
     /** Fails if another Hazelcast version renames or removes the periodic tasks. */
     @Test
-    void aMemberAtRestDoesNothingThatNobodyNeeds() throws Exception {
+    void anIdleMemberCancelsUnneededPeriodicTasks() throws Exception {
         int port = FreePorts.reserve();
         HazelcastInstance member =
                 Hazelcast.newHazelcastInstance(HazelcastConfiguration.of(options("c1", Role.COORDINATOR, port, port)));
@@ -77,7 +77,7 @@ class HazelcastBusIT {
             ScheduledThreadPoolExecutor scheduler = HazelcastInternals.scheduler(member);
             // Runs on the scheduler's only thread, because a running task is not in the queue.
             List<RunnableScheduledFuture<?>> tasks =
-                    scheduler.submit(() -> regular(scheduler)).get();
+                    scheduler.submit(() -> periodicTasks(scheduler)).get();
             HazelcastInternals.cancelIdleTasks(member);
             Awaitility.await().untilAsserted(() -> assertThat(tasks)
                     .filteredOn(RunnableScheduledFuture::isCancelled)
@@ -87,7 +87,7 @@ class HazelcastBusIT {
             Awaitility.await().untilAsserted(() -> {
                 // The scheduler's second thread may have been running a task during the first call.
                 HazelcastInternals.cancelIdleTasks(member);
-                assertThat(regular(metrics)).isEmpty();
+                assertThat(periodicTasks(metrics)).isEmpty();
             });
         } finally {
             member.shutdown();
@@ -95,7 +95,7 @@ class HazelcastBusIT {
     }
 
     /** Returns the periodic tasks. A member that has just started also has one-time tasks. */
-    private static List<RunnableScheduledFuture<?>> regular(ScheduledThreadPoolExecutor scheduler) {
+    private static List<RunnableScheduledFuture<?>> periodicTasks(ScheduledThreadPoolExecutor scheduler) {
         return scheduler.getQueue().stream()
                 .<RunnableScheduledFuture<?>>map(task -> (RunnableScheduledFuture<?>) task)
                 .filter(task -> task.isPeriodic() && !task.isCancelled())
@@ -120,7 +120,7 @@ class HazelcastBusIT {
 
     /** This happens while two clusters are merging. */
     @Test
-    void aCoordinatorWaitsForAClusterThatTakesNobodyIn() throws Exception {
+    void aCoordinatorWaitsWhileTheClusterRejectsJoins() throws Exception {
         int port = FreePorts.reserve();
         HazelcastInstance merging =
                 Hazelcast.newHazelcastInstance(HazelcastConfiguration.of(options("c1", Role.COORDINATOR, port, port)));
@@ -145,17 +145,17 @@ class HazelcastBusIT {
      * and its seed is not the oldest member.
      */
     @Test
-    void aCoordinatorThatIsApartJoinsThoseThatItHasALineTo() throws Exception {
+    void aSplitCoordinatorJoinsTheMembersThatItIsConnectedTo() throws Exception {
         int oldest = FreePorts.reserve();
         int seed = FreePorts.reserve();
-        ClusterBus apart = await(HazelcastBus.start(options("c3", Role.COORDINATOR, FreePorts.reserve(), seed)));
+        ClusterBus split = await(HazelcastBus.start(options("c3", Role.COORDINATOR, FreePorts.reserve(), seed)));
         ClusterBus first = await(HazelcastBus.start(options("c1", Role.COORDINATOR, oldest, oldest)));
         ClusterBus second = await(HazelcastBus.start(options("c2", Role.COORDINATOR, seed, oldest)));
         try {
-            awaitMembers(apart, "c1", "c2", "c3");
+            awaitMembers(split, "c1", "c2", "c3");
             awaitMembers(first, "c1", "c2", "c3");
         } finally {
-            await(Future.join(apart.close(), second.close(), first.close()));
+            await(Future.join(split.close(), second.close(), first.close()));
         }
     }
 
@@ -170,17 +170,17 @@ class HazelcastBusIT {
         awaitMembers(agent, "idle");
         try (ServerSocket silent = new ServerSocket(port, 50, InetAddress.getLoopbackAddress())) {
             silent.accept().close();
-            Duration before = processorTime("member-idle");
+            Duration before = cpuTime("member-idle");
             Awaitility.await()
                     .during(Duration.ofSeconds(3))
-                    .until(() -> processorTime("member-idle").minus(before).toMillis() < 1000);
+                    .until(() -> cpuTime("member-idle").minus(before).toMillis() < 1000);
         }
         ClusterBus again = await(HazelcastBus.start(options("c1", Role.COORDINATOR, port, port)));
         awaitMembers(again, "c1", "idle");
         await(Future.all(agent.close(), again.close()));
     }
 
-    private static Duration processorTime(String thread) {
+    private static Duration cpuTime(String thread) {
         ThreadMXBean threads = ManagementFactory.getThreadMXBean();
         return Arrays.stream(threads.dumpAllThreads(false, false, 0))
                 .filter(each -> each.getThreadName().equals(thread))
@@ -211,7 +211,7 @@ class HazelcastBusIT {
     }
 
     @Test
-    void nobodyBecomesAMemberWithoutACertificate(@TempDir Path directory) throws Exception {
+    void aMemberWithoutACertificateCannotJoin(@TempDir Path directory) throws Exception {
         Certificates.in(directory);
         int port = FreePorts.reserve();
         ClusterBus c1 = await(HazelcastBus.start(certified(directory, "c1", Role.COORDINATOR, port, port)));
@@ -220,13 +220,13 @@ class HazelcastBusIT {
         ClusterBus a1 = await(HazelcastBus.start(certified(directory, "a1", Role.AGENT, FreePorts.reserve(), port)));
         awaitMembers(c1, "c1", "c2", "a1");
         assertThat(c1.isEventBusShared()).isFalse();
-        HazelcastInstance stranger = Hazelcast.newHazelcastInstance(
+        HazelcastInstance uncertified = Hazelcast.newHazelcastInstance(
                 HazelcastConfiguration.of(options("c3", Role.COORDINATOR, FreePorts.reserve(), port)));
         try {
-            assertThat(stranger.getCluster().getMembers()).hasSize(1);
+            assertThat(uncertified.getCluster().getMembers()).hasSize(1);
             assertThat(c1.members()).extracting(BusMember::name).containsExactlyInAnyOrder("c1", "c2", "a1");
         } finally {
-            stranger.shutdown();
+            uncertified.shutdown();
         }
         await(Future.all(a1.close(), c2.close(), c1.close()));
     }

@@ -35,11 +35,11 @@ import org.junit.jupiter.api.Test;
 /** Tests heartbeats between agents and coordinators of the current and earlier releases, over real connections. */
 class HeartbeatsTest {
     private static final AgentIdentity AGENT = new AgentIdentity("a1", "i1", "", "127.0.0.1", 7000, 17_000);
-    private static final AgentLeaseStatus NOTE = new AgentLeaseStatus("a1", "i1", 1000, "", KillReason.NONE, 7, 0, Optional.empty());
+    private static final AgentLeaseStatus LEASE_STATUS = new AgentLeaseStatus("a1", "i1", 1000, "", KillReason.NONE, 7, 0, Optional.empty());
     private static final DataReport DATA = new DataReport("a1", "run", "history", Optional.empty(), 60, -1, 0, "");
     private static final NodeCondition CONDITION =
             NodeCondition.of("a1", "i1", Optional.empty(), Optional.empty(), Optional.empty());
-    private static final ExternalAddressReport OUTSIDE = new ExternalAddressReport("a1", Optional.empty());
+    private static final ExternalAddressReport EXTERNAL_ADDRESS = new ExternalAddressReport("a1", Optional.empty());
     private static final NodeLoad LOAD = new NodeLoad("a1", Map.of(NodeLoad.CLIENTS, 1L));
 
     private final Vertx vertx = Vertx.vertx();
@@ -70,7 +70,7 @@ class HeartbeatsTest {
         repeat(
                 () -> sender.send(next()),
                 () -> !received.isEmpty()
-                        && messages.containsAll(List.of(NOTE, DATA, CONDITION, OUTSIDE, LOAD, AGENT)));
+                        && messages.containsAll(List.of(LEASE_STATUS, DATA, CONDITION, EXTERNAL_ADDRESS, LOAD, AGENT)));
         // While the connection opens, the agent may have seen the old addresses before the new one.
         long connected = sequence;
         repeat(
@@ -90,10 +90,10 @@ class HeartbeatsTest {
 
         repeat(
                 () -> {
-                    agent.send(AddressNames.NOTES, NOTE.encode());
+                    agent.send(AddressNames.NOTES, LEASE_STATUS.encode());
                     agent.send(AddressNames.DATA, DATA.encode());
                     agent.send(AddressNames.CONDITIONS, CONDITION.encode());
-                    agent.send(AddressNames.OUTSIDE, OUTSIDE.encode());
+                    agent.send(AddressNames.OUTSIDE, EXTERNAL_ADDRESS.encode());
                     agent.send(AddressNames.LOADS, LOAD.encode());
                     reports.send(next().report().encode());
                 },
@@ -140,24 +140,24 @@ class HeartbeatsTest {
         return new Heartbeat(
                 level,
                 report,
-                Optional.of(NOTE),
+                Optional.of(LEASE_STATUS),
                 Optional.of(DATA),
                 Optional.of(CONDITION),
-                Optional.of(OUTSIDE),
+                Optional.of(EXTERNAL_ADDRESS),
                 Optional.of(LOAD),
                 Optional.empty());
     }
 
     private MessageTransport coordinator() {
-        ConnectionManager station = new ConnectionManager(vertx);
+        ConnectionManager manager = new ConnectionManager(vertx);
         coordinators.add(
-                SocketAddress.inetSocketAddress(station.listen("127.0.0.1", 0).await(), "127.0.0.1"));
-        return station.transport();
+                SocketAddress.inetSocketAddress(manager.listen("127.0.0.1", 0).await(), "127.0.0.1"));
+        return manager.transport();
     }
 
     private MessageTransport agent() {
-        ConnectionManager station = new ConnectionManager(vertx);
-        station.dial(() -> Set.copyOf(coordinators));
-        return station.transport();
+        ConnectionManager manager = new ConnectionManager(vertx);
+        manager.dial(() -> Set.copyOf(coordinators));
+        return manager.transport();
     }
 }

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 class RepublishingClusterManagerTest {
     /** Vert.x holds the manager's monitor while it leaves the cluster, and waits for a running merge to complete. */
     @Test
-    void aMergeEndsWhileTheMemberLeaves() {
+    void aMergeCompletesWhileTheMemberLeaves() {
         Vertx vertx = Vertx.vertx();
         RepublishingClusterManager manager = new RepublishingClusterManager(new Config());
         manager.init(vertx);

@@ -16,7 +16,7 @@ class BenchOptionsTest {
             new CommandLine(new BenchCommands().commands().get(0));
 
     @Test
-    void failoverDefaultsAreThoseOfTheDocs() {
+    void failoverDefaultsMatchTheDocs() {
         FailoverBenchCommand command = parse("failover");
         assertThat(command.kills).isEqualTo(20);
         assertThat(command.nativeTimeouts).containsExactly(1000, 15_000);
@@ -81,7 +81,7 @@ class BenchOptionsTest {
     }
 
     @Test
-    void withoutAMeasurementTheyAreListed() {
+    void benchmarksAreListedIfNoneIsGiven() {
         StringWriter err = new StringWriter();
         bench.setErr(new PrintWriter(err));
         assertThat(bench.execute()).isEqualTo(2);

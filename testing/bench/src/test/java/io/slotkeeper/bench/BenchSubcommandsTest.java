@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 
 class BenchSubcommandsTest {
     @Test
-    void areFoundByTheCommandLine() {
+    void theCommandLineFindsAllBenchmarks() {
         var root = new Cli(Map.of(), new DefaultLauncher()).commandLine();
         assertThat(root.getSubcommands()).containsKey("bench");
         assertThat(root.getSubcommands().get("bench").getSubcommands())

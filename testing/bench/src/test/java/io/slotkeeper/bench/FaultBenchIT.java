@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 /** Runs the smallest benchmarks for faults and for CPU starvation. */
 class FaultBenchIT {
     @Test
-    void measuresACrashBesideSentinels() throws IOException {
+    void comparesACrashWithSentinel() throws IOException {
         JsonNode json = run(
                 "bench",
                 "faults",
@@ -45,12 +45,12 @@ class FaultBenchIT {
         assertThat(json.path("burners").asInt()).isEqualTo(2);
     }
 
-    private static JsonNode run(String... words) throws IOException {
+    private static JsonNode run(String... arguments) throws IOException {
         StringWriter out = new StringWriter();
         StringWriter err = new StringWriter();
         Cli cli = new Cli(Map.of(), new DefaultLauncher());
         cli.commandLine().setOut(new PrintWriter(out)).setErr(new PrintWriter(err));
-        assertThat(cli.execute(words)).describedAs("%s%n%s", out, err).isZero();
+        assertThat(cli.execute(arguments)).describedAs("%s%n%s", out, err).isZero();
         return new ObjectMapper().readTree(out.toString());
     }
 }

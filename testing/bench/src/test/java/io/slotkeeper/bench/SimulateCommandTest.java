@@ -14,7 +14,7 @@ class SimulateCommandTest {
             new CommandLine(new BenchCommands().commands().get(0));
 
     @Test
-    void seedsThatViolateNothingEndWell() {
+    void seedsWithoutViolationsExitWithZero() {
         assertThat(run("--seeds", "20", "--threads", "2")).isZero();
         assertThat(out.toString()).contains("SEEDS", "20", "no invariant was violated");
     }
@@ -30,7 +30,7 @@ class SimulateCommandTest {
     }
 
     @Test
-    void aMistakeIsFoundAndExplained() {
+    void anInjectedFlawIsFoundAndExplained() {
         assertThat(run("--flaw", "LEASE_NOT_WAITED_FOR", "--seeds", "2000", "--threads", "1"))
                 .isZero();
         assertThat(out.toString())

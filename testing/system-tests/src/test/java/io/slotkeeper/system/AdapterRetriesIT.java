@@ -22,7 +22,7 @@ import redis.clients.jedis.Jedis;
 import redis.clients.jedis.RedisClusterClient;
 
 /** Tests which blocking commands and batches the Jedis and Vert.x adapters retry. */
-class AdapterRetriesIT extends AdaptersAtAShard {
+class AdapterRetriesIT extends SingleShardAdapterFixture {
     private final Vertx vertx = Vertx.vertx();
 
     @AfterEach
@@ -31,7 +31,7 @@ class AdapterRetriesIT extends AdaptersAtAShard {
     }
 
     @Test
-    void aPopOfJedisLeavesNoEndedConnectionInThePoolOfADemotedNode() {
+    void aJedisPopLeavesNoClosedConnectionInThePoolOfADemotedNode() {
         try (RedisClusterClient redis = jedis(slots, Resend.NOTHING)) {
             Future<List<String>> job = CompletableFuture.supplyAsync(() -> redis.blpop(0, "jobs"));
             awaitInfo(primary, "blocked_clients", "1");
@@ -39,65 +39,65 @@ class AdapterRetriesIT extends AdaptersAtAShard {
             promoteReplica();
             run(replica, "LPUSH", "jobs", "one");
 
-            assertThat(job).succeedsWithin(SOON).isEqualTo(List.of("jobs", "one"));
+            assertThat(job).succeedsWithin(TIMEOUT).isEqualTo(List.of("jobs", "one"));
             assertThat(redis.incr("count")).isOne();
         }
     }
 
     @Test
-    void aPopOfVertxFollowsASwitchoverHoweverLongItHasWaited() {
+    void aVertxPopFollowsASwitchoverAfterBlockingBeyondTheRetryTimeout() {
         Duration timeout = Duration.ofSeconds(2);
         FollowingRedis redis = redis(RetryPolicy.DEFAULT.withPatience(timeout));
         Future<String> job = text(redis.send(cmd(Command.BLPOP, "jobs", 0)));
         awaitInfo(primary, "blocked_clients", "1");
         assertThat(job).failsWithin(timeout).withThrowableOfType(TimeoutException.class);
         // The retry starts immediately, because the slot map is newer than at the first attempt.
-        coordinator.skipTo(inMap(primary), inMap(replica));
+        coordinator.skipTo(nodeJson(primary), nodeJson(replica));
 
         promoteReplica();
         run(replica, "LPUSH", "jobs", "one");
 
-        assertThat(job).succeedsWithin(SOON).isEqualTo("[jobs, one]");
+        assertThat(job).succeedsWithin(TIMEOUT).isEqualTo("[jobs, one]");
     }
 
     @Test
     void aBatchFollowsARedirection() {
         FollowingRedis redis = redis(RetryPolicy.DEFAULT);
         promoteReplica();
-        cluster.awaitHealthy(SOON);
+        cluster.awaitHealthy(TIMEOUT);
 
         assertThat(text(redis.batch(List.of(cmd(Command.INCR, "count"), cmd(Command.INCR, "count")))))
-                .succeedsWithin(SOON)
+                .succeedsWithin(TIMEOUT)
                 .isEqualTo("[1, 2]");
     }
 
     @Test
-    void aBatchOfWhichOnlyReadsHaveRunWaitsForTheEndOfAFence() {
-        fence(true);
-        Future<String> answers = text(redis(RetryPolicy.DEFAULT.withPatience(SOON))
+    void aBatchIsRetriedAfterAFenceIfOnlyItsReadsRan() {
+        setFenced(true);
+        Future<String> answers = text(redis(RetryPolicy.DEFAULT.withPatience(TIMEOUT))
                 .batch(List.of(cmd(Command.EXISTS, "count"), cmd(Command.INCR, "count"))));
         try (Jedis node = new Jedis(primary.address())) {
-            Await.until(SOON, () -> "a NOREPLICAS error", () -> node.info("errorstats").contains("NOREPLICAS"));
+            Await.until(TIMEOUT, () -> "a NOREPLICAS error", () -> node.info("errorstats").contains("NOREPLICAS"));
         }
 
-        fence(false);
+        setFenced(false);
 
-        assertThat(answers).succeedsWithin(SOON).isEqualTo("[0, 1]");
+        assertThat(answers).succeedsWithin(TIMEOUT).isEqualTo("[0, 1]");
     }
 
     @Test
-    void aBatchIsNotSentAgainWhenAWriteOfItHasRun() {
+    void aBatchIsNotRetriedIfOneOfItsWritesRan() {
         FollowingRedis redis = redis(RetryPolicy.DEFAULT.withResend(Resend.EVERYTHING));
         Request refused = cmd(Command.EVAL, "return redis.error_reply('TRYAGAIN later')", 1, "count");
 
         assertUnknown(text(redis.batch(List.of(cmd(Command.INCR, "count"), refused))));
         assertThat(text(redis.send(cmd(Command.GET, "count"))))
-                .succeedsWithin(SOON)
+                .succeedsWithin(TIMEOUT)
                 .isEqualTo("1");
     }
 
     @Test
-    void theOutcomeOfABatchWhoseConnectionEndsIsUnknown() {
+    void theOutcomeOfABatchIsUnknownWhenItsConnectionCloses() {
         Future<String> answers = text(
                 redis(RetryPolicy.DEFAULT).batch(List.of(cmd(Command.BLPOP, "jobs", 0), cmd(Command.LLEN, "jobs"))));
         awaitInfo(primary, "blocked_clients", "1");
@@ -108,19 +108,19 @@ class AdapterRetriesIT extends AdaptersAtAShard {
     }
 
     @Test
-    void aClosedClientOfVertxSendsNothingAnyMore() {
+    void aClosedVertxClientSendsNoCommands() {
         FollowingRedis redis = redis(RetryPolicy.DEFAULT);
         redis.close().await();
 
         assertThat(text(redis.send(cmd(Command.INCR, "count"))))
-                .failsWithin(SOON)
+                .failsWithin(TIMEOUT)
                 .withThrowableThat()
                 .withMessageContaining("closed");
         assertThat(run(primary, "EXISTS", "count")).isEqualTo(0L);
     }
 
     private static void assertUnknown(Future<String> answers) {
-        assertThat(answers).failsWithin(SOON).withThrowableThat().withCauseInstanceOf(OutcomeUnknownException.class);
+        assertThat(answers).failsWithin(TIMEOUT).withThrowableThat().withCauseInstanceOf(OutcomeUnknownException.class);
     }
 
     private FollowingRedis redis(RetryPolicy policy) {

@@ -38,19 +38,19 @@ import redis.clients.jedis.RedisClusterClient;
 import redis.clients.jedis.exceptions.JedisConnectionException;
 
 /** Tests how the adapters route commands and subscriptions to nodes. */
-class AdaptersIT extends AdaptersAtAShard {
+class AdaptersIT extends SingleShardAdapterFixture {
     @Test
-    void jedisSendsACommandWithoutAKeyAgainOnlyIfItMay() {
-        try (RedisClusterClient careful = jedis(slots, Resend.READS);
-                RedisClusterClient bold = jedis(slots, Resend.EVERYTHING)) {
-            breakConnectionOf(careful);
-            assertThatThrownBy(() -> careful.publish("news", "once")).isInstanceOf(OutcomeUnknownException.class);
+    void jedisRetriesAKeylessCommandOnlyIfThePolicyAllowsIt() {
+        try (RedisClusterClient retryingReads = jedis(slots, Resend.READS);
+                RedisClusterClient retryingAll = jedis(slots, Resend.EVERYTHING)) {
+            breakConnectionOf(retryingReads);
+            assertThatThrownBy(() -> retryingReads.publish("news", "once")).isInstanceOf(OutcomeUnknownException.class);
 
-            breakConnectionOf(careful);
-            assertThat(careful.ping()).isEqualTo("PONG");
+            breakConnectionOf(retryingReads);
+            assertThat(retryingReads.ping()).isEqualTo("PONG");
 
-            breakConnectionOf(bold);
-            assertThat(bold.publish("news", "at least once")).isZero();
+            breakConnectionOf(retryingAll);
+            assertThat(retryingAll.publish("news", "at least once")).isZero();
         }
     }
 
@@ -63,26 +63,26 @@ class AdaptersIT extends AdaptersAtAShard {
     }
 
     @Test
-    void jedisClosesThePoolOfANodeThatHasLeftAndMakesAnotherWhenItIsBack() {
+    void jedisClosesThePoolOfARemovedNodeAndOpensANewOneWhenItReturns() {
         try (RedisClusterClient redis = jedis(slots, Resend.READS)) {
             String address = replica.address().toString();
             ConnectionPool left = redis.getClusterNodes().get(address);
             ConnectionPool staying =
                     redis.getClusterNodes().get(primary.address().toString());
 
-            coordinator.skipTo(inMap(primary));
+            coordinator.skipTo(nodeJson(primary));
             Await.until(
-                    SOON,
+                    TIMEOUT,
                     () -> "a map without the replica",
                     () -> slots.map().nodes().count() == 1);
-            coordinator.skipTo(inMap(primary));
+            coordinator.skipTo(nodeJson(primary));
 
-            Await.asserted(SOON, () -> assertThat(left.isClosed()).isTrue());
+            Await.asserted(TIMEOUT, () -> assertThat(left.isClosed()).isTrue());
             assertThatThrownBy(left::getResource).isInstanceOf(JedisConnectionException.class);
             assertThat(staying.isClosed()).isFalse();
 
-            coordinator.skipTo(inMap(primary), inMap(replica));
-            Await.until(SOON, () -> "the replica's return", () -> redis.getClusterNodes()
+            coordinator.skipTo(nodeJson(primary), nodeJson(replica));
+            Await.until(TIMEOUT, () -> "the replica's return", () -> redis.getClusterNodes()
                     .containsKey(address));
             try (Connection again = redis.getClusterNodes().get(address).getResource()) {
                 assertThat(again.ping()).isTrue();
@@ -95,9 +95,9 @@ class AdaptersIT extends AdaptersAtAShard {
         try (SlotMapSubscription outside = SlotMapSubscription.to(
                         Coordinators.at(coordinator.address()).withOutsideAddresses());
                 RedisClusterClient redis = jedis(outside, Resend.READS)) {
-            lose(coordinator, outside);
+            stopCoordinator(coordinator, outside);
             promoteReplica();
-            cluster.awaitHealthy(SOON);
+            cluster.awaitHealthy(TIMEOUT);
 
             redis.set("k", "redirected");
 
@@ -108,7 +108,7 @@ class AdaptersIT extends AdaptersAtAShard {
     }
 
     @Test
-    void aShardChannelOfJedisFindsItsSlotWhileNoMapIsPushed() {
+    void aJedisShardChannelFindsItsSlotWhileNoMapIsPushed() {
         assumeShardChannels();
         CompletableFuture<String> subscribed = new CompletableFuture<>();
         JedisShardedPubSub listener = new JedisShardedPubSub() {
@@ -121,23 +121,23 @@ class AdaptersIT extends AdaptersAtAShard {
         String moved = HashTags.forSlot(NativeCluster.SLOTS - 1);
         // The last published slot map assigns all slots to the first of two primaries.
         try (NativeCluster two = NativeCluster.start(RedisBinary.find(), 2, 0, Duration.ofMinutes(1));
-                ScriptedCoordinator former = new ScriptedCoordinator(inMap(two.primaryOf(0)));
+                ScriptedCoordinator former = new ScriptedCoordinator(nodeJson(two.primaryOf(0)));
                 SlotMapSubscription old = SlotMapSubscription.to(Coordinators.at(former.address()));
                 RedisClusterClient redis = JedisAdapter.following(old, Set.copyOf(two.addresses()))
                         .builder()
                         .build()) {
-            lose(former, old);
+            stopCoordinator(former, old);
 
             Future<?> listening =
                     CompletableFuture.runAsync(() -> ShardedSubscription.follow(old, redis, listener, moved));
 
-            assertThat(subscribed).succeedsWithin(SOON).isEqualTo(moved);
-            assertThat(listening).succeedsWithin(SOON);
+            assertThat(subscribed).succeedsWithin(TIMEOUT).isEqualTo(moved);
+            assertThat(listening).succeedsWithin(TIMEOUT);
         }
     }
 
     @Test
-    void aListenerOfJedisThatThrowsLeavesNoSubscribedConnectionInThePool() {
+    void aJedisListenerThatThrowsLeavesNoSubscribedConnectionInThePool() {
         assumeShardChannels();
         JedisShardedPubSub listener = new JedisShardedPubSub() {
             @Override
@@ -175,14 +175,14 @@ class AdaptersIT extends AdaptersAtAShard {
     }
 
     /** Stops the coordinator after the subscription has received its slot map. */
-    private static void lose(ScriptedCoordinator lost, SlotMapSubscription subscription) {
-        Await.until(SOON, () -> "a map", subscription::live);
+    private static void stopCoordinator(ScriptedCoordinator lost, SlotMapSubscription subscription) {
+        Await.until(TIMEOUT, () -> "a map", subscription::live);
         lost.close();
-        Await.until(SOON, () -> "the end of the stream", () -> !subscription.live());
+        Await.until(TIMEOUT, () -> "the end of the stream", () -> !subscription.live());
     }
 
     @Test
-    void noCommandStaysWithAPrimaryWhoseFailoverWasNotSeen() {
+    void commandsLeaveAFrozenPrimaryEvenIfItsFailoverEventWasMissed() {
         Vertx vertx = Vertx.vertx();
         try (FollowingClusterClient client = FollowingClusterClient.create(
                 slots, List.of(RedisURI.create("redis://" + primary.address())), RetryPolicy.DEFAULT)) {
@@ -195,23 +195,23 @@ class AdaptersIT extends AdaptersAtAShard {
                     RetryPolicy.DEFAULT));
             Supplier<List<Future<?>>> read = () ->
                     List.of(lettuce.get("k"), redis.get("k").toCompletionStage().toCompletableFuture());
-            assertThat(read.get()).allSatisfy(answer -> assertThat(answer).succeedsWithin(SOON));
+            assertThat(read.get()).allSatisfy(answer -> assertThat(answer).succeedsWithin(TIMEOUT));
 
             List<Future<?>> answers = new ArrayList<>();
-            replaceSilentPrimary(() -> answers.addAll(read.get()), () -> assertThat(answers)
-                    .allSatisfy(answer -> assertThat(answer).succeedsWithin(SOON)));
+            replaceFrozenPrimary(() -> answers.addAll(read.get()), () -> assertThat(answers)
+                    .allSatisfy(answer -> assertThat(answer).succeedsWithin(TIMEOUT)));
         } finally {
             vertx.close().toCompletionStage().toCompletableFuture().join();
         }
     }
 
     @Test
-    void noShardChannelStaysWithAPrimaryWhoseFailoverWasNotSeen() {
+    void shardChannelsLeaveAFrozenPrimaryEvenIfItsFailoverEventWasMissed() {
         assumeShardChannels();
         try (ShardChannel channel = ShardChannel.open(coordinator.address(), List.of(primary.address()), "news")) {
             channel.awaitMessages("at first");
-            replaceSilentPrimary(() -> {}, () -> channel.awaitMessages("from the successor"));
-            channel.assertEnds();
+            replaceFrozenPrimary(() -> {}, () -> channel.awaitMessages("from the successor"));
+            channel.assertUnsubscribes();
         }
     }
 
@@ -219,13 +219,13 @@ class AdaptersIT extends AdaptersAtAShard {
      * Freezes the primary and replaces it. {@code before} runs before the promotion, and {@code after} runs once the
      * new slot map is published. The old primary is frozen during both.
      */
-    private void replaceSilentPrimary(Runnable before, Runnable after) {
-        String former = inMap(primary);
+    private void replaceFrozenPrimary(Runnable before, Runnable after) {
+        String former = nodeJson(primary);
         primary.sigstop();
         try {
             before.run();
             promoteReplica();
-            coordinator.skipTo(inMap(replica), former);
+            coordinator.skipTo(nodeJson(replica), former);
             after.run();
         } finally {
             primary.sigcont();

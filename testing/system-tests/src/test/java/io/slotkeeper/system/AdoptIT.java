@@ -37,11 +37,11 @@ class AdoptIT implements PrintLogs.Source {
     }
 
     @Test
-    void aRunningClusterIsTakenOverAndHandedBackUnderLoad() {
+    void aRunningClusterIsAdoptedAndReleasedUnderLoad() {
         // Six agents work at the same time in one cold JVM. On a busy machine that takes longer than the default lease.
         SystemOptions options = SystemOptions.of("adopt", 3, 1).withCoordinatorFlags("--adopt", "--lease=3s");
         NativeCluster running = NativeCluster.start(options.binary(), 3, 1, NODE_TIMEOUT);
-        try (SystemCluster beside = SystemCluster.beside(running.group(), options)) {
+        try (SystemCluster beside = SystemCluster.attachTo(running.group(), options)) {
             cluster = beside;
             awaitPhase(cluster, "waiting");
             Await.asserted(SystemCluster.SOON, () -> assertThat(
@@ -49,21 +49,21 @@ class AdoptIT implements PrintLogs.Source {
                     .as("roles of registered nodes that belong to no shard")
                     .hasSize(6)
                     .containsOnly("spare"));
-            giveAll(cluster, "CONFIG", "SET", "slowlog-max-len", "64");
-            giveAll(cluster, "ACL", "SETUSER", "app", "on", ">secret", "~app:*", "+@read");
+            runOnAllNodes(cluster, "CONFIG", "SET", "slowlog-max-len", "64");
+            runOnAllNodes(cluster, "ACL", "SETUSER", "app", "on", ">secret", "~app:*", "+@read");
             Map<String, String> before = settings(cluster);
             try (WriteLoad load = cluster.load(2)) {
                 load.awaitMore(200, SystemCluster.SOON);
                 adopt(cluster, before, load);
-                History quiet = load.stop();
-                assertThat(quiet.errors()).as("errors while adopted").isEmpty();
+                History writes = load.stop();
+                assertThat(writes.errors()).as("errors while adopted").isEmpty();
             }
             failOver(cluster);
             try (WriteLoad load = cluster.load(2)) {
                 load.awaitMore(200, SystemCluster.SOON);
-                done(cluster.cli("rebalance", "--weight", "s1=1.05"), "is done");
+                assertSucceeded(cluster.cli("rebalance", "--weight", "s1=1.05"), "is done");
                 ClusterChecks.assertCleanForRedisCli(cluster);
-                done(cluster.cli("release"), "Slotkeeper is observing");
+                assertSucceeded(cluster.cli("release"), "Slotkeeper is observing");
                 load.awaitMore(500, SystemCluster.SOON);
                 assertThat(settings(cluster)).isEqualTo(before);
                 assertThat(load.stop().errors())
@@ -76,11 +76,11 @@ class AdoptIT implements PrintLogs.Source {
     }
 
     private static void adopt(SystemCluster cluster, Map<String, String> before, WriteLoad load) {
-        done(onceAllAreHeard(cluster, "adopt", "--dry-run"), "s1: slots 0-5460");
-        done(onceAllAreHeard(cluster, "observe"), "Slotkeeper is observing");
+        assertSucceeded(runWhenAllAgentsReport(cluster, "adopt", "--dry-run"), "s1: slots 0-5460");
+        assertSucceeded(runWhenAllAgentsReport(cluster, "observe"), "Slotkeeper is observing");
         assertThat(settings(cluster)).isEqualTo(before);
         assertThat(cluster.cli("failover", "s1").err()).contains("cannot promote a replica; adopt the cluster first");
-        done(onceAllAreHeard(cluster, "adopt"), "All 3 shards serve");
+        assertSucceeded(runWhenAllAgentsReport(cluster, "adopt"), "All 3 shards are serving clients");
         cluster.awaitHealthy();
         load.awaitMore(500, SystemCluster.SOON);
         assertThat(settings(cluster)).isNotEqualTo(before);
@@ -95,12 +95,12 @@ class AdoptIT implements PrintLogs.Source {
      * Runs a command, and retries while it is refused because of a silent agent. A busy machine can starve an agent for
      * a second; the refusal changes nothing.
      */
-    private static CommandResult onceAllAreHeard(SystemCluster cluster, String... words) {
+    private static CommandResult runWhenAllAgentsReport(SystemCluster cluster, String... words) {
         return Await.value(SystemCluster.SOON, () -> "heartbeats from all agents", () -> Optional.of(cluster.cli(words))
                 .filter(result -> !result.err().contains("has stopped sending heartbeats")));
     }
 
-    private static void giveAll(SystemCluster cluster, String... command) {
+    private static void runOnAllNodes(SystemCluster cluster, String... command) {
         for (int i = 1; i <= 6; i++) {
             try (RedisProbe probe = cluster.probe("a" + i)) {
                 probe.command(command);
@@ -128,10 +128,10 @@ class AdoptIT implements PrintLogs.Source {
     /** Checks that Redis Cluster's own failover works again, and that the slot map follows it. */
     private static void failOverNatively(SystemCluster cluster) {
         String former = cluster.primary("s3");
-        String heir = cluster.replicas("s3").get(0);
+        String successor = cluster.replicas("s3").get(0);
         cluster.server(former).kill9();
         Await.asserted(
-                Duration.ofSeconds(30), () -> assertThat(cluster.primary("s3")).isEqualTo(heir));
+                Duration.ofSeconds(30), () -> assertThat(cluster.primary("s3")).isEqualTo(successor));
         assertThat(cluster.rest().get("/v1/status").path("phase").asText()).isEqualTo("observing");
     }
 
@@ -142,7 +142,7 @@ class AdoptIT implements PrintLogs.Source {
                 .isEqualTo(phase));
     }
 
-    private static void done(CommandResult result, String output) {
+    private static void assertSucceeded(CommandResult result, String output) {
         assertThat(result.code()).as(result.toString()).isZero();
         assertThat(result.out()).contains(output);
     }

@@ -54,12 +54,12 @@ final class AgentJvms implements AutoCloseable {
 
     /** Starts all agents. */
     void start() {
-        if (options.agentsApart()) {
+        if (options.separateAgents()) {
             for (int i = 0; i < options.nodes(); i++) {
-                start(enlist(i), redis.server(i));
+                start(register(i), redis.server(i));
             }
         } else {
-            startIn(words -> JavaProcess.together(logs.resolve("agents.log"), heapOf(options.nodes()), words));
+            startIn(arguments -> JavaProcess.together(logs.resolve("agents.log"), heapOf(options.nodes()), arguments));
         }
     }
 
@@ -67,44 +67,44 @@ final class AgentJvms implements AutoCloseable {
     void startIn(Function<List<String>, JavaProcess> jvm) {
         List<String> all = new ArrayList<>();
         for (int i = 0; i < options.nodes(); i++) {
-            all.addAll(words(enlist(i), i, nodeWords(redis.server(i))));
+            all.addAll(arguments(register(i), i, nodeArguments(redis.server(i))));
         }
         JavaProcess together = jvm.apply(all);
         servers.keySet().forEach(name -> jvms.put(name, together));
     }
 
     /** Adds a node to {@link #servers} and returns the name of its agent. */
-    private String enlist(int index) {
+    private String register(int index) {
         String name = "a" + (index + 1);
         servers.put(name, redis.server(index));
         return name;
     }
 
     private void start(String name, RedisServer server) {
-        startExtra(name, name, nodeWords(server));
+        startExtra(name, name, nodeArguments(server));
     }
 
     /** Starts an additional agent, which is stopped together with the cluster. */
-    JavaProcess startExtra(String name, String logName, List<String> words) {
+    JavaProcess startExtra(String name, String logName, List<String> arguments) {
         JavaProcess started = JavaProcess.slotkeeper(
                 options.release(),
-                options.places().enter(name),
+                options.hostLayout().enter(name),
                 logs.resolve(logName + ".log"),
                 HEAP,
-                words(name, jvms.size(), words));
+                arguments(name, jvms.size(), arguments));
         jvms.put(logName, started);
         return started;
     }
 
     /** Starts additional agents in one JVM, each with its own arguments. */
-    void startExtras(String logName, Map<String, List<String>> wordsByName) {
+    void startExtras(String logName, Map<String, List<String>> argumentsByName) {
         List<String> all = new ArrayList<>();
         int index = jvms.size();
-        for (String name : new TreeSet<>(wordsByName.keySet())) {
-            all.addAll(words(name, index++, wordsByName.get(name)));
+        for (String name : new TreeSet<>(argumentsByName.keySet())) {
+            all.addAll(arguments(name, index++, argumentsByName.get(name)));
         }
-        JavaProcess together = JavaProcess.together(logs.resolve(logName + ".log"), heapOf(wordsByName.size()), all);
-        wordsByName.keySet().forEach(name -> jvms.put(name, together));
+        JavaProcess together = JavaProcess.together(logs.resolve(logName + ".log"), heapOf(argumentsByName.size()), all);
+        argumentsByName.keySet().forEach(name -> jvms.put(name, together));
     }
 
     private static List<String> heapOf(int agents) {
@@ -117,7 +117,7 @@ final class AgentJvms implements AutoCloseable {
      */
     void addNodes(String... names) {
         startExtras(
-                "added", Stream.of(names).collect(Collectors.toMap(name -> name, name -> nodeWords(startNode(name)))));
+                "added", Stream.of(names).collect(Collectors.toMap(name -> name, name -> nodeArguments(startNode(name)))));
     }
 
     private RedisServer startNode(String name) {
@@ -135,8 +135,8 @@ final class AgentJvms implements AutoCloseable {
         servers.values().stream().filter(server -> !server.isAlive()).forEach(RedisServer::start);
     }
 
-    void takePrecedence() {
-        jvms.values().stream().distinct().forEach(JavaProcess::takePrecedence);
+    void raisePriority() {
+        jvms.values().stream().distinct().forEach(JavaProcess::raisePriority);
     }
 
     /** Restarts an agent with another release, and with arguments in addition to its original ones. */
@@ -147,39 +147,39 @@ final class AgentJvms implements AutoCloseable {
     }
 
     /** Returns the arguments that connect an agent to its node. */
-    private List<String> nodeWords(RedisServer server) {
-        List<String> words = new ArrayList<>();
+    private List<String> nodeArguments(RedisServer server) {
+        List<String> arguments = new ArrayList<>();
         if (options.overSockets()) {
-            words.add("--redis=unix:" + server.options().endpoint().unixSocket().orElseThrow());
-            words.add("--announce=" + server.address());
+            arguments.add("--redis=unix:" + server.options().endpoint().unixSocket().orElseThrow());
+            arguments.add("--announce=" + server.address());
         } else {
-            words.add("--redis=" + server.address());
+            arguments.add("--redis=" + server.address());
         }
-        options.password().ifPresent(secret -> words.add("--redis-password-file=" + secretFile(secret)));
+        options.password().ifPresent(secret -> arguments.add("--redis-password-file=" + writePasswordFile(secret)));
         options.tls()
-                .ifPresent(files -> words.addAll(List.of(
+                .ifPresent(files -> arguments.addAll(List.of(
                         "--redis-tls",
                         "--redis-ca-file=" + files.authority(),
                         "--redis-cert-file=" + files.certificate(),
                         "--redis-key-file=" + files.key())));
-        return words;
+        return arguments;
     }
 
-    private List<String> words(String name, int index, List<String> words) {
+    private List<String> arguments(String name, int index, List<String> arguments) {
         List<String> all = new ArrayList<>(List.of(
                 "agent",
                 "--name=" + name,
-                "--host=" + options.places().address(name),
+                "--host=" + options.hostLayout().address(name),
                 "--zone=z" + (index % 2),
                 "--cluster-port=" + FreePorts.reserve(),
                 "--seeds=" + seeds.get()));
         all.addAll(options.agentFlags());
-        all.addAll(words);
+        all.addAll(arguments);
         return all;
     }
 
     /** Writes the Redis password file of all agents. Running agents reread the file. */
-    Path secretFile(String secret) {
+    Path writePasswordFile(String secret) {
         try {
             return Files.writeString(redis.directory().resolve("redis-password"), secret);
         } catch (IOException e) {
@@ -226,7 +226,7 @@ final class AgentJvms implements AutoCloseable {
      * Stops all nodes and agents, and restarts them with their data at new addresses. The old addresses drop packets.
      */
     void readdressAll() {
-        TestNetwork network = options.places().network().orElseThrow();
+        TestNetwork network = options.hostLayout().network().orElseThrow();
         names().forEach(name -> jvms.remove(name).close());
         servers.values().forEach(RedisServer::stop);
         servers.replaceAll((name, before) ->

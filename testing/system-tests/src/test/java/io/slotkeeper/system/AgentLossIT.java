@@ -13,30 +13,30 @@ import org.junit.jupiter.api.Test;
 /** Kills or freezes agents while their nodes are healthy. The nodes must not be affected. */
 @OnSharedCluster
 class AgentLossIT {
-    private static final Duration QUIET = Duration.ofSeconds(10);
+    private static final Duration OBSERVATION_TIME = Duration.ofSeconds(10);
     /** An agent reports a node as hung after this time without a reply, whatever the state of the node's process. */
     private static final Duration BUSY_AFTER = Duration.ofSeconds(15);
     /** One and a half heartbeat intervals. After this time the agent has sent a probe to its frozen node. */
-    private static final Duration ASKED = Duration.ofMillis(150);
+    private static final Duration PROBE_SENT_AFTER = Duration.ofMillis(150);
 
     @Test
     void lostAgentsCauseNoFailoverAndComeBack(SystemCluster cluster) {
-        String killedOfPrimary = cluster.primary("s1");
-        String killedOfReplica = cluster.replicas("s2").get(0);
+        String killedPrimaryAgent = cluster.primary("s1");
+        String killedReplicaAgent = cluster.replicas("s2").get(0);
         String frozen = cluster.primary("s3");
         JsonNode map = cluster.rest().get("/v1/slots");
         long entries = cluster.historyEnd();
         try (WriteLoad load = cluster.load(2)) {
             load.awaitMore(100, SystemCluster.SOON);
-            cluster.agent(killedOfPrimary).kill9();
-            cluster.agent(killedOfReplica).kill9();
+            cluster.agent(killedPrimaryAgent).kill9();
+            cluster.agent(killedReplicaAgent).kill9();
             cluster.agent(frozen).freeze();
 
             for (String shard : List.of("s1", "s2", "s3")) {
                 cluster.awaitHistory(entries, shard, "DECISION_NOTED", "AGENT_LOST");
                 awaitFinding(cluster, shard);
             }
-            Await.throughout(QUIET, () -> {
+            Await.throughout(OBSERVATION_TIME, () -> {
                 assertThat(cluster.rest().get("/v1/slots")).isEqualTo(map);
                 load.awaitMore(1, SystemCluster.SOON);
             });
@@ -56,15 +56,15 @@ class AgentLossIT {
 
     /** An agent that was frozen must not count its own pause as silence of the node. */
     @Test
-    void anAgentThatWasStoppedWithAnOpenQuestionDoesNotTakeItsNodeForHung(SystemCluster cluster) {
+    void anAgentFrozenDuringAProbeDoesNotReportItsNodeAsHung(SystemCluster cluster) {
         String primary = cluster.primary("s2");
         JsonNode map = cluster.rest().get("/v1/slots");
         cluster.server(primary).sigstop();
-        Await.pass(System.nanoTime(), ASKED);
+        Await.sleepUntilElapsed(System.nanoTime(), PROBE_SENT_AFTER);
         cluster.agent(primary).freeze();
         cluster.server(primary).sigcont();
         try (WriteLoad load = cluster.load(2)) {
-            Await.pass(System.nanoTime(), BUSY_AFTER.plusMillis(500));
+            Await.sleepUntilElapsed(System.nanoTime(), BUSY_AFTER.plusMillis(500));
             cluster.agent(primary).thaw();
             Await.throughout(Duration.ofSeconds(5), () -> {
                 assertThat(cluster.rest().get("/v1/slots")).isEqualTo(map);

@@ -63,15 +63,15 @@ class ApiAccessIT {
         List<String> all = new ArrayList<>(List.of(words));
         all.add("--api-ca-file=" + certificates.authority());
         all.add("--api-token-file=" + Files.writeString(dir.resolve("token"), token + "\n"));
-        return bare(all.toArray(String[]::new));
+        return runPlain(all.toArray(String[]::new));
     }
 
-    private CommandResult bare(String... words) {
-        return CommandResult.here("https://127.0.0.1:" + port, words);
+    private CommandResult runPlain(String... words) {
+        return CommandResult.runInProcess("https://127.0.0.1:" + port, words);
     }
 
     @Test
-    void aTokenAllowsWhatItIsFor() throws IOException {
+    void aTokenAllowsOnlyTheRequestsOfItsRole() throws IOException {
         assertThat(run(READER, "status").code()).isZero();
         CommandResult refused = run(READER, "pause", "--for", "1m");
         assertThat(refused.code()).as(refused.toString()).isEqualTo(FAILED);
@@ -81,29 +81,29 @@ class ApiAccessIT {
     }
 
     @Test
-    void whoShowsNoneIsToldHow() throws IOException {
+    void aMissingTokenErrorNamesTheFlag() throws IOException {
         String authority = "--api-ca-file=" + certificates.authority();
         for (String command : List.of("status", "watch")) {
-            CommandResult unknown = bare(command, authority);
+            CommandResult unknown = runPlain(command, authority);
             assertThat(unknown.code()).as(unknown.toString()).isEqualTo(FAILED);
             assertThat(unknown.err()).contains("--api-token-file");
         }
     }
 
     @Test
-    void whoDoesNotKnowTheCertificateIsToldHow() throws IOException {
+    void anUntrustedCertificateErrorNamesTheFlag() throws IOException {
         CommandResult untrusted = CommandResult.run(dir.resolve("cli.log"), "https://127.0.0.1:" + port, "status");
         assertThat(untrusted.code()).as(untrusted.toString()).isEqualTo(UNREACHABLE);
         assertThat(untrusted.err()).contains("--api-ca-file");
-        CommandResult wrong = bare("status", "--api-ca-file=" + Files.writeString(dir.resolve("no.pem"), "no"));
+        CommandResult wrong = runPlain("status", "--api-ca-file=" + Files.writeString(dir.resolve("no.pem"), "no"));
         assertThat(wrong.code()).as(wrong.toString()).isEqualTo(USAGE);
-        CommandResult plain = CommandResult.here("http://127.0.0.1:" + port, "status");
+        CommandResult plain = CommandResult.runInProcess("http://127.0.0.1:" + port, "status");
         assertThat(plain.code()).as(plain.toString()).isEqualTo(UNREACHABLE);
         assertThat(plain.err()).contains("https://");
     }
 
     @Test
-    void aWrongFileIsRefusedBeforeAnythingStarts() throws IOException {
+    void anInvalidTokensFileIsRefusedBeforeAnythingStarts() throws IOException {
         Path tokens = Files.writeString(dir.resolve("wrong"), "admin 0123456789abcdef and more\n");
         try (JavaProcess refused = JavaProcess.slotkeeper(
                 dir.resolve("wrong.log"),

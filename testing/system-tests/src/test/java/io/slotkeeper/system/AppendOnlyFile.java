@@ -14,10 +14,10 @@ import java.util.stream.Stream;
 
 /** The part of a server's AOF that the server currently appends to. */
 record AppendOnlyFile(RedisServer server) {
-    private static final String END_OF_NOTE = "' end)\r\n";
+    private static final String END_OF_MARKER = "' end)\r\n";
 
-    boolean endsWithNote() throws IOException {
-        return read(path()).endsWith(END_OF_NOTE);
+    boolean endsWithMarker() throws IOException {
+        return read(path()).endsWith(END_OF_MARKER);
     }
 
     /**
@@ -26,13 +26,13 @@ record AppendOnlyFile(RedisServer server) {
      *
      * @param kept maps the number of bytes after the last marker to the number of bytes to keep
      */
-    void cutBehindLastNote(IntUnaryOperator kept) {
+    void truncateAfterLastMarker(IntUnaryOperator kept) {
         try (FileChannel file = FileChannel.open(path(), StandardOpenOption.WRITE)) {
             String content = read(path());
-            int note = content.lastIndexOf(END_OF_NOTE);
-            if (note >= 0) {
-                int noted = note + END_OF_NOTE.length();
-                file.truncate((long) noted + kept.applyAsInt(content.length() - noted));
+            int marker = content.lastIndexOf(END_OF_MARKER);
+            if (marker >= 0) {
+                int markerEnd = marker + END_OF_MARKER.length();
+                file.truncate((long) markerEnd + kept.applyAsInt(content.length() - markerEnd));
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);

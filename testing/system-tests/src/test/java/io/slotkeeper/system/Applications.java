@@ -48,7 +48,7 @@ final class Applications implements AutoCloseable {
 
     private static final int THREADS = 3;
     /** A thread count above the size of the connection pools: 8 in Jedis, 6 in Vert.x. */
-    private static final int CROWD = 12;
+    private static final int MANY_THREADS = 12;
     /** Longer than any outage that a test allows, so that a timeout never unblocks a thread. */
     private static final int JEDIS_TIMEOUT_MILLIS = 60_000;
 
@@ -77,8 +77,8 @@ final class Applications implements AutoCloseable {
     /**
      * Starts the applications with so many threads that some wait for a pooled connection when a node does not reply.
      */
-    static Applications crowded(SystemCluster cluster) {
-        return start(cluster, coordinatorOf(cluster), CROWD);
+    static Applications startWithManyThreads(SystemCluster cluster) {
+        return start(cluster, coordinatorOf(cluster), MANY_THREADS);
     }
 
     private static String coordinatorOf(SystemCluster cluster) {
@@ -112,8 +112,8 @@ final class Applications implements AutoCloseable {
         run("Lettuce", lettuce(follow(coordinators), RedisURI.create(first.getHost(), first.getPort())));
         run("Vert.x", vertx(follow(coordinators), "redis://" + first));
         run("Spring", spring(follow(coordinators), RedisURI.create(first.getHost(), first.getPort())));
-        running.forEach((name, gaps) ->
-                Await.until(SystemCluster.SOON, () -> name + " to get replies; errors: " + gaps.errors(), () -> gaps.answers() > 300));
+        running.forEach((name, meter) ->
+                Await.until(SystemCluster.SOON, () -> name + " to get replies; errors: " + meter.errors(), () -> meter.answers() > 300));
     }
 
     /** Opens a new subscription, because the applications share nothing. */
@@ -224,23 +224,23 @@ final class Applications implements AutoCloseable {
     }
 
     /** Waits until every thread has received another reply. */
-    void awaitAnswers() {
+    void awaitReplies() {
         long now = System.nanoTime();
-        running.forEach((name, gaps) -> Await.until(
+        running.forEach((name, meter) -> Await.until(
                 SystemCluster.SOON,
-                () -> "a thread of " + name + " has had no reply for " + gaps.longest() + "; " + gaps.errors(),
-                () -> gaps.haveAllAnswersSince(now)));
+                () -> "a thread of " + name + " has had no reply for " + meter.longest() + "; " + meter.errors(),
+                () -> meter.haveAllAnswersSince(now)));
     }
 
     /** Injects a fault, and checks that no application saw an error or an outage longer than the limit. */
-    void judge(String fault, Duration longest, Runnable damage) {
+    void assertTolerates(String fault, Duration longest, Runnable injection) {
         running.values().forEach(OutageMeter::reset);
-        damage.run();
-        running.forEach((name, gaps) -> {
+        injection.run();
+        running.forEach((name, meter) -> {
             System.out.printf(
-                    "%s, %s: no reply for %d ms%n", fault, name, gaps.longest().toMillis());
-            assertThat(gaps.errors()).as("%s: errors of %s", fault, name).isEmpty();
-            assertThat(gaps.longest()).as("%s: longest outage of %s", fault, name).isLessThan(longest);
+                    "%s, %s: no reply for %d ms%n", fault, name, meter.longest().toMillis());
+            assertThat(meter.errors()).as("%s: errors of %s", fault, name).isEmpty();
+            assertThat(meter.longest()).as("%s: longest outage of %s", fault, name).isLessThan(longest);
         });
     }
 

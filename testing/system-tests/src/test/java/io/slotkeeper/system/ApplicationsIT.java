@@ -38,17 +38,17 @@ import redis.clients.jedis.params.ClientKillParams.SkipMe;
 @OnSharedCluster
 class ApplicationsIT {
     /** The limit for a busy machine. See docs/clients.md for the times on an idle one. */
-    private static final Duration LONGEST_GAP = Duration.ofSeconds(5);
+    private static final Duration MAX_OUTAGE = Duration.ofSeconds(5);
 
     private static final Pattern READS_OR_WRITES = Pattern.compile("^id=(\\d+) .* cmd=(?:get|set) ");
 
     private static final Pattern GETS = Pattern.compile("cmdstat_get:calls=(\\d+)");
 
     @Test
-    void noApplicationHearsOfACrash(SystemCluster cluster) {
+    void applicationsSeeNoErrorWhenAPrimaryCrashes(SystemCluster cluster) {
         try (Applications applications = Applications.start(cluster)) {
             for (String shard : List.of("s1", "s2", "s3")) {
-                applications.judge("kill -9 of the primary of " + shard, LONGEST_GAP, () -> {
+                applications.assertTolerates("kill -9 of the primary of " + shard, MAX_OUTAGE, () -> {
                     cluster.server(cluster.primary(shard)).kill9();
                     cluster.heal();
                 });
@@ -58,28 +58,28 @@ class ApplicationsIT {
 
     /** A firewall, a proxy or the node's {@code timeout} setting can close connections while the node is healthy. */
     @Test
-    void noApplicationHearsOfConnectionsThatEnd(SystemCluster cluster) {
+    void applicationsSeeNoErrorWhenConnectionsAreClosed(SystemCluster cluster) {
         try (Applications applications = Applications.start(cluster)) {
-            applications.judge("closed connections", LONGEST_GAP, () -> {
+            applications.assertTolerates("closed connections", MAX_OUTAGE, () -> {
                 for (String shard : List.of("s1", "s2", "s3")) {
-                    endConnections(cluster.server(cluster.primary(shard)).address());
+                    killConnections(cluster.server(cluster.primary(shard)).address());
                 }
             });
         }
     }
 
     /** Kills the applications' connections, which are those whose last command was GET or SET. */
-    private static void endConnections(HostAndPort node) {
+    private static void killConnections(HostAndPort node) {
         AtomicLong ended = new AtomicLong();
         try (Jedis jedis = new Jedis(node)) {
             Await.until(
                     SystemCluster.SOON,
                     () -> "20 killed connections, but only " + ended + " at " + node,
-                    () -> ended.addAndGet(endThoseOfNow(jedis)) >= 20);
+                    () -> ended.addAndGet(killCurrentConnections(jedis)) >= 20);
         }
     }
 
-    private static long endThoseOfNow(Jedis jedis) {
+    private static long killCurrentConnections(Jedis jedis) {
         return jedis.clientList()
                 .lines()
                 .map(READS_OR_WRITES::matcher)
@@ -91,7 +91,7 @@ class ApplicationsIT {
 
     /** Each thread that gets TRYAGAIN holds a pooled connection, and needs one for its retry. */
     @Test
-    void threadsThatAreRefusedDoNotWaitForEachOthersConnections(SystemCluster cluster) {
+    void retryingThreadsDoNotDeadlockOnTheConnectionPool(SystemCluster cluster) {
         int threads = 2 * ConnectionPoolConfig.DEFAULT_MAX_TOTAL;
         String refusal =
                 "if redis.call('INCR', KEYS[1]) < 50 then return redis.error_reply('TRYAGAIN later') end return 1";
@@ -105,7 +105,7 @@ class ApplicationsIT {
                     .toList();
 
             answers.forEach(answer -> assertThat(answer)
-                    .succeedsWithin(LONGEST_GAP.multipliedBy(4))
+                    .succeedsWithin(MAX_OUTAGE.multipliedBy(4))
                     .isEqualTo(1L));
             redis.del("refusals");
         } finally {
@@ -114,9 +114,9 @@ class ApplicationsIT {
     }
 
     @Test
-    void noApplicationHearsOfASwitchover(SystemCluster cluster) {
+    void applicationsSeeNoErrorDuringASwitchover(SystemCluster cluster) {
         try (Applications applications = Applications.start(cluster)) {
-            applications.judge("switchover", LONGEST_GAP, () -> {
+            applications.assertTolerates("switchover", MAX_OUTAGE, () -> {
                 Promote.bySwitchover(cluster.rest(), "s1");
                 cluster.heal();
             });
@@ -129,23 +129,23 @@ class ApplicationsIT {
      */
     @Test
     void applicationsWorkWithoutACoordinatorOfTheirCluster(SystemCluster cluster) {
-        int nobody = FreePorts.reserve();
-        try (ScriptedCoordinator stranger = ScriptedCoordinator.ofAnotherCluster(nobody);
+        int unusedPort = FreePorts.reserve();
+        try (ScriptedCoordinator otherCoordinator = ScriptedCoordinator.ofAnotherCluster(unusedPort);
                 Applications applications = Applications.start(
                         cluster,
-                        stranger.address() + ","
+                        otherCoordinator.address() + ","
                                 + cluster.server(cluster.primary("s1")).address())) {
-            applications.judge("coordinators of other clusters", LONGEST_GAP, () -> Promote.bySwitchover(cluster.rest(), "s3"));
+            applications.assertTolerates("coordinators of other clusters", MAX_OUTAGE, () -> Promote.bySwitchover(cluster.rest(), "s3"));
         } finally {
-            FreePorts.release(nobody);
+            FreePorts.release(unusedPort);
         }
     }
 
     /** Every thread with a command on the frozen primary blocks until the agent kills the process. */
     @Test
-    void noApplicationHearsOfAPrimaryThatHangs(SystemCluster cluster) {
+    void applicationsSeeNoErrorWhenAPrimaryHangs(SystemCluster cluster) {
         try (Applications applications = Applications.start(cluster)) {
-            applications.judge("SIGSTOP of a primary", LONGEST_GAP.multipliedBy(2), () -> {
+            applications.assertTolerates("SIGSTOP of a primary", MAX_OUTAGE.multipliedBy(2), () -> {
                 long entries = cluster.historyEnd();
                 cluster.server(cluster.primary("s2")).sigstop();
                 cluster.awaitHistory(entries, "s2", "PRIMARY_ACTIVATED", "PRIMARY_HUNG");
@@ -156,11 +156,11 @@ class ApplicationsIT {
 
     /** Simulates a partitioned host: existing connections stay open, and new ones get no reply. */
     @Test
-    void noThreadStaysWithAPrimaryThatWasReplacedInSilence(SystemCluster cluster) {
+    void noThreadStaysBlockedOnAnUnreachablePrimary(SystemCluster cluster) {
         String primary = cluster.primary("s1");
-        try (Applications applications = Applications.crowded(cluster)) {
-            applications.judge(
-                    "an unreachable primary", LONGEST_GAP.multipliedBy(4), () -> silence(cluster, primary, applications));
+        try (Applications applications = Applications.startWithManyThreads(cluster)) {
+            applications.assertTolerates(
+                    "an unreachable primary", MAX_OUTAGE.multipliedBy(4), () -> freezeUntilReplaced(cluster, primary, applications));
         }
     }
 
@@ -169,17 +169,17 @@ class ApplicationsIT {
      * coordinator's start time.
      */
     @Test
-    void noThreadStaysWithAPrimaryThatFellSilentWhileNoMapWasPushed(SystemCluster cluster) {
+    void noThreadStaysBlockedOnAPrimaryThatFrozeWhileTheCoordinatorWasDown(SystemCluster cluster) {
         String primary = cluster.primary("s1");
-        try (Applications applications = Applications.crowded(cluster)) {
+        try (Applications applications = Applications.startWithManyThreads(cluster)) {
             cluster.coordinator().kill9();
-            applications.awaitAnswers();
-            silence(cluster, primary, applications);
+            applications.awaitReplies();
+            freezeUntilReplaced(cluster, primary, applications);
         }
     }
 
     /** Freezes a primary and its agent until the primary is replaced and every thread has received a reply. */
-    private static void silence(SystemCluster cluster, String primary, Applications applications) {
+    private static void freezeUntilReplaced(SystemCluster cluster, String primary, Applications applications) {
         cluster.agent(primary).freeze();
         cluster.server(primary).sigstop();
         try {
@@ -187,7 +187,7 @@ class ApplicationsIT {
             cluster.awaitCoordinator();
             Await.until(SystemCluster.SOON, () -> "a failover", () -> !cluster.primary("s1")
                     .equals(primary));
-            applications.awaitAnswers();
+            applications.awaitReplies();
         } finally {
             cluster.server(primary).kill9();
             cluster.agent(primary).thaw();
@@ -211,7 +211,7 @@ class ApplicationsIT {
             cluster.heal();
             assertThat(cluster.cli("move", "--slots=1", "--to=s1").code()).isZero();
             channel.awaitMessages("back again");
-            channel.assertEnds();
+            channel.assertUnsubscribes();
         }
     }
 
@@ -241,7 +241,7 @@ class ApplicationsIT {
             Future<String> second = readers.beginWithLettuce(key);
             cluster.server(replica).kill9();
             assertThat(List.of(first, second)).allSatisfy(read -> assertThat(read)
-                    .succeedsWithin(LONGEST_GAP.multipliedBy(4))
+                    .succeedsWithin(MAX_OUTAGE.multipliedBy(4))
                     .isEqualTo("1"));
             readers.reads().forEach((client, read) -> assertThat(read.apply(key))
                     .as("%s without the replica", client)
@@ -258,11 +258,11 @@ class ApplicationsIT {
     }
 
     @Test
-    void theMapOfTheLibraryIsThatOfTheCluster(SystemCluster cluster) throws InterruptedException {
-        int nobody = FreePorts.reserve();
+    void theSubscribedSlotMapMatchesTheCluster(SystemCluster cluster) throws InterruptedException {
+        int unusedPort = FreePorts.reserve();
         List<Long> versions = new CopyOnWriteArrayList<>();
         try (SlotMapSubscription slots =
-                SlotMapSubscription.to(Coordinators.at("127.0.0.1:" + nobody, "127.0.0.1:" + cluster.httpPort()))) {
+                SlotMapSubscription.to(Coordinators.at("127.0.0.1:" + unusedPort, "127.0.0.1:" + cluster.httpPort()))) {
             SlotMap first = slots.awaitMap(SystemCluster.SOON);
             slots.addListener(map -> versions.add(map.version()));
             Promote.bySwitchover(cluster.rest(), "s1");
@@ -279,7 +279,7 @@ class ApplicationsIT {
                                 .asText());
             }
         } finally {
-            FreePorts.release(nobody);
+            FreePorts.release(unusedPort);
         }
     }
 }

@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class AtomicMigrationIT {
     private static final int KEYS_PER_SLOT = 100;
     /** The usual upper bound for the duration of this migration. */
-    private static final int LASTS_MILLIS = 900;
+    private static final int DURATION_MILLIS = 900;
 
     private static SystemCluster cluster;
 
@@ -43,7 +43,7 @@ class AtomicMigrationIT {
 
     @ParameterizedTest
     @MethodSource("io.slotkeeper.system.MigrationIT#deaths")
-    void noKeyIsLostByADeathInTheMiddle(Victim victim) {
+    void noKeyIsLostWhenAProcessIsKilledDuringTheMigration(Victim victim) {
         long seed = System.nanoTime();
         Pair pair = MigrationIT.pair(cluster);
         MigrationIT.empty(cluster, pair.from());
@@ -52,7 +52,7 @@ class AtomicMigrationIT {
                         new CheckingClient(cluster.addresses(), Login.NONE).start(2, MigrationIT.slots(), 300, seed)) {
             Await.until(SystemCluster.SOON, client::toString, () -> client.answers() > 200);
             long id = MigrationIT.move(cluster, pair.to(), 0);
-            int millis = new Random(seed).nextInt(LASTS_MILLIS);
+            int millis = new Random(seed).nextInt(DURATION_MILLIS);
             long moment = System.nanoTime() + millis * 1_000_000L;
             Await.until(SystemCluster.SOON, () -> "", () -> System.nanoTime() - moment >= 0);
             victim.kill(cluster, pair);
@@ -68,7 +68,7 @@ class AtomicMigrationIT {
             assertThat(client.unexpected()).as(client.toString()).isEmpty();
             assertThat(data.differences()).isEmpty();
             assertThat(StrayKeys.count(cluster.addresses())).isZero();
-            MigrationIT.assertClosed(cluster);
+            MigrationIT.assertNoOpenSlots(cluster);
         }
         Await.asserted(SystemCluster.SOON, () -> ClusterChecks.assertServes(cluster, 3, 1));
     }

@@ -21,7 +21,7 @@ final class Await {
     private Await() {}
 
     /** Waits until the condition holds. The description is evaluated only on a timeout. */
-    static void until(Duration timeout, Supplier<String> what, Callable<Boolean> condition) {
+    static void until(Duration timeout, Supplier<String> description, Callable<Boolean> condition) {
         try {
             Awaitility.await()
                     .pollDelay(Duration.ZERO)
@@ -29,14 +29,14 @@ final class Await {
                     .atMost(timeout)
                     .until(condition);
         } catch (ConditionTimeoutException e) {
-            throw new AssertionError("Timed out after " + timeout + ": " + what.get(), e);
+            throw new AssertionError("Timed out after " + timeout + ": " + description.get(), e);
         }
     }
 
     /** Waits until the value is present, and returns it. */
-    static <T> T value(Duration timeout, Supplier<String> what, Callable<Optional<T>> value) {
+    static <T> T value(Duration timeout, Supplier<String> description, Callable<Optional<T>> value) {
         AtomicReference<T> found = new AtomicReference<>();
-        until(timeout, what, () -> {
+        until(timeout, description, () -> {
             value.call().ifPresent(found::set);
             return found.get() != null;
         });
@@ -70,7 +70,7 @@ final class Await {
     }
 
     /** Sleeps until the given time has elapsed since a {@link System#nanoTime} value. */
-    static void pass(long sinceNanos, Duration time) {
+    static void sleepUntilElapsed(long sinceNanos, Duration time) {
         long end = sinceNanos + time.toNanos();
         for (long left = end - System.nanoTime(); left > 0; left = end - System.nanoTime()) {
             LockSupport.parkNanos(left);

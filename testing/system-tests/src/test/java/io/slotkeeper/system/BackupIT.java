@@ -50,7 +50,7 @@ class BackupIT {
         try (SlotData data = new SlotData(cluster.addresses()).fill("saved", slots(), 4, 1)) {
             int bigSlot = 100;
             fill(cluster, bigSlot);
-            whereFunctionsRun(cluster, probe -> probe.command("FUNCTION", "LOAD", "REPLACE", LIBRARY));
+            atPrimariesWithFunctions(cluster, probe -> probe.command("FUNCTION", "LOAD", "REPLACE", LIBRARY));
             assertThat(cluster.cli("settings", "set", "slowlog-max-len", "77").code())
                     .isZero();
             try (WriteLoad load = cluster.load(2)) {
@@ -73,14 +73,14 @@ class BackupIT {
 
             try (SystemCluster other =
                     SystemCluster.start(SystemOptions.of("restored", 2, 0).inOneJvm())) {
-                refuseWhatCannotBeUsed(other, backup);
+                assertUnusableBackupsAreRefused(other, backup);
                 CommandResult restored = other.cli("restore", backup.toString());
                 assertThat(restored.code()).as(restored.toString()).isZero();
                 assertThat(other.cli("settings", "list").out()).contains("slowlog-max-len 77");
                 assertThat(data.differencesAt(other.addresses())).isEmpty();
-                whereFunctionsRun(other, probe -> assertThat(probe.command("FCALL", "answer", "0"))
+                atPrimariesWithFunctions(other, probe -> assertThat(probe.command("FCALL", "answer", "0"))
                         .isEqualTo(42L));
-                goOnWithChosenKeys(other, backup, data, bigSlot);
+                restoreSelectedKeys(other, backup, data, bigSlot);
             }
         } finally {
             cluster.cli("settings", "reset", "slowlog-max-len");
@@ -99,15 +99,15 @@ class BackupIT {
         }
     }
 
-    private static void refuseWhatCannotBeUsed(SystemCluster other, Path backup) throws IOException {
-        Path dump = backup.resolve("s2.rdb");
-        byte[] whole = Files.readAllBytes(dump);
+    private static void assertUnusableBackupsAreRefused(SystemCluster other, Path backup) throws IOException {
+        Path rdb = backup.resolve("s2.rdb");
+        byte[] whole = Files.readAllBytes(rdb);
         byte[] damaged = whole.clone();
         damaged[damaged.length / 2]++;
-        Files.write(dump, damaged);
+        Files.write(rdb, damaged);
         assertThat(other.cli("restore", backup.toString()).err())
                 .contains("Nothing was restored: the RDB s2 cannot be used");
-        Files.write(dump, whole);
+        Files.write(rdb, whole);
 
         String small = other.primary("s1");
         try (RedisProbe probe = other.probe(small)) {
@@ -122,7 +122,7 @@ class BackupIT {
         Files.move(away, manifest);
     }
 
-    private static void goOnWithChosenKeys(SystemCluster other, Path backup, SlotData data, int slot) {
+    private static void restoreSelectedKeys(SystemCluster other, Path backup, SlotData data, int slot) {
         assertThat(other.cli("restore", backup.toString()).err()).contains("the cluster holds", "--match '*'");
         String key = "{" + HashTags.forSlot(slot) + "}big0";
         try (RedisProbe probe = other.probe(other.primary("s1"))) {
@@ -136,11 +136,11 @@ class BackupIT {
     }
 
     private static void clear(SystemCluster cluster) {
-        whereFunctionsRun(cluster, probe -> probe.command("FUNCTION", "DELETE", "backed_up"));
+        atPrimariesWithFunctions(cluster, probe -> probe.command("FUNCTION", "DELETE", "backed_up"));
         atPrimaries(cluster, probe -> probe.command("FLUSHALL"));
     }
 
-    private static void whereFunctionsRun(SystemCluster cluster, Consumer<RedisProbe> action) {
+    private static void atPrimariesWithFunctions(SystemCluster cluster, Consumer<RedisProbe> action) {
         if (RedisBinary.find().hasFunctions()) {
             atPrimaries(cluster, action);
         }
@@ -156,7 +156,7 @@ class BackupIT {
 
     /** A new primary that missed the last writes still holds the values that the restore had replaced. */
     @Test
-    void whatWasReplacedIsReplacedAgainAfterAnElection(SystemCluster cluster) {
+    void replacedKeysAreRestoredAgainAfterAPromotion(SystemCluster cluster) {
         Path backup = temporary.resolve("backup");
         try (SlotMapSubscription slots = SlotMapSubscription.to(Coordinators.at("127.0.0.1:" + cluster.httpPort()));
                 RedisClusterClient client = JedisAdapter.following(slots, Set.copyOf(cluster.addresses()))
@@ -216,7 +216,7 @@ class BackupIT {
     }
 
     @Test
-    void aReplicaThatFollowsAnotherShardGivesNoDump(SystemCluster cluster) {
+    void aReplicaOfAnotherShardIsNotUsedForTheBackup(SystemCluster cluster) {
         Path backup = temporary.resolve("backup");
         assertThat(cluster.cli("pause").code()).isZero();
         try (RedisProbe own = cluster.probe(cluster.primary("s1"));
@@ -255,7 +255,7 @@ class BackupIT {
     }
 
     @Test
-    void noKeyIsMissingOrThereTwiceWhileSlotsMove(SystemCluster cluster) throws IOException {
+    void noKeyIsMissingOrDuplicatedWhileSlotsMigrate(SystemCluster cluster) throws IOException {
         try (SlotData data = new SlotData(cluster.addresses()).fill("moving", slots(), 8, 2)) {
             CommandResult move =
                     cluster.cli("move", "--slots=0-5000", "--to=s2", "--throttle=100", "--detach", "-ojson");

@@ -13,24 +13,24 @@ class BackupStormIT {
     private static final int KEYS_IN_A_SLOT = 100;
 
     @Test
-    void allKeysAreBack() throws IOException {
+    void allKeysAreRestored() throws IOException {
         try (Storm storm = new Storm("backup-storm", MigrationIT.slots())) {
             storm.fill("many", KEYS_IN_A_SLOT);
-            storm.blow(round -> {
-                Path shelf = storm.cluster().scratch().resolve("backups");
-                run(storm, round, "backup", "--to=" + shelf, "--keep=1", "--throttle=5M");
+            storm.runRounds(round -> {
+                Path backups = storm.cluster().scratch().resolve("backups");
+                run(storm, round, "backup", "--to=" + backups, "--keep=1", "--throttle=5M");
                 storm.empty();
-                run(storm, round, "restore", shelf.toString());
-                storm.assertAllThere();
+                run(storm, round, "restore", backups.toString());
+                storm.assertAllKeysIntact();
             });
         }
     }
 
-    private static void run(Storm storm, int round, String... words) {
+    private static void run(Storm storm, int round, String... arguments) {
         CompletableFuture<CommandResult> running =
-                CompletableFuture.supplyAsync(() -> storm.cluster().cli(words));
+                CompletableFuture.supplyAsync(() -> storm.cluster().cli(arguments));
         // A node without free memory aborts a restore, and neither command starts without a coordinator.
-        storm.strikeBesideMove(round, "SHORTAGE_OF_MEMORY|.*LEADER");
+        storm.injectDuringMigration(round, "SHORTAGE_OF_MEMORY|.*LEADER");
         storm.cluster().heal();
         CommandResult result = running.join();
         System.out.println(result);

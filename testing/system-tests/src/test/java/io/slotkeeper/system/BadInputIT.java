@@ -61,9 +61,9 @@ class BadInputIT implements PrintLogs.Source {
 
     @Test
     @Order(1)
-    void serversThatAreNotUsable() throws IOException {
-        int garbage = StrangeServer.thatTalksGarbage(servers);
-        int closing = StrangeServer.thatCloses(servers);
+    void unusableServersAreReportedWithARemedy() throws IOException {
+        int garbage = NonRedisServer.startSendingGarbage(servers);
+        int closing = NonRedisServer.startClosing(servers);
         int alone = redis(options -> options.withLine("cluster-enabled no"));
         int full = redis(UnaryOperator.identity());
         try (RedisProbe probe = new RedisProbe(redis.get(1).address())) {
@@ -79,15 +79,15 @@ class BadInputIT implements PrintLogs.Source {
                         "unusable",
                         Map.of(
                                 "garbage",
-                                beside(garbage),
+                                redisFlag(garbage),
                                 "closing",
-                                beside(closing),
+                                redisFlag(closing),
                                 "alone",
-                                beside(alone),
+                                redisFlag(alone),
                                 "full",
-                                beside(full),
+                                redisFlag(full),
                                 "locked",
-                                beside(locked)));
+                                redisFlag(locked)));
 
         assertProblem("garbage", garbage, "NOT_REDIS", "point the agent's --redis at the port of a redis-server");
         assertProblem("closing", closing, "NOT_REDIS", "point the agent's --redis at the port of a redis-server");
@@ -104,7 +104,7 @@ class BadInputIT implements PrintLogs.Source {
 
     @Test
     @Order(2)
-    void tooFewNodes() {
+    void theClusterIsNotFormedWithTooFewNodes() {
         int first = redis(UnaryOperator.identity());
         agent("good1", first);
         Await.asserted(START, () -> {
@@ -113,18 +113,18 @@ class BadInputIT implements PrintLogs.Source {
             assertThat(status.path("text").asText())
                     .contains("1 of 2 nodes are available; 1 more are needed to form 1 shards.");
         });
-        Rest.Answer refused = cluster.rest().promoteNow("failover", "s1", "");
+        Rest.Response refused = cluster.rest().promoteNow("failover", "s1", "");
         assertThat(refused.code()).as(refused.toString()).isIn("CLUSTER_NOT_FORMED", "UNKNOWN_SHARD");
     }
 
     @Test
     @Order(3)
-    void twoAgentsOfOneNameAndTwoOnOneNode() {
+    void duplicateAgentNamesAndSecondAgentsOfANodeAreRefused() {
         int port = redis.get(redis.size() - 1).port();
-        JavaProcess namesake = cluster.agents().startExtra("good1", "namesake", beside(freshRedis()));
-        JavaProcess second = cluster.agents().startExtra("second", "second", beside(port));
-        assertThat(namesake.awaitExit(START)).as(namesake.output()).isEqualTo(FAILED);
-        assertThat(namesake.output())
+        JavaProcess duplicate = cluster.agents().startExtra("good1", "namesake", redisFlag(freshRedis()));
+        JavaProcess second = cluster.agents().startExtra("second", "second", redisFlag(port));
+        assertThat(duplicate.awaitExit(START)).as(duplicate.output()).isEqualTo(FAILED);
+        assertThat(duplicate.output())
                 .contains("AGENT_NAME_TAKEN")
                 .contains("'good1'")
                 .contains("names must be unique")
@@ -140,7 +140,7 @@ class BadInputIT implements PrintLogs.Source {
 
     @Test
     @Order(4)
-    void aNodeTooManyIsASpare() {
+    void anExtraNodeBecomesASpare() {
         agent("good2", redis(UnaryOperator.identity()));
         Await.asserted(
                 START, () -> assertThat(cluster.rest().exchange("/health/ready").status())
@@ -169,10 +169,10 @@ class BadInputIT implements PrintLogs.Source {
     }
 
     private void agent(String name, int port) {
-        cluster.agents().startExtra(name, name, beside(port));
+        cluster.agents().startExtra(name, name, redisFlag(port));
     }
 
-    private static List<String> beside(int port) {
+    private static List<String> redisFlag(int port) {
         return List.of("--redis=127.0.0.1:" + port);
     }
 

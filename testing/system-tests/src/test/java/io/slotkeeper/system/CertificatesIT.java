@@ -41,7 +41,7 @@ class CertificatesIT implements PrintLogs.Source {
             foreign = other.issue("c", ClusterRole.COORDINATOR, List.of(), DAYS);
         }
         cluster = SystemCluster.start(SystemOptions.of("certificates", 1, 1)
-                .withAgentsApart()
+                .withSeparateAgents()
                 .withCoordinators(3)
                 .withCoordinatorFlags(flags(coordinator))
                 .withAgentFlags(flags(agent)));
@@ -72,17 +72,17 @@ class CertificatesIT implements PrintLogs.Source {
      * only keys and is used by Redis nodes that have no such certificates.
      */
     @Test
-    void everyPortAsksForTheRightCertificate() {
-        assumeTrue(OpenPorts.areTold(), "requires Linux to list the open ports of a process");
-        List<Integer> logs = new ArrayList<>();
+    void everyPortRequiresTheRightCertificate() {
+        assumeTrue(OpenPorts.isSupported(), "requires Linux to list the open ports of a process");
+        List<Integer> raftPorts = new ArrayList<>();
         List<Integer> guarded = new ArrayList<>();
         for (String id : cluster.coordinatorIds()) {
-            List<Integer> own = cluster.coordinators().guardedPorts(id);
-            Set<Integer> documented = new TreeSet<>(cluster.coordinators().openPorts(id));
+            List<Integer> own = cluster.coordinators().internalPorts(id);
+            Set<Integer> documented = new TreeSet<>(cluster.coordinators().clientPorts(id));
             documented.addAll(own);
             assertThat(OpenPorts.of(cluster.coordinator(id).pid())).as(id).isEqualTo(documented);
             guarded.addAll(own);
-            logs.add(own.get(own.size() - 1));
+            raftPorts.add(own.get(own.size() - 1));
         }
         for (String name : List.of("a1", "a2")) {
             Set<Integer> own = OpenPorts.of(cluster.agent(name).pid());
@@ -97,7 +97,7 @@ class CertificatesIT implements PrintLogs.Source {
         assertThat(Visitor.with(foreign, ClusterRole.COORDINATOR).letInAt(guarded))
                 .as("with a certificate of another CA")
                 .isEmpty();
-        assertThat(Visitor.with(agent, ClusterRole.AGENT).letInAt(logs))
+        assertThat(Visitor.with(agent, ClusterRole.AGENT).letInAt(raftPorts))
                 .as("with an agent's certificate")
                 .isEmpty();
         assertThat(Visitor.with(coordinator, ClusterRole.COORDINATOR).letInAt(guarded))

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 class ClockStepIT {
     private static final Duration STEP = Duration.ofHours(1);
     /** Longer than a lease, than failure detection, and than the time until the processes see the new clock. */
-    private static final Duration LONG_ENOUGH = Duration.ofSeconds(5);
+    private static final Duration OBSERVATION_TIME = Duration.ofSeconds(5);
 
     @TempDir
     Path directory;
@@ -30,7 +30,7 @@ class ClockStepIT {
             ClusterChecks.assertUndisturbed(cluster, () -> {
                 for (Duration ahead : new Duration[] {STEP, STEP.negated(), Duration.ZERO}) {
                     clock.set(ahead);
-                    Await.pass(System.nanoTime(), LONG_ENOUGH);
+                    Await.sleepUntilElapsed(System.nanoTime(), OBSERVATION_TIME);
                 }
             });
         }

@@ -25,7 +25,7 @@ final class ClusterChecks {
     private ClusterChecks() {}
 
     static void assertServes(SystemCluster cluster, int shards, int replicas) {
-        assertShape(cluster, shards, replicas);
+        assertTopology(cluster, shards, replicas);
         assertCleanForRedisCli(cluster);
         try (WriteLoad load = cluster.load(2)) {
             load.awaitMore(200, SystemCluster.SOON);
@@ -84,7 +84,7 @@ final class ClusterChecks {
                 .isEmpty();
     }
 
-    private static void assertShape(SystemCluster cluster, int shards, int replicas) {
+    private static void assertTopology(SystemCluster cluster, int shards, int replicas) {
         JsonNode map = cluster.rest().get("/v1/slots");
         BitSet slots = new BitSet();
         assertThat(map.path("shards").size()).isEqualTo(shards);
@@ -110,13 +110,13 @@ final class ClusterChecks {
             return;
         }
         try {
-            List<String> words = new ArrayList<>(List.of("redis-cli", "--cluster", "check", node.toString()));
+            List<String> arguments = new ArrayList<>(List.of("redis-cli", "--cluster", "check", node.toString()));
             cluster.tls().ifPresent(files -> {
-                words.addAll(List.of("--tls", "--cacert", files.authority().toString()));
-                words.addAll(List.of("--cert", files.certificate().toString()));
-                words.addAll(List.of("--key", files.key().toString()));
+                arguments.addAll(List.of("--tls", "--cacert", files.authority().toString()));
+                arguments.addAll(List.of("--cert", files.certificate().toString()));
+                arguments.addAll(List.of("--key", files.key().toString()));
             });
-            ProcessBuilder builder = new ProcessBuilder(words).redirectErrorStream(true);
+            ProcessBuilder builder = new ProcessBuilder(arguments).redirectErrorStream(true);
             cluster.password().ifPresent(secret -> builder.environment().put("REDISCLI_AUTH", secret));
             Process check = builder.start();
             String output = new String(check.getInputStream().readAllBytes(), StandardCharsets.UTF_8);

@@ -15,17 +15,17 @@ record CommandResult(int code, String out, String err) {
     private static final long TIMEOUT_SECONDS = 60;
 
     /** Runs a command in this JVM. */
-    static CommandResult here(String coordinator, String... words) {
-        List<String> all = new ArrayList<>(List.of(words));
+    static CommandResult runInProcess(String coordinator, String... arguments) {
+        List<String> all = new ArrayList<>(List.of(arguments));
         all.add("--coordinator=" + coordinator);
         CommandRun run = CommandRun.of(all.toArray(String[]::new));
         return new CommandResult(run.code(), run.out(), run.err());
     }
 
     /** Runs a command in a new JVM. */
-    static CommandResult run(Path log, String coordinator, String... words) {
+    static CommandResult run(Path log, String coordinator, String... arguments) {
         List<String> command = SlotkeeperJvm.command(List.of());
-        command.addAll(List.of(words));
+        command.addAll(List.of(arguments));
         command.add("--coordinator=" + coordinator);
         Path out = log.resolveSibling("cli.out");
         Path err = log.resolveSibling("cli.err");
@@ -36,7 +36,7 @@ record CommandResult(int code, String out, String err) {
             Process process = ProcessReaper.start(builder);
             if (!process.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
                 process.destroyForcibly();
-                throw new AssertionError(String.join(" ", words) + " still runs after " + TIMEOUT_SECONDS + " s");
+                throw new AssertionError(String.join(" ", arguments) + " still runs after " + TIMEOUT_SECONDS + " s");
             }
             return new CommandResult(process.exitValue(), Files.readString(out), Files.readString(err));
         } catch (IOException e) {

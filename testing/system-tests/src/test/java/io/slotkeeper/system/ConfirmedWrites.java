@@ -28,7 +28,7 @@ final class ConfirmedWrites {
     private static final long PACE_NANOS = 2_000_000;
     private static final int REDIRECTIONS = 3;
     /** The oldest key is deleted when there are more keys than this. */
-    private static final int KEPT = 600;
+    private static final int MAX_KEYS = 600;
 
     private final Random random = StormSeed.random("writes");
     private final Map<HostAndPort, Jedis> connections = new HashMap<>();
@@ -43,7 +43,7 @@ final class ConfirmedWrites {
     private final List<Integer> slots;
     private final int replicas;
     private long made;
-    private boolean mayComeBack;
+    private boolean mayReappear;
     private volatile boolean writing;
     private Thread writer;
 
@@ -55,7 +55,7 @@ final class ConfirmedWrites {
 
     void start() {
         deleted.clear();
-        mayComeBack = false;
+        mayReappear = false;
         writing = true;
         writer = new Thread(this::write, "confirmed-writes");
         writer.setDaemon(true);
@@ -69,8 +69,8 @@ final class ConfirmedWrites {
     }
 
     /** Allows deleted keys to reappear, until the next {@link #start}. */
-    void letDeletedKeysComeBack() {
-        mayComeBack = true;
+    void allowDeletedKeysToReappear() {
+        mayReappear = true;
     }
 
     /** Returns the differences between the confirmed writes and the cluster. The writer must be stopped. */
@@ -84,7 +84,7 @@ final class ConfirmedWrites {
                 }
             }
             deleted.stream()
-                    .filter(key -> !mayComeBack && cluster.exists(key))
+                    .filter(key -> !mayReappear && cluster.exists(key))
                     .forEach(key -> differences.add(key + " has reappeared"));
         }
         return differences;
@@ -93,15 +93,15 @@ final class ConfirmedWrites {
     private void write() {
         while (writing) {
             String key = "w" + made++ + "{" + HashTags.forSlot(slots.get(random.nextInt(slots.size()))) + "}";
-            if (isConfirmed(node -> node.rpush(key, "first"))) {
+            if (tryConfirmedWrite(node -> node.rpush(key, "first"))) {
                 present.add(key);
                 lengths.put(key, 1L);
                 lengthen(present.get(random.nextInt(present.size())));
             }
-            if (present.size() > KEPT) {
+            if (present.size() > MAX_KEYS) {
                 String oldest = present.remove(0);
                 lengths.remove(oldest);
-                if (isConfirmed(node -> node.del(oldest))) {
+                if (tryConfirmedWrite(node -> node.del(oldest))) {
                     deleted.add(oldest);
                 }
             }
@@ -112,7 +112,7 @@ final class ConfirmedWrites {
     }
 
     private void lengthen(String key) {
-        if (isConfirmed(node -> node.rpushx(key, "more"))) {
+        if (tryConfirmedWrite(node -> node.rpushx(key, "more"))) {
             lengths.merge(key, 1L, Long::sum);
         }
     }
@@ -121,7 +121,7 @@ final class ConfirmedWrites {
      * Runs a write, and returns whether all replicas confirmed it. Starts at a random node, so that nodes with an
      * outdated view get commands too.
      */
-    private boolean isConfirmed(Consumer<Jedis> command) {
+    private boolean tryConfirmedWrite(Consumer<Jedis> command) {
         HostAndPort at = nodes.get(random.nextInt(nodes.size()));
         boolean asking = false;
         for (int i = 0; i <= REDIRECTIONS; i++) {
@@ -137,14 +137,14 @@ final class ConfirmedWrites {
                 at = redirected.getTargetNode();
                 asking = redirected instanceof JedisAskDataException;
             } catch (JedisException refused) {
-                hangUp(at);
+                disconnect(at);
                 return false;
             }
         }
         return false;
     }
 
-    private void hangUp(HostAndPort at) {
+    private void disconnect(HostAndPort at) {
         Jedis node = connections.remove(at);
         try {
             if (node != null) {

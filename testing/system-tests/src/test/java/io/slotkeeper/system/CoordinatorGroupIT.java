@@ -65,7 +65,7 @@ class CoordinatorGroupIT {
     void theLeaderDiesTogetherWithAPrimary() {
         String leader = cluster.leader();
         String former = cluster.primary("s1");
-        String heir = cluster.nodeId(cluster.replicas("s1").get(0));
+        String successor = cluster.nodeId(cluster.replicas("s1").get(0));
         long version = cluster.version();
         List<FrameRecorder> streams = cluster.followers().stream()
                 .map(id -> FrameRecorder.since(cluster.httpPort(id), version))
@@ -74,7 +74,7 @@ class CoordinatorGroupIT {
             load.awaitMore(200, SystemCluster.SOON);
             cluster.coordinator(leader).terminateForcibly();
             long killed = cluster.server(former).kill9();
-            streams.forEach(frames -> frames.awaitPrimary("s1", heir, version, SystemCluster.SOON));
+            streams.forEach(frames -> frames.awaitPrimary("s1", successor, version, SystemCluster.SOON));
             System.out.printf("Published %.0f ms after the kill%n", (System.nanoTime() - killed) / 1e6);
             load.awaitAckFromOtherNode(
                     cluster.server(former).address(), killed, slot -> cluster.owns("s1", slot), SystemCluster.SOON);
@@ -86,7 +86,7 @@ class CoordinatorGroupIT {
 
     /** The remaining coordinator cannot distinguish frozen peers from peers that have continued without it. */
     @Test
-    void theMapOfACoordinatorWithoutItsGroupIsNotLive() {
+    void theMapOfACoordinatorWithoutQuorumIsNotLive() {
         String left = cluster.followers().get(0);
         List<JavaProcess> others = cluster.coordinatorIds().stream()
                 .filter(id -> !id.equals(left))
@@ -106,7 +106,7 @@ class CoordinatorGroupIT {
     }
 
     @Test
-    void thePageOfALostCoordinatorGoesOnAtAnother() {
+    void theDashboardMovesToAnotherCoordinatorWhenItsOwnIsLost() {
         assumeTrue(Browser.missing().isEmpty(), () -> Browser.missing().orElseThrow());
         String lost = cluster.followers().get(0);
         try (Browser browser = Browser.open(cluster.rest(lost).base())) {
@@ -129,8 +129,8 @@ class CoordinatorGroupIT {
     }
 
     @Test
-    void aRollingRestartHandsTheLeadershipOverAndDisturbsNobody() throws InterruptedException {
-        cluster.awaitCalm();
+    void aRollingRestartTransfersLeadershipWithoutClientErrors() throws InterruptedException {
+        cluster.awaitIdle();
         long version = cluster.version();
         long history = cluster.historyEnd();
         List<Long> seen = new CopyOnWriteArrayList<>();
@@ -177,7 +177,7 @@ class CoordinatorGroupIT {
 
     /** The leader's reply can reach the follower before the log record that it refers to. */
     @Test
-    void aFollowerShowsAtOnceWhatWasDoneThroughIt() {
+    void aFollowerReadsItsOwnForwardedWrites() {
         throughAFollower(follower -> {
             for (int i = 0; i < 20; i++) {
                 assertThat(follower.post("/v1/pause", "{\"forMillis\":60000}").status())
@@ -190,7 +190,7 @@ class CoordinatorGroupIT {
     }
 
     @Test
-    void aFollowerKnowsTheOperationThatWasBegunThroughIt() {
+    void aFollowerReturnsAnOperationThatWasStartedThroughIt() {
         throughAFollower(follower -> {
             // An earlier attempt may have started an operation.
             Await.until(
@@ -199,8 +199,8 @@ class CoordinatorGroupIT {
                     () -> follower.get("/v1/operations").findValuesAsText("state").stream()
                             .allMatch("done"::equals));
             for (int i = 0; i < 6; i++) {
-                String shard = ClusterByRest.inSlots(follower.get("/v1/shards/s1"), 7) ? "s2" : "s1";
-                Rest.Answer begun = follower.post(
+                String shard = ClusterRestView.inSlots(follower.get("/v1/shards/s1"), 7) ? "s2" : "s1";
+                Rest.Response begun = follower.post(
                         "/v1/operations", "{\"kind\":\"move\",\"slots\":\"7\",\"shard\":\"" + shard + "\"}");
                 assertThat(begun.status()).as(begun.toString()).isEqualTo(200);
                 String operation = "/v1/operations/" + begun.body().path("id").asLong();
@@ -218,12 +218,12 @@ class CoordinatorGroupIT {
      * and the outcome of a request is then rightly unknown. Only that case gets a second attempt.
      */
     private static void throughAFollower(Consumer<Rest> requests) {
-        long before = endsOfLeaderships();
+        long before = countEndedLeaderships();
         try {
             requests.accept(cluster.rest(cluster.followers().get(0)));
         } catch (AssertionError e) {
             cluster.awaitHealthy();
-            if (endsOfLeaderships() == before) {
+            if (countEndedLeaderships() == before) {
                 throw e;
             }
             System.out.println("Retrying after a leader election: " + e.getMessage());
@@ -231,7 +231,7 @@ class CoordinatorGroupIT {
         }
     }
 
-    private static long endsOfLeaderships() {
+    private static long countEndedLeaderships() {
         return cluster.coordinatorIds().stream()
                 .flatMap(id -> cluster.coordinator(id).output().lines())
                 .filter(line -> line.matches(".*Leadership of term \\d+ is over.*"))
@@ -241,7 +241,7 @@ class CoordinatorGroupIT {
     /** Runs last, so that the two coordinators that it stops need no restart. */
     @Test
     @Order(Integer.MAX_VALUE)
-    void aLostDiskIsReplacedByCommandOnly() throws IOException {
+    void aCoordinatorWithALostDiskRejoinsOnlyWithReplace() throws IOException {
         String lost = cluster.followers().get(0);
         cluster.coordinator(lost).kill9();
         deleteAll(cluster.coordinators().dataDir(lost));
@@ -275,7 +275,7 @@ class CoordinatorGroupIT {
 
     /** Simulates Kubernetes, where every start has the same arguments. */
     @Test
-    void aLostDiskIsReplacedByItselfWhereThatIsSaid() throws IOException {
+    void aCoordinatorWithALostDiskRejoinsWithReplaceWhenEmpty() throws IOException {
         String lost = cluster.followers().get(0);
         List<String> flag = List.of("--replace-when-empty");
         cluster.coordinator(lost).kill9();
@@ -300,7 +300,7 @@ class CoordinatorGroupIT {
     }
 
     @Test
-    void aCoordinatorThatDoesNotFitIsRefused() {
+    void aCoordinatorWithADuplicateIdIsRefused() {
         String id = cluster.followers().get(0);
         String dataDir = "--data-dir=" + cluster.scratch().resolve("misfit");
         List<String> elsewhere = List.of(
@@ -311,15 +311,15 @@ class CoordinatorGroupIT {
         assertRefused(cluster.coordinators().start(id, elsewhere), "another coordinator with the id " + id + " is running");
     }
 
-    private static void assertRefused(JavaProcess misfit, String reason) {
-        try (misfit) {
-            assertThat(misfit.awaitExit(SystemCluster.SOON)).isEqualTo(1);
-            assertThat(misfit.output()).contains(reason);
+    private static void assertRefused(JavaProcess process, String reason) {
+        try (process) {
+            assertThat(process.awaitExit(SystemCluster.SOON)).isEqualTo(1);
+            assertThat(process.output()).contains(reason);
         }
     }
 
     @Test
-    void nobodyNoticesThatTheLeaderIsKilledAgainAndAgain() throws InterruptedException {
+    void repeatedLeaderKillsDoNotAffectClients() throws InterruptedException {
         long version = cluster.version();
         List<Long> seen = new CopyOnWriteArrayList<>();
         AtomicBoolean stopped = new AtomicBoolean();
@@ -338,7 +338,7 @@ class CoordinatorGroupIT {
                 cluster.awaitCoordinator(leader);
                 System.out.printf("%s is back after %.0f ms%n", leader, (System.nanoTime() - begin) / 1e6);
                 if (kill + 1 < KILLS) {
-                    Await.pass(begin, BETWEEN_KILLS);
+                    Await.sleepUntilElapsed(begin, BETWEEN_KILLS);
                 }
             }
         });
@@ -356,11 +356,11 @@ class CoordinatorGroupIT {
     }
 
     @Test
-    void everyShardGoesOnWithoutAnyCoordinator() {
+    void everyShardKeepsServingWithoutAnyCoordinator() {
         ClusterChecks.assertUndisturbed(cluster, () -> {
             long begin = System.nanoTime();
             cluster.coordinatorIds().forEach(id -> cluster.coordinator(id).kill9());
-            Await.pass(begin, OUTAGE);
+            Await.sleepUntilElapsed(begin, OUTAGE);
             cluster.coordinatorIds().forEach(id -> cluster.coordinator(id).start());
             cluster.awaitHealthy();
             System.out.printf("Healthy again after %.0f ms%n", (System.nanoTime() - begin) / 1e6);

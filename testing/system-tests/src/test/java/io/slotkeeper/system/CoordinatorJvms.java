@@ -17,7 +17,7 @@ import redis.clients.jedis.HostAndPort;
  * Runs the coordinators of a {@link SystemCluster} ({@code c1}, {@code c2} and so on), and tracks their JVMs and ports.
  */
 final class CoordinatorJvms implements AutoCloseable {
-    private static final int LINES_OFFSET = 10_000;
+    private static final int CONTROL_PORT_OFFSET = 10_000;
     private static final List<String> HEAP = List.of("-Xmx256m", "-Xmn32m");
 
     private final SystemOptions options;
@@ -26,7 +26,7 @@ final class CoordinatorJvms implements AutoCloseable {
     private final Map<String, Ports> ports = new TreeMap<>();
     private final Map<String, JavaProcess> jvms = new TreeMap<>();
     /** Caches one REST client per base URL, because each client has its own threads and connections. */
-    private final Map<String, Rest> alone = new ConcurrentHashMap<>();
+    private final Map<String, Rest> clientsByBase = new ConcurrentHashMap<>();
 
     private Rest rest;
 
@@ -46,8 +46,8 @@ final class CoordinatorJvms implements AutoCloseable {
             return "http://" + host + ":" + http;
         }
 
-        int lines() {
-            return cluster + LINES_OFFSET <= 65_535 ? cluster + LINES_OFFSET : cluster - LINES_OFFSET;
+        int control() {
+            return cluster + CONTROL_PORT_OFFSET <= 65_535 ? cluster + CONTROL_PORT_OFFSET : cluster - CONTROL_PORT_OFFSET;
         }
 
         Ports moved() {
@@ -72,14 +72,14 @@ final class CoordinatorJvms implements AutoCloseable {
         for (int i = 1; i <= options.coordinators(); i++) {
             reserve("c" + i);
         }
-        this.rest = everybody();
+        this.rest = clientForAll();
     }
 
     private void reserve(String id) {
-        ports.put(id, Ports.reserve(options.places().address(id)));
+        ports.put(id, Ports.reserve(options.hostLayout().address(id)));
     }
 
-    private Rest everybody() {
+    private Rest clientForAll() {
         return new Rest(bases());
     }
 
@@ -89,9 +89,9 @@ final class CoordinatorJvms implements AutoCloseable {
     }
 
     /** Starts all coordinators in one JVM, together with the agents that the arguments describe. */
-    JavaProcess startBeside(List<String> agents) {
+    JavaProcess startWithAgents(List<String> agents) {
         List<String> all = new ArrayList<>(agents);
-        ports.keySet().forEach(id -> all.addAll(words(id)));
+        ports.keySet().forEach(id -> all.addAll(arguments(id)));
         JavaProcess together = JavaProcess.together(logs.resolve("all.log"), HEAP, all);
         ports.keySet().forEach(id -> jvms.put(id, together));
         return together;
@@ -102,14 +102,14 @@ final class CoordinatorJvms implements AutoCloseable {
      * the process.
      */
     JavaProcess start(String id, List<String> more) {
-        List<String> words = new ArrayList<>(words(id));
-        for (String word : more) {
-            String flag = word.split("=", 2)[0];
-            words.removeIf(each -> each.startsWith(flag + "="));
-            words.add(word);
+        List<String> arguments = new ArrayList<>(arguments(id));
+        for (String argument : more) {
+            String flag = argument.split("=", 2)[0];
+            arguments.removeIf(each -> each.startsWith(flag + "="));
+            arguments.add(argument);
         }
         return JavaProcess.slotkeeper(
-                options.release(), options.places().enter(id), logs.resolve(id + ".log"), HEAP, words);
+                options.release(), options.hostLayout().enter(id), logs.resolve(id + ".log"), HEAP, arguments);
     }
 
     /**
@@ -119,7 +119,7 @@ final class CoordinatorJvms implements AutoCloseable {
     void startMore(String... ids) {
         List.of(ids).forEach(this::reserve);
         List.of(ids).forEach(id -> jvms.put(id, start(id, List.of())));
-        rest = everybody();
+        rest = clientForAll();
     }
 
     void startMissing() {
@@ -135,15 +135,15 @@ final class CoordinatorJvms implements AutoCloseable {
     }
 
     /** Restarts a stopped coordinator with the group's current addresses and additional arguments. */
-    void startAnew(String id, String... more) {
+    void restartWith(String id, String... more) {
         jvms.put(id, start(id, List.of(more)));
     }
 
     /** Removes a coordinator from the fixture, so that it is neither restarted nor checked. */
-    void forget(String id) {
+    void remove(String id) {
         jvms.remove(id).close();
         ports.remove(id).release();
-        rest = everybody();
+        rest = clientForAll();
     }
 
     /** Restarts a coordinator with another release, and with arguments in addition to its original ones. */
@@ -152,9 +152,9 @@ final class CoordinatorJvms implements AutoCloseable {
     }
 
     /** Returns the command line of a coordinator of this group. */
-    List<String> words(String id) {
+    List<String> arguments(String id) {
         Ports own = ports.get(id);
-        List<String> words = new ArrayList<>(List.of(
+        List<String> arguments = new ArrayList<>(List.of(
                 "coordinator",
                 "--id=" + id,
                 "--host=" + own.host(),
@@ -168,10 +168,10 @@ final class CoordinatorJvms implements AutoCloseable {
                 "--shards=" + options.shards(),
                 "--replicas=" + options.replicas()));
         if (options.release().equals(Release.THIS)) {
-            words.add("--topology-port=" + own.topology());
+            arguments.add("--topology-port=" + own.topology());
         }
-        words.addAll(options.coordinatorFlags());
-        return words;
+        arguments.addAll(options.coordinatorFlags());
+        return arguments;
     }
 
     /**
@@ -232,7 +232,7 @@ final class CoordinatorJvms implements AutoCloseable {
 
     /** Returns a REST client for one coordinator. */
     Rest rest(String id) {
-        return alone.computeIfAbsent(ports.get(id).base(), base -> new Rest(List.of(base)));
+        return clientsByBase.computeIfAbsent(ports.get(id).base(), base -> new Rest(List.of(base)));
     }
 
     /** Returns the base URLs of the coordinators' REST APIs. */
@@ -253,15 +253,15 @@ final class CoordinatorJvms implements AutoCloseable {
     }
 
     /** Returns the ports on which a coordinator serves operators and applications. */
-    Set<Integer> openPorts(String id) {
+    Set<Integer> clientPorts(String id) {
         Ports own = ports.get(id);
         return Set.of(own.http(), own.bridge(), own.topology());
     }
 
     /** Returns the ports on which a coordinator accepts agents and other coordinators. The Raft port is last. */
-    List<Integer> guardedPorts(String id) {
+    List<Integer> internalPorts(String id) {
         Ports own = ports.get(id);
-        return List.of(own.cluster(), own.lines(), own.raft());
+        return List.of(own.cluster(), own.control(), own.raft());
     }
 
     /** Returns the address of the topology port, where Redis Cluster and Sentinel clients discover the nodes. */
@@ -270,8 +270,8 @@ final class CoordinatorJvms implements AutoCloseable {
         return new HostAndPort(own.host(), own.topology());
     }
 
-    void takePrecedence() {
-        jvms.values().forEach(JavaProcess::takePrecedence);
+    void raisePriority() {
+        jvms.values().forEach(JavaProcess::raisePriority);
     }
 
     @Override

@@ -23,7 +23,7 @@ class CoordinatorLossIT {
     private static final Duration BOUND = Duration.ofSeconds(15);
 
     @Test
-    void noClientNoticesTheDeathOfTheCoordinator(SystemCluster cluster) {
+    void aCoordinatorCrashDoesNotAffectClients(SystemCluster cluster) {
         List<JsonNode> history = historyWithAPromotion(cluster);
         long version = cluster.version();
         try (WriteLoad load = cluster.load(2)) {
@@ -43,7 +43,7 @@ class CoordinatorLossIT {
     }
 
     @Test
-    void aCoordinatorThatIsStoppedSaysSoAndNothingElse(SystemCluster cluster) {
+    void anOrderlyStopLogsNoException(SystemCluster cluster) {
         long version = cluster.version();
         int before = cluster.coordinator().output().length();
         cluster.coordinator().terminate();
@@ -73,9 +73,9 @@ class CoordinatorLossIT {
     }
 
     @Test
-    void aPrimaryThatDiesMeanwhileIsReplacedSoonAfterTheReturn(SystemCluster cluster) {
+    void aPrimaryThatCrashesDuringTheOutageIsReplacedAfterTheRestart(SystemCluster cluster) {
         String former = cluster.primary("s2");
-        String heir = cluster.nodeId(cluster.replicas("s2").get(0));
+        String successor = cluster.nodeId(cluster.replicas("s2").get(0));
         List<JsonNode> seen = new ArrayList<>();
         try (WriteLoad load = cluster.load(2)) {
             try (FrameRecorder frames = cluster.stream()) {
@@ -90,7 +90,7 @@ class CoordinatorLossIT {
             cluster.awaitCoordinator();
             long ready = System.nanoTime();
             try (FrameRecorder frames = FrameRecorder.since(cluster.httpPort(), version)) {
-                frames.awaitPrimary("s2", heir, version, BOUND);
+                frames.awaitPrimary("s2", successor, version, BOUND);
                 System.out.printf(
                         "Failed over %.0f ms after the coordinator's return%n", (System.nanoTime() - ready) / 1e6);
                 seen.addAll(frames.frames());

@@ -26,8 +26,8 @@ class DeclarationsIT {
     @TempDir
     Path temporary;
 
-    private static CommandRun run(SystemCluster cluster, String... words) {
-        List<String> all = new ArrayList<>(List.of(words));
+    private static CommandRun run(SystemCluster cluster, String... arguments) {
+        List<String> all = new ArrayList<>(List.of(arguments));
         all.add("--coordinator=http://127.0.0.1:" + cluster.httpPort());
         return CommandRun.of(all.toArray(String[]::new));
     }
@@ -51,7 +51,7 @@ class DeclarationsIT {
         }
     }
 
-    private static boolean answers(SystemCluster cluster, String agent) {
+    private static boolean hasFunction(SystemCluster cluster, String agent) {
         try (RedisProbe probe = cluster.probe(agent)) {
             return Long.valueOf(42).equals(probe.command("FCALL_RO", "declared_answer", "0"));
         } catch (JedisException e) {
@@ -59,26 +59,26 @@ class DeclarationsIT {
         }
     }
 
-    private void everyShardHasTheFunctions(SystemCluster cluster, String primary) throws IOException {
+    private void assertFunctionsOnEveryShard(SystemCluster cluster, String primary) throws IOException {
         Path library = Files.writeString(
                 temporary.resolve("library.lua"),
                 "#!lua name=declared\nredis.register_function{function_name='declared_answer', callback=function() return 42"
                         + " end, flags={'no-writes'}}\n");
         CommandRun set = run(cluster, "functions", "set", library.toString());
         assertThat(set.out()).as(set.err()).contains("is applied on 6 nodes");
-        assertThat(cluster.shards()).allSatisfy(shard -> assertThat(answers(cluster, cluster.primary(shard)))
+        assertThat(cluster.shards()).allSatisfy(shard -> assertThat(hasFunction(cluster, cluster.primary(shard)))
                 .as(shard)
                 .isTrue());
         try (RedisProbe probe = cluster.probe(primary)) {
             probe.command("FUNCTION", "DELETE", "declared");
         }
-        Await.until(SystemCluster.SOON, () -> "the library again", () -> answers(cluster, primary));
+        Await.until(SystemCluster.SOON, () -> "the library again", () -> hasFunction(cluster, primary));
         assertThat(run(cluster, "functions", "list").out()).contains("declared");
         assertThat(run(cluster, "functions", "remove", "declared").code()).isZero();
-        assertThat(answers(cluster, primary)).isFalse();
+        assertThat(hasFunction(cluster, primary)).isFalse();
     }
 
-    private void anAclFileIsImportedWholeOrNotAtAll(SystemCluster cluster, String agent) throws IOException {
+    private void assertAclImportIsAtomic(SystemCluster cluster, String agent) throws IOException {
         String users = "\uFEFFuser default off\r\nuser app on >three ~* alldbs +@all\r\n";
         Path file = Files.writeString(temporary.resolve("users.acl"), users + "user typo on +gte\r\n");
         CommandRun refused = run(cluster, "users", "import", file.toString());
@@ -98,7 +98,7 @@ class DeclarationsIT {
     }
 
     @Test
-    void everyNodeHasThemAlsoAfterARestartAndAChangeByHand(SystemCluster cluster) throws IOException {
+    void managedUsersAndSettingsSurviveRestartsAndManualChanges(SystemCluster cluster) throws IOException {
         Path first = Files.writeString(temporary.resolve("first"), "one\n");
         Path second = Files.writeString(temporary.resolve("second"), "two\n");
         List<String> agents = new ArrayList<>();
@@ -120,17 +120,17 @@ class DeclarationsIT {
         });
 
         String killed = cluster.primary("s1");
-        String heir = cluster.replicas("s1").get(0);
+        String successor = cluster.replicas("s1").get(0);
         cluster.server(killed).kill9();
         Await.until(SystemCluster.SOON, () -> "the failover", () -> cluster.primary("s1")
-                .equals(heir));
-        assertThat(logsIn(cluster, heir, "one")).as("at the new primary").isTrue();
+                .equals(successor));
+        assertThat(logsIn(cluster, successor, "one")).as("at the new primary").isTrue();
         cluster.server(killed).start();
-        try (RedisProbe probe = cluster.probe(heir)) {
+        try (RedisProbe probe = cluster.probe(successor)) {
             probe.command("ACL", "DELUSER", "app");
             probe.command("CONFIG", "SET", "maxclients", "3000");
         }
-        for (String agent : List.of(killed, heir)) {
+        for (String agent : List.of(killed, successor)) {
             Await.until(
                     SystemCluster.SOON,
                     () -> "user and setting at " + agent,
@@ -142,21 +142,21 @@ class DeclarationsIT {
         assertThat(run(cluster, "users", "set", "app", "--password-file=" + second, "--overlap=1s")
                         .code())
                 .isZero();
-        assertThat(logsIn(cluster, heir, "two")).isTrue();
-        assertThat(logsIn(cluster, heir, "one")).isFalse();
+        assertThat(logsIn(cluster, successor, "two")).isTrue();
+        assertThat(logsIn(cluster, successor, "one")).isFalse();
         assertThat(run(cluster, "users", "list").out())
                 .contains("app", "~app:* +@all")
                 .doesNotContain("#");
 
         if (RedisBinary.find().hasFunctions()) {
-            everyShardHasTheFunctions(cluster, heir);
+            assertFunctionsOnEveryShard(cluster, successor);
         }
 
-        anAclFileIsImportedWholeOrNotAtAll(cluster, heir);
+        assertAclImportIsAtomic(cluster, successor);
         assertThat(run(cluster, "settings", "set", "maxmemory", "4000").err()).contains("4000 bytes", "--force");
 
         assertThat(run(cluster, "users", "remove", "app").code()).isZero();
-        assertThat(logsIn(cluster, heir, "three")).isFalse();
+        assertThat(logsIn(cluster, successor, "three")).isFalse();
         run(cluster, "settings", "set", "maxclients", "10000");
         assertThat(run(cluster, "settings", "reset", "maxclients").code()).isZero();
         assertThat(run(cluster, "settings", "list").out()).contains("There are no managed settings");

@@ -25,13 +25,13 @@ class DrillIT {
     Path directory;
 
     @Test
-    void measuresFaultsOnceItIsToldToAndLeavesAHealthyClusterWithoutItsKeys() {
-        List<String> words =
+    void measuresFaultsAfterConfirmationAndDeletesItsKeys() {
+        List<String> arguments =
                 new ArrayList<>(List.of("quickstart", "--shards=1", "--replicas=1", "--tls", "--restart-delay=500ms"));
-        words.addAll(ports.flags());
+        arguments.addAll(ports.flags());
         try (QuickstartProcess quickstart =
-                QuickstartProcess.start(directory, words).awaitReady()) {
-            nothingHappensWithoutConsent();
+                QuickstartProcess.start(directory, arguments).awaitReady()) {
+            assertNothingHappensWithoutConfirmation();
             JsonNode report = Json.parse(drill(
                             "crash-primary",
                             "hang-primary",
@@ -51,23 +51,23 @@ class DrillIT {
                     .extracting(drill -> drill.path("cause").asText())
                     .containsExactly("PRIMARY_CRASHED", "PRIMARY_HUNG", "SWITCHOVER_REQUESTED");
             assertThat(report.path("drills").path(2).path("lost").asLong()).isZero();
-            assertThat(noted()).isEqualTo(3);
+            assertThat(countDrillEvents()).isEqualTo(3);
             assertThat(keys()).isEqualTo(0);
-            aBrokenBoundStopsTheDrill();
+            assertExceededBoundStopsTheDrill();
             quickstart.terminate();
             assertThat(quickstart.awaitExit()).isEqualTo(143);
         }
     }
 
-    private void nothingHappensWithoutConsent() {
+    private void assertNothingHappensWithoutConfirmation() {
         CommandRun plan = drill("crash-primary", "hang-replica", "--dry-run");
         assertThat(plan.code()).as(plan.err()).isZero();
         assertThat(plan.out()).contains("Would inject these faults", "crash-primary", "s1 a", "hang-replica", "slotkeeper:drill:*");
         assertThat(Json.parse(drill("switchover", "--dry-run", "-ojson").out()).path("plan"))
                 .hasSize(1);
-        CommandRun unasked = drill("crash-primary");
-        assertThat(unasked.code()).isEqualTo(2);
-        assertThat(unasked.err()).contains("no terminal to confirm on", "--yes");
+        CommandRun unconfirmed = drill("crash-primary");
+        assertThat(unconfirmed.code()).isEqualTo(2);
+        assertThat(unconfirmed.err()).contains("no terminal to confirm on", "--yes");
         CommandRun impossible = drill("switchover", "kill-agent", "hand-over-leader", "--yes");
         assertThat(impossible.code()).isEqualTo(1);
         assertThat(impossible.err())
@@ -78,23 +78,23 @@ class DrillIT {
                         "hand-over-leader:",
                         "one coordinator");
         assertThat(drill("crash-primary", "--shard=s9", "--yes").err()).contains("no shard 's9'", "s1");
-        assertThat(noted()).isZero();
+        assertThat(countDrillEvents()).isZero();
     }
 
-    private void aBrokenBoundStopsTheDrill() {
+    private void assertExceededBoundStopsTheDrill() {
         CommandRun run = drill("hang-primary", "switchover", "--hang-for=3s", "--bound=20ms", "--yes");
         assertThat(run.code()).as(run.err()).isEqualTo(5);
         assertThat(run.err()).contains("hang-primary: writes were unavailable", "bound of 20 ms");
-        assertThat(noted()).isEqualTo(4);
+        assertThat(countDrillEvents()).isEqualTo(4);
     }
 
-    private CommandRun drill(String... words) {
+    private CommandRun drill(String... arguments) {
         List<String> all = new ArrayList<>(List.of("drill", "--coordinator=http://127.0.0.1:" + ports.http()));
-        all.addAll(Arrays.asList(words));
+        all.addAll(Arrays.asList(arguments));
         return CommandRun.of(all.toArray(String[]::new));
     }
 
-    private long noted() {
+    private long countDrillEvents() {
         CoordinatorClient client = new CoordinatorClient(List.of(URI.create("http://127.0.0.1:" + ports.http())));
         return Json.elements(Json.parse(client.get("/v1/history?limit=1000")).path("history"))
                 .filter(entry -> Json.text(entry.path("code")).equals("DRILL"))

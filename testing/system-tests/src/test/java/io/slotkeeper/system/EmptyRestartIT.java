@@ -78,7 +78,7 @@ class EmptyRestartIT implements PrintLogs.Source {
     }
 
     @Test
-    void underTheEyesOfTheCoordinator() {
+    void anEmptyPrimaryIsReplacedWhileTheCoordinatorRuns() {
         History history = write();
         String primary = cluster.primary("s1");
         String replica = cluster.replicas("s1").get(0);
@@ -87,7 +87,7 @@ class EmptyRestartIT implements PrintLogs.Source {
     }
 
     @Test
-    void beforeItsAgentAndAfterConfigRewrite() {
+    void anEmptyPrimaryIsReplacedIfItStartsBeforeItsAgentWithARewrittenConfig() {
         History history = write();
         String primary = cluster.primary("s1");
         String replica = cluster.replicas("s1").get(0);
@@ -111,7 +111,7 @@ class EmptyRestartIT implements PrintLogs.Source {
     }
 
     @Test
-    void withoutTheSyncGuard() {
+    void anEmptyPrimaryIsReplacedWithoutTheSyncGuard() {
         History history = write();
         String primary = cluster.primary("s2");
         String replica = cluster.replicas("s2").get(0);
@@ -149,12 +149,12 @@ class EmptyRestartIT implements PrintLogs.Source {
      * A restore must not trust the restarted primary either, because keys written to it are lost when it is replaced.
      */
     @Test
-    void whileTheCoordinatorIsDown() throws Exception {
+    void replicasKeepTheirDataWhileTheCoordinatorIsDown() throws Exception {
         History history = write();
         String primary = cluster.primary("s1");
         String replica = cluster.replicas("s1").get(0);
         long keys = keys(replica);
-        try (KeyLossDetector restore = watchOfRestore()) {
+        try (KeyLossDetector restore = restoreLossDetector()) {
             cluster.coordinator().kill9();
             cluster.agents().restartEmpty(primary, UnaryOperator.identity()).awaitAnswering(SystemCluster.SOON);
             assertThat(keys(primary)).isZero();
@@ -170,7 +170,7 @@ class EmptyRestartIT implements PrintLogs.Source {
         }
     }
 
-    private KeyLossDetector watchOfRestore() throws IOException {
+    private KeyLossDetector restoreLossDetector() throws IOException {
         CoordinatorClient client =
                 new CoordinatorClient(List.of(URI.create(cluster.rest().base())));
         return new KeyLossDetector(new RestoreTarget(client, new NodeAccess(RedisAccess.none(), Optional.empty(), false)));
@@ -178,7 +178,7 @@ class EmptyRestartIT implements PrintLogs.Source {
 
     /** By default Redis saves an RDB periodically, and restarts from the last one. */
     @Test
-    void fromAnOldDumpWhileTheCoordinatorIsDown() {
+    void aPrimaryWithAnOldRdbStaysFencedWhileTheCoordinatorIsDown() {
         String primary = cluster.primary("s1");
         String replica = cluster.replicas("s1").get(0);
         write();
@@ -201,7 +201,7 @@ class EmptyRestartIT implements PrintLogs.Source {
     }
 
     @Test
-    void fromAnOldDumpWhenNoReplicaHasMoreTheHistorySaysWhatIsLost() {
+    void theHistoryReportsTheLossWhenNoReplicaHasMoreThanTheOldRdb() {
         String primary = cluster.primary("s1");
         String replica = cluster.replicas("s1").get(0);
         write();
@@ -230,10 +230,10 @@ class EmptyRestartIT implements PrintLogs.Source {
 
     /** The old RDB may hold more keys than the shard does by now. The writes since the failover must still win. */
     @Test
-    void aFormerPrimaryWithAnOldDumpTakesNothingBack() {
+    void aFormerPrimaryWithAnOldRdbDoesNotRegainItsRole() {
         assumeTrue(RedisBinary.find().hasFunctions(), "Redis 6.2 gives no way to detect that the RDB is older");
         String former = cluster.primary("s2");
-        String heir = cluster.replicas("s2").get(0);
+        String successor = cluster.replicas("s2").get(0);
         write(600);
         try (RedisProbe probe = cluster.probe(former)) {
             assertThat(probe.command("SAVE")).isEqualTo("OK");
@@ -242,11 +242,11 @@ class EmptyRestartIT implements PrintLogs.Source {
         awaitReplicated();
         cluster.server(former).kill9();
         Await.asserted(
-                SystemCluster.SOON, () -> assertThat(cluster.primary("s2")).isEqualTo(heir));
+                SystemCluster.SOON, () -> assertThat(cluster.primary("s2")).isEqualTo(successor));
         History history = write(60);
         cluster.server(former).restart().awaitAnswering(SystemCluster.SOON);
         cluster.heal();
-        assertThat(cluster.primary("s2")).isEqualTo(heir);
+        assertThat(cluster.primary("s2")).isEqualTo(successor);
         HistoryChecker.Report report = new HistoryChecker(cluster.addresses()).check(history);
         assertThat(report.clean()).as(report.toString()).isTrue();
         awaitReplicated();
@@ -272,12 +272,12 @@ class EmptyRestartIT implements PrintLogs.Source {
         }
     }
 
-    private void assertReplaced(String shard, String heir, History history) {
+    private void assertReplaced(String shard, String successor, History history) {
         cluster.awaitCoordinator();
         Await.until(
                 SystemCluster.SOON,
-                () -> heir + " as primary of " + shard + ": " + cluster.rest().get("/v1/status"),
-                () -> cluster.primary(shard).equals(heir));
+                () -> successor + " as primary of " + shard + ": " + cluster.rest().get("/v1/status"),
+                () -> cluster.primary(shard).equals(successor));
         cluster.heal();
         HistoryChecker.Report report = new HistoryChecker(cluster.addresses()).check(history);
         assertThat(report.clean()).as(report.toString()).isTrue();

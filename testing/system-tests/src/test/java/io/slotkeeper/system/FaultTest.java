@@ -12,7 +12,7 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.TestTemplateInvocationContext;
 import org.junit.jupiter.api.extension.TestTemplateInvocationContextProvider;
 
-/** Marks a test that runs once, or {@code -Dslotkeeper.faults.rounds} times to collect {@link FaultFigures}. */
+/** Marks a test that runs once, or {@code -Dslotkeeper.faults.rounds} times to collect {@link FaultTimings}. */
 @Target(ElementType.METHOD)
 @Retention(RetentionPolicy.RUNTIME)
 @TestTemplate

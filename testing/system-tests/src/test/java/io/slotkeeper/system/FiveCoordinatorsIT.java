@@ -38,7 +38,7 @@ class FiveCoordinatorsIT implements PrintLogs.Source {
 
             ClusterChecks.assertUndisturbed(cluster, () -> {
                 cluster.coordinator(followers.get(2)).kill9();
-                Await.pass(System.nanoTime(), SEVERAL_LEASES);
+                Await.sleepUntilElapsed(System.nanoTime(), SEVERAL_LEASES);
             });
         }
     }

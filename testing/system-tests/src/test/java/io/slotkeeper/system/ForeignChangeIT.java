@@ -22,18 +22,18 @@ import org.junit.jupiter.api.Test;
  */
 @OnSharedCluster
 class ForeignChangeIT {
-    private static final Duration WITHIN = Duration.ofSeconds(40);
+    private static final Duration TIMEOUT = Duration.ofSeconds(40);
     private static final int MOVED = 20;
 
     @Test
-    void slotsThatWereMovedByHandComeBackWithTheirKeys(SystemCluster cluster) {
+    void manuallyMigratedSlotsReturnWithTheirKeys(SystemCluster cluster) {
         int first = cluster.shard("s1").path("slots").path(0).path(0).asInt();
         List<Integer> slots = IntStream.range(first, first + MOVED).boxed().toList();
         long before = lastOperation(cluster);
         long entries = cluster.historyEnd();
         try (SlotData data = new SlotData(cluster.addresses()).fill("f", slots, 5, 1);
                 CheckingClient client = new CheckingClient(cluster.addresses(), Login.NONE).start(1, slots, 100, 7)) {
-            moveByHand(cluster, slots);
+            moveManually(cluster, slots);
             awaitReverts(cluster, before, 1);
             client.stop();
             assertThat(client.wrong()).as(client.toString()).isEmpty();
@@ -49,18 +49,18 @@ class ForeignChangeIT {
     }
 
     @Test
-    void aSlotWhoseMoveWasBegunByHandIsClosedWithAllItsKeys(SystemCluster cluster) {
+    void anUnfinishedManualMigrationIsRevertedWithAllKeys(SystemCluster cluster) {
         int slot = cluster.shard("s1").path("slots").path(0).path(0).asInt();
         long before = lastOperation(cluster);
         try (SlotData data = new SlotData(cluster.addresses()).fill("h", List.of(slot), 20, 2);
                 RedisProbe source = cluster.probe(cluster.primary("s1"));
                 RedisProbe target = cluster.probe(cluster.primary("s2"));
-                ByHand tool = new ByHand(cluster, "s1", "s2")) {
-            List<String> all = ByHand.keys(source, slot, 1000);
+                ManualResharder tool = new ManualResharder(cluster, "s1", "s2")) {
+            List<String> all = ManualResharder.keys(source, slot, 1000);
             tool.begin(slot, 7);
             awaitReverts(cluster, before, 2);
-            assertThat(ByHand.keys(target, slot, 1000)).isEmpty();
-            assertThat(ByHand.keys(source, slot, 1000)).containsExactlyInAnyOrderElementsOf(all);
+            assertThat(ManualResharder.keys(target, slot, 1000)).isEmpty();
+            assertThat(ManualResharder.keys(source, slot, 1000)).containsExactlyInAnyOrderElementsOf(all);
             assertThat(data.differences()).isEmpty();
         }
         assertThat(cluster.owns("s1", slot)).isTrue();
@@ -72,12 +72,12 @@ class ForeignChangeIT {
      * migrated keys are.
      */
     @Test
-    void aSlotWhoseMoveWasBegunByHandOutlivesBothPrimaries(SystemCluster cluster) {
+    void anUnfinishedManualMigrationIsRevertedAfterBothPrimariesAreReplaced(SystemCluster cluster) {
         int slot = cluster.shard("s1").path("slots").path(0).path(0).asInt();
         long before = lastOperation(cluster);
         try (SlotData data = new SlotData(cluster.addresses()).fill("p", List.of(slot), 20, 3)) {
             assertThat(cluster.cli("pause").code()).isZero();
-            try (ByHand tool = new ByHand(cluster, "s1", "s2")) {
+            try (ManualResharder tool = new ManualResharder(cluster, "s1", "s2")) {
                 tool.begin(slot, 7);
                 Promote.bySwitchover(cluster.rest(), "s1");
                 Promote.bySwitchover(cluster.rest(), "s2");
@@ -92,12 +92,12 @@ class ForeignChangeIT {
 
     /** Nodes drop their IMPORTING and MIGRATING states when they forget each other, or are replaced manually. */
     @Test
-    void keysThatRedis8HidesComeBackWhenBothEndsHaveLostTheirMarks() {
-        try (SystemCluster cluster = hidingKeys("hidden");
+    void keysThatRedis8HidesReturnAfterBothNodesLoseTheSlotState() {
+        try (SystemCluster cluster = startRedis84Cluster("hidden");
                 SlotData data = new SlotData(cluster.addresses()).fill("h", List.of(7), 20, 4);
                 RedisProbe source = cluster.probe(cluster.primary("s1"));
                 RedisProbe target = cluster.probe(cluster.primary("s2"));
-                ByHand tool = new ByHand(cluster, "s1", "s2")) {
+                ManualResharder tool = new ManualResharder(cluster, "s1", "s2")) {
             assertThat(cluster.cli("pause").code()).isZero();
             tool.begin(7, 5);
             // The status shows the state of a heartbeat at once, but the leader remembers it only at its next tick.
@@ -115,10 +115,10 @@ class ForeignChangeIT {
      * Agents read the IMPORTING and MIGRATING states once per second. A failover can clear them on both nodes sooner.
      */
     @Test
-    void aMoveKeepsKeysThatRedis8HidesThoughNoMarkWasEverSeen() {
-        try (SystemCluster cluster = hidingKeys("unseen");
+    void aMigrationKeepsKeysThatRedis8HidesEvenIfNoSlotStateWasSeen() {
+        try (SystemCluster cluster = startRedis84Cluster("unseen");
                 SlotData data = new SlotData(cluster.addresses()).fill("u", MigrationIT.slots(), 4, 5);
-                ByHand tool = new ByHand(cluster, "s1", "s2")) {
+                ManualResharder tool = new ManualResharder(cluster, "s1", "s2")) {
             tool.strand(MigrationIT.slots().get(1), 3);
 
             MigrationIT.awaitDone(cluster, MigrationIT.move(cluster, "s2", 0));
@@ -127,15 +127,15 @@ class ForeignChangeIT {
         }
     }
 
-    private static SystemCluster hidingKeys(String name) {
+    private static SystemCluster startRedis84Cluster(String name) {
         Optional<RedisBinary> hiding = RedisBinary.find(binary -> binary.hasAtomicMigration() && !binary.isValkey());
         assumeTrue(hiding.isPresent(), "requires Redis 8.4 or later; add its path to " + RedisBinary.EXTRA_SERVERS_VARIABLE);
         return SystemCluster.start(
                 SystemOptions.of(name, 2, 0).withBinary(hiding.orElseThrow()).inOneJvm());
     }
 
-    private static void moveByHand(SystemCluster cluster, List<Integer> slots) {
-        try (ByHand tool = new ByHand(cluster, "s1", "s2")) {
+    private static void moveManually(SystemCluster cluster, List<Integer> slots) {
+        try (ManualResharder tool = new ManualResharder(cluster, "s1", "s2")) {
             slots.forEach(tool::move);
         }
     }
@@ -149,7 +149,7 @@ class ForeignChangeIT {
     }
 
     private static void awaitReverts(SystemCluster cluster, long after, int count) {
-        Await.until(WITHIN, () -> operations(cluster).toString(), () -> {
+        Await.until(TIMEOUT, () -> operations(cluster).toString(), () -> {
             List<JsonNode> done = new ArrayList<>();
             operations(cluster).forEach(operation -> Optional.of(operation)
                     .filter(o -> o.path("id").asLong() > after)

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
  */
 class ForgottenOwnerIT {
     @Test
-    void aSourceThatStartsFromAnOldDumpCostsTheOwnerNoKey() {
+    void theOwnerLosesNoKeyWhenTheSourceRestartsFromAnOldRdb() {
         Optional<RedisBinary> server = RedisBinary.find(binary -> binary.isValkey() || binary.major() >= 8);
         assumeTrue(server.isPresent(), "requires Valkey or Redis 8; add its path to " + RedisBinary.EXTRA_SERVERS_VARIABLE);
         SystemOptions options = SystemOptions.of("forgotten", 3, 0)
@@ -29,12 +29,12 @@ class ForgottenOwnerIT {
                 RedisProbe owner = cluster.probe(cluster.primary("s2"));
                 RedisProbe third = cluster.probe(cluster.primary("s3"))) {
             String source = cluster.primary("s1");
-            long claim = moveAfterDump(cluster, source);
+            long claim = moveAfterSave(cluster, source);
 
             third.command("CLUSTER", "FORGET", owner.nodeId());
 
             Await.asserted(SystemCluster.SOON, () -> assertThat(epochOf(owner)).isGreaterThan(claim));
-            killWhileItLacks(cluster.server(source), owner.nodeId());
+            killWhileNodeIsForgotten(cluster.server(source), owner.nodeId());
             cluster.server(source).start().awaitAnswering(SystemCluster.SOON);
             assertThat(read(cluster.server(source), "redis.log")).contains("Taking responsibility");
             try (RedisProbe restarted = cluster.probe(source)) {
@@ -51,7 +51,7 @@ class ForgottenOwnerIT {
      * Saves an RDB on the source, and then migrates the slots. Returns the source's config epoch, which is made the
      * highest, as after a failover of its shard.
      */
-    private static long moveAfterDump(SystemCluster cluster, String name) {
+    private static long moveAfterSave(SystemCluster cluster, String name) {
         try (RedisProbe source = cluster.probe(name);
                 RedisProbe target = cluster.probe(cluster.primary("s2"))) {
             Await.asserted(SystemCluster.SOON, () -> MigrationIT.slots()
@@ -74,7 +74,7 @@ class ForgottenOwnerIT {
      * Kills the server at a moment when its nodes.conf lacks the other node. The leader keeps reintroducing the two
      * nodes.
      */
-    private static void killWhileItLacks(RedisServer server, String other) {
+    private static void killWhileNodeIsForgotten(RedisServer server, String other) {
         Await.until(SystemCluster.SOON, () -> "a moment in which the owner is forgotten", () -> {
             server.sigstop();
             boolean lacks = !read(server, "nodes.conf").contains(other);

@@ -27,13 +27,13 @@ class GroupChangeIT implements PrintLogs.Source {
     }
 
     @Test
-    void oneBecomesThreeThenFiveAndOneAgain() {
+    void theGroupGrowsFromOneToFiveAndShrinksAgain() {
         underLoad(SystemOptions.of("group-of-one", 1, 1), () -> {
-            refused(cluster.cli("coordinator", "add", "c2=127.0.0.1:1"), "c2 does not answer");
-            refused(cluster.cli("coordinator", "remove", "c1"), "the only coordinator");
+            assertRefused(cluster.cli("coordinator", "add", "c2=127.0.0.1:1"), "c2 does not answer");
+            assertRefused(cluster.cli("coordinator", "remove", "c1"), "the only coordinator");
             add("c2", "c3");
             failOver();
-            loseTheLeader();
+            killAndRestartLeader();
 
             add("c4", "c5");
             failOver();
@@ -68,7 +68,7 @@ class GroupChangeIT implements PrintLogs.Source {
         for (String id : ids) {
             String command = "coordinator add " + cluster.coordinators().peer(id);
             cluster.coordinator(id).awaitOutput("`slotkeeper " + command + "`", START);
-            done(cluster.cli(command.split(" ")), id + " is now a voter");
+            assertSucceeded(cluster.cli(command.split(" ")), id + " is now a voter");
             cluster.awaitCoordinator(id);
         }
     }
@@ -76,7 +76,7 @@ class GroupChangeIT implements PrintLogs.Source {
     private void move(String id) {
         cluster.coordinators().move(id);
         cluster.coordinator(id).awaitOutput("its group has it registered at", START);
-        done(cluster.cli("coordinator", "add", cluster.coordinators().peer(id)), id + " is now a voter");
+        assertSucceeded(cluster.cli("coordinator", "add", cluster.coordinators().peer(id)), id + " is now a voter");
         cluster.awaitCoordinator(id);
         assertThat(cluster.cli("coordinator", "list").out())
                 .contains(cluster.coordinators().peer(id).substring(id.length() + 1));
@@ -89,15 +89,15 @@ class GroupChangeIT implements PrintLogs.Source {
             cluster.awaitHealthy();
             removed = cluster.cli("coordinator", "remove", id);
         }
-        done(removed, id + " was removed from the group and is shutting down");
+        assertSucceeded(removed, id + " was removed from the group and is shutting down");
         assertThat(cluster.coordinator(id).awaitExit(SystemCluster.SOON))
                 .as(cluster.coordinator(id).output())
                 .isZero();
-        cluster.coordinators().forget(id);
+        cluster.coordinators().remove(id);
     }
 
     /** Kills the leader and restarts it. The first coordinator still has the arguments of a group of one. */
-    private void loseTheLeader() {
+    private void killAndRestartLeader() {
         String leader = cluster.leader();
         cluster.coordinator(leader).kill9();
         Await.until(SystemCluster.SOON, () -> "a leader other than " + leader, () -> !cluster.leader()
@@ -116,12 +116,12 @@ class GroupChangeIT implements PrintLogs.Source {
         cluster.heal();
     }
 
-    private static void done(CommandResult result, String text) {
+    private static void assertSucceeded(CommandResult result, String text) {
         assertThat(result.code()).as(result.toString()).isZero();
         assertThat(result.out()).contains(text);
     }
 
-    private static void refused(CommandResult result, String reason) {
+    private static void assertRefused(CommandResult result, String reason) {
         assertThat(result.code()).as(result.toString()).isNotZero();
         assertThat(result.err()).contains(reason);
     }

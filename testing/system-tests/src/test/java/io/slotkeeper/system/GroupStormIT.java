@@ -15,16 +15,16 @@ import org.junit.jupiter.api.Test;
  * Repeatedly adds, removes and moves coordinators, and deletes their disks. One coordinator fails during each change.
  */
 class GroupStormIT {
-    private static final int LEAST = 3;
-    private static final int MOST = 5;
+    private static final int MIN_SIZE = 3;
+    private static final int MAX_SIZE = 5;
     /** The approximate duration of a change. */
-    private static final int LASTS_MILLIS = 1200;
+    private static final int DURATION_MILLIS = 1200;
 
     private static final List<Integer> DOWN_MILLIS = List.of(0, 2000, 5000, 14_000);
 
     private Storm storm;
     private SystemCluster cluster;
-    private int newest = LEAST;
+    private int newest = MIN_SIZE;
 
     private enum Change {
         ADD,
@@ -40,11 +40,11 @@ class GroupStormIT {
     }
 
     @Test
-    void theGroupForgetsNothingAndGoesOnDeciding() throws IOException {
-        try (Storm started = new Storm("group-storm", 1, LEAST, List.of(1))) {
+    void theGroupKeepsItsStateAndStillFailsOver() throws IOException {
+        try (Storm started = new Storm("group-storm", 1, MIN_SIZE, List.of(1))) {
             storm = started;
             cluster = storm.cluster();
-            storm.blow(this::round);
+            storm.runRounds(this::round);
         }
     }
 
@@ -56,7 +56,7 @@ class GroupStormIT {
         System.out.println(Instant.now() + " round " + round + ": " + change + " " + id + " of " + size);
         switch (change) {
             case ADD, REMOVE -> {
-                if (size == MOST || (size > LEAST && change == Change.REMOVE)) {
+                if (size == MAX_SIZE || (size > MIN_SIZE && change == Change.REMOVE)) {
                     remove(id);
                 } else {
                     add("c" + ++newest);
@@ -66,28 +66,28 @@ class GroupStormIT {
             case LOSE_DISK -> loseDisk(id, round);
         }
         cluster.heal();
-        cluster.coordinatorIds().forEach(each -> assertKnows(each, before));
+        cluster.coordinatorIds().forEach(each -> assertHasGroupAndHistory(each, before));
         failOver();
     }
 
     private void add(String id) {
         cluster.coordinators().startMore(id);
         cluster.coordinator(id).awaitOutput("`slotkeeper coordinator add", SystemCluster.START);
-        include(id);
+        addVoter(id);
     }
 
     private void move(String id) {
         cluster.coordinators().move(id);
         cluster.coordinator(id).awaitOutput("its group has it registered at", SystemCluster.START);
-        include(id);
+        addVoter(id);
     }
 
-    private void include(String id) {
-        String[] words = {"coordinator", "add", cluster.coordinators().peer(id)};
-        strikeBeside(id, () -> cluster.cli(words));
+    private void addVoter(String id) {
+        String[] arguments = {"coordinator", "add", cluster.coordinators().peer(id)};
+        injectDuring(id, () -> cluster.cli(arguments));
         Await.asserted(SystemCluster.START, () -> {
             cluster.startMissing();
-            CommandResult result = cluster.cli(words);
+            CommandResult result = cluster.cli(arguments);
             if (result.err().contains("restart it, then add it")) {
                 cluster.coordinator(id).kill9();
             }
@@ -96,13 +96,13 @@ class GroupStormIT {
     }
 
     private void remove(String id) {
-        strikeBeside(id, () -> cluster.cli("coordinator", "remove", id));
+        injectDuring(id, () -> cluster.cli("coordinator", "remove", id));
         Await.asserted(SystemCluster.START, () -> {
             cluster.startMissing();
             CommandResult result = cluster.cli("coordinator", "remove", id);
             assertThat(result.out() + result.err()).containsAnyOf("was removed from the group", "there is no coordinator");
         });
-        cluster.coordinators().forget(id);
+        cluster.coordinators().remove(id);
     }
 
     private void loseDisk(String id, int round) {
@@ -112,19 +112,19 @@ class GroupStormIT {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        cluster.coordinators().startAnew(id, "--replace-when-empty");
+        cluster.coordinators().restartWith(id, "--replace-when-empty");
         cluster.coordinator(id).awaitOutput("belongs to group", SystemCluster.START);
-        strikeBeside(id, () -> {});
+        injectDuring(id, () -> {});
     }
 
     /** Runs a change, and meanwhile injects a fault into the leader, the affected coordinator or a random one. */
-    private void strikeBeside(String changing, Runnable change) {
+    private void injectDuring(String changing, Runnable change) {
         String id = storm.any(List.of(leader(), changing, storm.any(cluster.coordinatorIds())));
         CompletableFuture<Void> changed = CompletableFuture.runAsync(change, task -> new Thread(task).start());
-        storm.passUpTo(LASTS_MILLIS);
+        storm.sleepUpTo(DURATION_MILLIS);
         Fault fault = storm.any(List.of(Fault.values()));
         System.out.println(Instant.now() + " " + fault + " of " + id + " while " + changing + " changes");
-        strike(fault, cluster.coordinator(id));
+        inject(fault, cluster.coordinator(id));
         cluster.startMissing();
         changed.join();
     }
@@ -141,7 +141,7 @@ class GroupStormIT {
                 .findFirst());
     }
 
-    private void strike(Fault fault, JavaProcess process) {
+    private void inject(Fault fault, JavaProcess process) {
         if (!process.isAlive()) {
             return;
         }
@@ -153,13 +153,13 @@ class GroupStormIT {
             }
             case FREEZE -> process.freeze();
         }
-        Strikes.pass(storm.any(DOWN_MILLIS));
+        FaultInjector.sleep(storm.any(DOWN_MILLIS));
         if (process.isAlive()) {
             process.thaw();
         }
     }
 
-    private void assertKnows(String id, List<JsonNode> history) {
+    private void assertHasGroupAndHistory(String id, List<JsonNode> history) {
         Await.asserted(SystemCluster.SOON, () -> {
             JsonNode group = cluster.rest(id).get("/v1/coordinators");
             assertThat(group.findValuesAsText("id"))
@@ -179,6 +179,6 @@ class GroupStormIT {
         Await.asserted(
                 SystemCluster.SOON, () -> assertThat(cluster.primary("s1")).isNotEqualTo(former));
         cluster.heal();
-        storm.assertAllThere();
+        storm.assertAllKeysIntact();
     }
 }

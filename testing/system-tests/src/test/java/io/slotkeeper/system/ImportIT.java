@@ -35,7 +35,7 @@ import redis.clients.jedis.params.SetParams;
 /** Imports the data of an external server while clients write to it. */
 @OnSharedCluster
 class ImportIT {
-    static final String ALL_HERE = "The initial copy is complete";
+    static final String INITIAL_COPY_DONE = "The initial copy is complete";
 
     @TempDir
     Path temporary;
@@ -86,7 +86,7 @@ class ImportIT {
         Map<String, String> acknowledged = new ConcurrentHashMap<>();
         try (Jedis redis = new Jedis(server)) {
             for (int i = 0; ; i++) {
-                Await.pass(System.nanoTime(), Duration.ofMillis(fullSpeed.get() ? 0 : 2));
+                Await.sleepUntilElapsed(System.nanoTime(), Duration.ofMillis(fullSpeed.get() ? 0 : 2));
                 redis.set("written" + i, "v" + i);
                 acknowledged.put("written" + i, "v" + i);
                 String counter = "counter" + i % 10;
@@ -102,18 +102,18 @@ class ImportIT {
     }
 
     @Test
-    void noAcknowledgedWriteIsMissingWhoeverDiesMeanwhile(SystemCluster cluster) {
+    void noAcknowledgedWriteIsLostWhenTheImportOrAPrimaryIsKilled(SystemCluster cluster) {
         start();
         try (SlotData data = SlotData.onServer(source.address())
                 .fill("held", IntStream.range(0, 60).mapToObj(i -> i * 270).toList(), 5, 3)) {
             AtomicBoolean fullSpeed = new AtomicBoolean();
             CompletableFuture<Map<String, String>> writer =
                     CompletableFuture.supplyAsync(() -> write(source.address(), fullSpeed));
-            List<String> words =
+            List<String> arguments =
                     List.of("import", address, "--coordinator=" + cluster.rest().base());
             Path log = cluster.logs().resolve("import.log");
-            try (JavaProcess first = JavaProcess.slotkeeper(log, List.of(), words)) {
-                first.awaitOutput(ALL_HERE, SystemCluster.SOON);
+            try (JavaProcess first = JavaProcess.slotkeeper(log, List.of(), arguments)) {
+                first.awaitOutput(INITIAL_COPY_DONE, SystemCluster.SOON);
             }
             assertThat(cluster.cli("import", address, "--cut-over").err())
                     .contains("is unfinished", "--resume");
@@ -124,11 +124,11 @@ class ImportIT {
                     "--resume",
                     "--coordinator=" + cluster.rest().base());
             try (JavaProcess second = JavaProcess.slotkeeper(log, List.of(), again)) {
-                second.awaitOutput(ALL_HERE, SystemCluster.SOON);
+                second.awaitOutput(INITIAL_COPY_DONE, SystemCluster.SOON);
                 fullSpeed.set(true);
                 cluster.server(cluster.primary("s1")).kill9();
                 second.awaitOutput("replaced or restarted. Copying slots", SystemCluster.SOON);
-                second.enter();
+                second.pressEnter();
                 assertThat(second.awaitExit(SystemCluster.SOON))
                         .as(second.output())
                         .isZero();
@@ -150,14 +150,14 @@ class ImportIT {
 
     /** The restart drops the replication backlog, so the import needs a new full sync to get the later writes. */
     @Test
-    void aSourceThatRestartsWithAllItsDataIsFollowedAsBefore(SystemCluster cluster) {
+    void theImportContinuesAfterTheSourceRestartsWithAllItsData(SystemCluster cluster) {
         assumeTrue(RedisBinary.find().major() >= 7, "older primaries forget their replication history at a restart");
         start("rdbcompression no");
-        List<String> words =
+        List<String> arguments =
                 List.of("import", address, "--coordinator=" + cluster.rest().base());
-        try (JavaProcess importing = JavaProcess.slotkeeper(temporary.resolve("import.log"), List.of(), words);
+        try (JavaProcess importing = JavaProcess.slotkeeper(temporary.resolve("import.log"), List.of(), arguments);
                 RedisClusterClient client = RedisClusterClient.create(Set.copyOf(cluster.addresses()))) {
-            importing.awaitOutput(ALL_HERE, SystemCluster.SOON);
+            importing.awaitOutput(INITIAL_COPY_DONE, SystemCluster.SOON);
             atSource("HSET", "large", "filling", "x".repeat(200_000));
             Await.until(SystemCluster.SOON, importing::output, () -> client.exists("large"));
 
@@ -169,7 +169,7 @@ class ImportIT {
             atSource("CONFIG", "SET", "repl-diskless-sync-delay", "2");
             atSource("HSET", "large", "late", "v");
             atSource("SET", "late", "v");
-            importing.enter();
+            importing.pressEnter();
             importing.thaw();
 
             assertThat(importing.awaitExit(SystemCluster.SOON))
@@ -183,17 +183,17 @@ class ImportIT {
     @Test
     void manyMediumValuesFitIntoASmallHeap(SystemCluster cluster) {
         start("rdbcompression no");
-        List<String> words =
+        List<String> arguments =
                 List.of("import", address, "--coordinator=" + cluster.rest().base());
         try (JavaProcess importing =
-                JavaProcess.slotkeeper(temporary.resolve("import.log"), List.of("-Xmx64m"), words)) {
-            importing.awaitOutput(ALL_HERE, SystemCluster.SOON);
+                JavaProcess.slotkeeper(temporary.resolve("import.log"), List.of("-Xmx64m"), arguments)) {
+            importing.awaitOutput(INITIAL_COPY_DONE, SystemCluster.SOON);
             // Small keys come first, so that no average predicts the size of the others.
             atSource(
                     "EVAL",
                     "for i = 1, 300 do redis.call('SETRANGE', 'key' .. i, i > 256 and 2000000 or 0, 'x') end",
                     "0");
-            importing.enter();
+            importing.pressEnter();
 
             assertThat(importing.awaitExit(SystemCluster.SOON))
                     .as(importing.output())
@@ -203,9 +203,9 @@ class ImportIT {
     }
 
     @Test
-    void aClusterIsFollowedOnWhenTheNodeThatWasNamedIsGoneForGood(SystemCluster cluster) {
+    void aClusterImportContinuesWhenTheSeedNodeIsLost(SystemCluster cluster) {
         try (NativeCluster other = NativeCluster.start(RedisBinary.find(), 1, 1, Duration.ofSeconds(15));
-                RedisProbe heir = new RedisProbe(other.addresses().get(1))) {
+                RedisProbe successor = new RedisProbe(other.addresses().get(1))) {
             RedisServer named = other.servers().get(0);
             // CLUSTER SLOTS omits a replica that has not replicated a write yet.
             try (RedisProbe primary = new RedisProbe(named.address())) {
@@ -214,13 +214,13 @@ class ImportIT {
                                 (List<?>) ((List<?>) primary.command("CLUSTER", "SLOTS")).get(0))
                         .hasSize(4));
             }
-            List<String> words = List.of(
+            List<String> arguments = List.of(
                     "import",
                     "redis://" + named.address(),
                     "--coordinator=" + cluster.rest().base());
-            try (JavaProcess importing = JavaProcess.slotkeeper(temporary.resolve("import.log"), List.of(), words);
+            try (JavaProcess importing = JavaProcess.slotkeeper(temporary.resolve("import.log"), List.of(), arguments);
                     RedisClusterClient client = RedisClusterClient.create(Set.copyOf(cluster.addresses()))) {
-                importing.awaitOutput(ALL_HERE, SystemCluster.SOON);
+                importing.awaitOutput(INITIAL_COPY_DONE, SystemCluster.SOON);
 
                 // The replica must have every write that the import has seen.
                 try (RedisProbe primary = new RedisProbe(named.address())) {
@@ -228,22 +228,22 @@ class ImportIT {
                     primary.command("WAIT", "1", "0");
                 }
                 named.kill9();
-                heir.command("CLUSTER", "FAILOVER", "TAKEOVER");
-                Await.asserted(SystemCluster.SOON, () -> heir.command("SET", "late", "v"));
-                importing.enter();
+                successor.command("CLUSTER", "FAILOVER", "TAKEOVER");
+                Await.asserted(SystemCluster.SOON, () -> successor.command("SET", "late", "v"));
+                importing.pressEnter();
 
                 assertThat(importing.awaitExit(SystemCluster.SOON))
                         .as(importing.output())
                         .isZero();
                 assertThat(List.of("early", "late")).map(key -> client.get(key)).containsOnly("v");
-                assertThat(heir.config("min-replicas-to-write")).isEqualTo("255");
+                assertThat(successor.config("min-replicas-to-write")).isEqualTo("255");
             }
         }
     }
 
     /** The attempts are limited because each one makes the source fork. */
     @Test
-    void aSourceWhoseDumpsAlwaysBreakOffEndsTheImport(SystemCluster cluster) {
+    void theImportFailsWhenEveryFullSyncIsInterrupted(SystemCluster cluster) {
         start("repl-diskless-sync yes", "rdb-key-save-delay 60000000");
         atSource("SET", "slow", "v");
         CompletableFuture<CommandResult> importing =
@@ -258,16 +258,16 @@ class ImportIT {
     }
 
     @Test
-    void scriptsThatAreReplicatedInPlaceOfTheirWritesEndTheImport(SystemCluster cluster) {
+    void theImportFailsWhenScriptsAreReplicatedVerbatim(SystemCluster cluster) {
         start(RedisBinary.embedded(), "lua-replicate-commands no");
-        List<String> words =
+        List<String> arguments =
                 List.of("import", address, "--coordinator=" + cluster.rest().base());
-        try (JavaProcess importing = JavaProcess.slotkeeper(temporary.resolve("import.log"), List.of(), words);
+        try (JavaProcess importing = JavaProcess.slotkeeper(temporary.resolve("import.log"), List.of(), arguments);
                 RedisClusterClient client = RedisClusterClient.create(Set.copyOf(cluster.addresses()))) {
-            importing.awaitOutput(ALL_HERE, SystemCluster.SOON);
+            importing.awaitOutput(INITIAL_COPY_DONE, SystemCluster.SOON);
             importing.freeze();
             atSource("EVAL", "redis.call('INCR', 'unnamed')", "0");
-            importing.enter();
+            importing.pressEnter();
             importing.thaw();
 
             assertThat(importing.awaitExit(SystemCluster.SOON))
@@ -291,17 +291,17 @@ class ImportIT {
 
     /** The source's new primary would keep accepting writes that are never imported. */
     @Test
-    void thereIsNoCutOverFromAServerThatHasBecomeAReplica(SystemCluster cluster) {
+    void theCutoverIsRefusedWhenTheSourceHasBecomeAReplica(SystemCluster cluster) {
         start();
-        List<String> words =
+        List<String> arguments =
                 List.of("import", address, "--coordinator=" + cluster.rest().base());
-        try (JavaProcess importing = JavaProcess.slotkeeper(temporary.resolve("import.log"), List.of(), words);
+        try (JavaProcess importing = JavaProcess.slotkeeper(temporary.resolve("import.log"), List.of(), arguments);
                 RedisProbe probe = new RedisProbe(source.address())) {
-            importing.awaitOutput(ALL_HERE, SystemCluster.SOON);
+            importing.awaitOutput(INITIAL_COPY_DONE, SystemCluster.SOON);
             // Nothing listens on this reserved port, so the replica keeps its data and the import keeps its stream.
             int primary = FreePorts.reserve();
             probe.command("REPLICAOF", "127.0.0.1", Integer.toString(primary));
-            importing.enter();
+            importing.pressEnter();
             assertThat(importing.awaitExit(SystemCluster.SOON))
                     .as(importing.output())
                     .isEqualTo(1);
@@ -322,7 +322,7 @@ class ImportIT {
     }
 
     @Test
-    void aServiceThatFeedsNoReplicasIsFollowedByItsNotifications(SystemCluster cluster) throws IOException {
+    void aSourceThatDeniesPsyncIsFollowedByKeyspaceNotifications(SystemCluster cluster) throws IOException {
         start("user service on >secret ~* &* +@all -psync -sync");
         Path password = Files.writeString(temporary.resolve("password"), "secret\r\n");
         try (Jedis redis = new Jedis(source.address())) {

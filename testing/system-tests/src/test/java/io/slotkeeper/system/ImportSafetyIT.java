@@ -17,7 +17,7 @@ import redis.clients.jedis.args.ListDirection;
 import redis.clients.jedis.exceptions.JedisException;
 
 /** An import neither loses the data that it has copied nor blocks its source, and it reports success only if the cluster is complete. */
-class ImportSafetyIT extends SourceAndCluster {
+class ImportSafetyIT extends ImportFixture {
     private static final ImportPlan VERIFIED = new ImportPlan(false, false, true);
     private static final String LARGE = "x".repeat(100_000);
 
@@ -41,8 +41,8 @@ class ImportSafetyIT extends SourceAndCluster {
 
     @ParameterizedTest
     @ValueSource(strings = {"+psync", "-psync"})
-    void aSourceThatRestartsFromAnOldRdbStopsTheImport(String right) throws IOException {
-        source.aclSetUser("default", right);
+    void aSourceThatRestartsFromAnOldRdbStopsTheImport(String aclRule) throws IOException {
+        source.aclSetUser("default", aclRule);
         try (RunningImport running = follow(ImportPlan.FRESH)) {
             atSource("SET saved v", "SAVE", "SET saved newer", "SET unsaved v");
             awaitApplied();

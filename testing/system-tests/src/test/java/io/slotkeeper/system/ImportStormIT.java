@@ -35,10 +35,10 @@ class ImportStormIT {
     private static final String LARGE = "x".repeat(100_000);
 
     @Test
-    void theClusterEndsWithWhatTheSourceHolds() throws IOException {
+    void theClusterMatchesTheSourceAfterTheCutover() throws IOException {
         try (Storm storm = new Storm("import-storm", SLOTS);
                 RedisServer source = source(storm.cluster().scratch().resolve("source"))) {
-            storm.blow(round -> play(storm, round, source.address()));
+            storm.runRounds(round -> runRound(storm, round, source.address()));
         }
     }
 
@@ -50,15 +50,15 @@ class ImportStormIT {
         return new RedisServer(RedisBinary.find(), options).start().awaitAnswering(SystemCluster.SOON);
     }
 
-    private static void play(Storm storm, int round, HostAndPort source) {
+    private static void runRound(Storm storm, int round, HostAndPort source) {
         SystemCluster cluster = storm.cluster();
         storm.empty();
         CompletableFuture<Void> writer = CompletableFuture.runAsync(() -> writeUntilRefused(source));
         try (JavaProcess importing = importOf(cluster, source, round)) {
-            importing.awaitOutput(round % 2 == 0 ? ImportIT.ALL_HERE : "Press Enter", SystemCluster.START);
+            importing.awaitOutput(round % 2 == 0 ? ImportIT.INITIAL_COPY_DONE : "Press Enter", SystemCluster.START);
             // A node without free memory aborts an import.
-            storm.strikeBesideMove(round, "SHORTAGE_OF_MEMORY");
-            importing.enter();
+            storm.injectDuringMigration(round, "SHORTAGE_OF_MEMORY");
+            importing.pressEnter();
             cluster.heal();
             assertThat(importing.awaitExit(SystemCluster.START))
                     .as(importing.output())
@@ -95,7 +95,7 @@ class ImportStormIT {
                 redis.del(key("text", random.nextInt(KEYS_OF_A_KIND)));
                 redis.incr(key("counter", random.nextInt(KEYS_OF_A_KIND)));
                 redis.rpush(key("large", random.nextInt(LARGE_LISTS)), "v" + i);
-                Strikes.pass(1);
+                FaultInjector.sleep(1);
             }
         } catch (JedisDataException e) {
             assertThat(e).hasMessageStartingWith("NOREPLICAS");

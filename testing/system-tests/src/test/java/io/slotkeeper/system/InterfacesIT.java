@@ -25,11 +25,11 @@ class InterfacesIT {
     private static final Duration START = Duration.ofMinutes(4);
 
     @Test
-    void commandLine(SystemCluster cluster) {
-        String heir = cluster.nodeId(cluster.replicas("s1").get(0));
+    void commandLineWithJsonOutput(SystemCluster cluster) {
+        String successor = cluster.nodeId(cluster.replicas("s1").get(0));
         CommandResult switched = Promote.byCommand(cluster, "switchover", "s1", "-o", "json");
         assertThat(switched.code()).as(switched.toString()).isZero();
-        assertThat(switched.json().path("primary").path("id").asText()).isEqualTo(heir);
+        assertThat(switched.json().path("primary").path("id").asText()).isEqualTo(successor);
         assertThat(switched.json().has("blockedMillis")).isTrue();
 
         cluster.awaitHealthy();
@@ -60,7 +60,7 @@ class InterfacesIT {
     }
 
     @Test
-    void commandLineForPeople(SystemCluster cluster) {
+    void commandLineWithTextOutput(SystemCluster cluster) {
         CommandResult status = cluster.cli("status");
         assertThat(status.code()).as(status.toString()).isZero();
         assertThat(status.out()).contains("s1").contains("s3");
@@ -73,28 +73,28 @@ class InterfacesIT {
 
     @Test
     void restFailoverOfAHealthyPrimary(SystemCluster cluster) {
-        String heir = cluster.replicas("s2").get(0);
+        String successor = cluster.replicas("s2").get(0);
         assertThat(Promote.byFailover(cluster.rest(), "s2")
                         .path("primary")
                         .path("id")
                         .asText())
-                .isEqualTo(cluster.nodeId(heir));
+                .isEqualTo(cluster.nodeId(successor));
         cluster.awaitHealthy();
     }
 
     @Test
     void theVertxProgramOfTheProtocolPage(SystemCluster cluster) throws IOException {
-        String heir = cluster.nodeId(cluster.replicas("s1").get(0));
+        String successor = cluster.nodeId(cluster.replicas("s1").get(0));
         Path source = cluster.scratch().resolve("SwitchOver.java");
         Files.writeString(source, example(cluster));
         try (JavaProcess program =
                 JavaProcess.java(cluster.logs().resolve("example.log"), List.of(source.toString()))) {
             program.awaitOutput("\"primary\"", START);
-            assertThat(program.output()).contains(heir);
+            assertThat(program.output()).contains(successor);
             assertThat(program.awaitExit(START)).as(program.output()).isZero();
             assertThat(program.output()).doesNotContain("Exception");
         }
-        assertThat(cluster.shard("s1").path("primary").path("id").asText()).isEqualTo(heir);
+        assertThat(cluster.shard("s1").path("primary").path("id").asText()).isEqualTo(successor);
     }
 
     /** Returns the example program from docs/protocol.md, with the ports of this cluster. */
@@ -109,7 +109,7 @@ class InterfacesIT {
 
     @Test
     void rawFramesOverTheTcpBridge(SystemCluster cluster) throws IOException {
-        String heir = cluster.nodeId(cluster.replicas("s3").get(0));
+        String successor = cluster.nodeId(cluster.replicas("s3").get(0));
         try (BridgeClient bridge = BridgeClient.connect(cluster.coordinators().bridgePort("c1"))) {
             bridge.send("{\"type\":\"register\",\"address\":\"slotkeeper.slots\"}");
             bridge.send("{\"type\":\"ping\"}");
@@ -121,7 +121,7 @@ class InterfacesIT {
             List<JsonNode> seen = new ArrayList<>(
                     bridge.readUntil(f -> f.path("address").asText().equals("r1")));
             assertThat(last(seen).path("body").path("primary").path("id").asText())
-                    .isEqualTo(heir);
+                    .isEqualTo(successor);
             long version = last(seen).path("body").path("version").asLong();
             if (seen.stream().noneMatch(frame -> isChange(frame, version))) {
                 bridge.readUntil(frame -> isChange(frame, version));

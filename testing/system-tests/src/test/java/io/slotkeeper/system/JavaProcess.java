@@ -15,8 +15,8 @@ import java.util.concurrent.TimeUnit;
 
 /** Runs one {@code slotkeeper} command in its own JVM. The output of all its starts goes to one file. */
 final class JavaProcess implements AutoCloseable {
-    private final List<String> before;
-    private final List<String> words;
+    private final List<String> prefix;
+    private final List<String> arguments;
     private final Path log;
     private volatile Process process;
     private volatile long logStart;
@@ -24,24 +24,24 @@ final class JavaProcess implements AutoCloseable {
     /** The command that precedes the arguments: Java with its options, or the launcher of an earlier release. */
     private volatile List<String> runner;
 
-    private volatile List<String> more = List.of();
+    private volatile List<String> extraArguments = List.of();
 
-    private JavaProcess(List<String> before, List<String> runner, List<String> words, Path log) {
-        this.before = List.copyOf(before);
+    private JavaProcess(List<String> prefix, List<String> runner, List<String> arguments, Path log) {
+        this.prefix = List.copyOf(prefix);
         this.runner = List.copyOf(runner);
-        this.words = List.copyOf(words);
+        this.arguments = List.copyOf(arguments);
         this.log = log;
     }
 
     /** Starts {@code slotkeeper} with the given heap options and arguments. */
-    static JavaProcess slotkeeper(Path log, List<String> heap, List<String> words) {
-        return slotkeeper(Release.THIS, List.of(), log, heap, words);
+    static JavaProcess slotkeeper(Path log, List<String> heap, List<String> arguments) {
+        return slotkeeper(Release.THIS, List.of(), log, heap, arguments);
     }
 
     /** Starts {@code slotkeeper} of any release. {@code hostPrefix} is a command prefix, which can select a test host. */
     static JavaProcess slotkeeper(
-            Release release, List<String> hostPrefix, Path log, List<String> heap, List<String> words) {
-        return started(new JavaProcess(hostPrefix, release.command(withStack(heap)), words, log));
+            Release release, List<String> hostPrefix, Path log, List<String> heap, List<String> arguments) {
+        return started(new JavaProcess(hostPrefix, release.command(withStack(heap)), arguments, log));
     }
 
     private static List<String> withStack(List<String> heap) {
@@ -58,15 +58,15 @@ final class JavaProcess implements AutoCloseable {
         terminate();
         awaitExit(Duration.ofSeconds(60));
         runner = release.command(withStack(heap));
-        more = List.copyOf(additional);
+        extraArguments = List.copyOf(additional);
         start();
     }
 
     /** Starts several agents or coordinators in one JVM. */
-    static JavaProcess together(Path log, List<String> heap, List<String> words) {
+    static JavaProcess together(Path log, List<String> heap, List<String> arguments) {
         List<String> command = SlotkeeperJvm.withTests(withStack(heap));
-        command.add(PartsMain.class.getName());
-        return started(new JavaProcess(List.of(), command, words, log));
+        command.add(SharedJvmMain.class.getName());
+        return started(new JavaProcess(List.of(), command, arguments, log));
     }
 
     /** Starts {@code java} with the test class path and the given arguments. */
@@ -83,14 +83,14 @@ final class JavaProcess implements AutoCloseable {
     void start() {
         try {
             logStart = Files.exists(log) ? Files.size(log) : 0;
-            List<String> command = new ArrayList<>(before);
+            List<String> command = new ArrayList<>(prefix);
             command.addAll(runner);
-            command.addAll(words);
-            command.addAll(more);
+            command.addAll(arguments);
+            command.addAll(extraArguments);
             ProcessBuilder builder = new ProcessBuilder(command)
                     .redirectErrorStream(true)
                     .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()));
-            forgetSettings(builder.environment());
+            removeSettings(builder.environment());
             process = ProcessReaper.start(builder);
         } catch (IOException e) {
             throw new UncheckedIOException("cannot run java", e);
@@ -98,7 +98,7 @@ final class JavaProcess implements AutoCloseable {
     }
 
     /** Removes the {@code SLOTKEEPER_} variables of the user who runs the tests. */
-    private static void forgetSettings(Map<String, String> environment) {
+    private static void removeSettings(Map<String, String> environment) {
         environment.keySet().removeIf(name -> name.startsWith("SLOTKEEPER_"));
     }
 
@@ -125,8 +125,8 @@ final class JavaProcess implements AutoCloseable {
         }
     }
 
-    void takePrecedence() {
-        SlotkeeperJvm.givePrecedence(process);
+    void raisePriority() {
+        SlotkeeperJvm.raisePriority(process);
     }
 
     long pid() {
@@ -151,7 +151,7 @@ final class JavaProcess implements AutoCloseable {
     }
 
     /** Sends a newline to the standard input, like pressing Enter. */
-    void enter() {
+    void pressEnter() {
         try {
             process.getOutputStream().write('\n');
             process.getOutputStream().flush();

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
  */
 class LateReplicaIT {
     @Test
-    void theNewestDataCounts() {
+    void theNodeWithTheNewestDataIsPromoted() {
         assumeTrue(RedisBinary.find().hasFunctions(), "Redis 6.2 gives no way to detect which RDB is older");
         try (SystemCluster cluster = SystemCluster.start(SystemOptions.of("late", 1, 2))) {
             String primary = cluster.primary("s1");

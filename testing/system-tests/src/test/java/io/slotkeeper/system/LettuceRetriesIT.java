@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 import redis.clients.jedis.HostAndPort;
 
 /** Tests which commands the Lettuce adapter retries, and which it keeps Lettuce from resending. */
-class LettuceRetriesIT extends AdaptersAtAShard {
+class LettuceRetriesIT extends SingleShardAdapterFixture {
     private FollowingClusterClient client;
     private StatefulRedisClusterConnection<String, String> connection;
 
@@ -45,10 +45,10 @@ class LettuceRetriesIT extends AdaptersAtAShard {
     }
 
     @Test
-    void aPopOutlivesTheConnectionsOfItsFormerNode() {
+    void aRedirectedPopSurvivesADisconnectFromItsFormerNode() {
 
         promoteReplica();
-        cluster.awaitHealthy(SOON);
+        cluster.awaitHealthy(TIMEOUT);
         Future<KeyValue<String, String>> job = connection.async().blpop(0, "jobs");
         awaitInfo(replica, "blocked_clients", "1");
         StatefulRedisConnection<String, String> former =
@@ -62,55 +62,55 @@ class LettuceRetriesIT extends AdaptersAtAShard {
         });
 
         run(primary, "CLIENT", "KILL", "TYPE", "normal");
-        assertThat(ended).succeedsWithin(SOON);
+        assertThat(ended).succeedsWithin(TIMEOUT);
         run(replica, "LPUSH", "jobs", "one");
 
-        assertThat(job).succeedsWithin(SOON).isEqualTo(KeyValue.just("jobs", "one"));
+        assertThat(job).succeedsWithin(TIMEOUT).isEqualTo(KeyValue.just("jobs", "one"));
     }
 
     /** Simulates a crash of a primary that the application has not connected to yet. */
     @Test
     void aWriteWaitsWhileItsPrimaryRefusesConnections() {
-        int nobody = FreePorts.reserve();
+        int unusedPort = FreePorts.reserve();
         try {
             coordinator.skipTo(
-                    ScriptedCoordinator.node("f".repeat(40), new HostAndPort("127.0.0.1", nobody)), inMap(primary));
-            Awaitility.await().until(() -> client.getPartitions().getPartition("127.0.0.1", nobody) != null);
+                    ScriptedCoordinator.node("f".repeat(40), new HostAndPort("127.0.0.1", unusedPort)), nodeJson(primary));
+            Awaitility.await().until(() -> client.getPartitions().getPartition("127.0.0.1", unusedPort) != null);
             client.refreshPartitions();
 
             Future<Long> count = connection.async().incr("count");
             assertThat(count).failsWithin(Duration.ofMillis(300)).withThrowableOfType(TimeoutException.class);
-            coordinator.skipTo(inMap(primary), inMap(replica));
+            coordinator.skipTo(nodeJson(primary), nodeJson(replica));
 
-            assertThat(count).succeedsWithin(SOON).isEqualTo(1L);
+            assertThat(count).succeedsWithin(TIMEOUT).isEqualTo(1L);
         } finally {
-            FreePorts.release(nobody);
+            FreePorts.release(unusedPort);
         }
     }
 
     /** A resent BLPOP would block the connection again. */
     @Test
-    void aCommandOfUnknownOutcomeIsNotSentOverTheNextConnection() {
+    void aCommandWithUnknownOutcomeIsNotResentAfterAReconnect() {
         Future<?> job = connection.async().blpop(0, "jobs");
         awaitInfo(primary, "blocked_clients", "1");
 
         run(primary, "CLIENT", "KILL", "TYPE", "normal");
-        assertThat(job).failsWithin(SOON).withThrowableThat().withCauseInstanceOf(OutcomeUnknownException.class);
+        assertThat(job).failsWithin(TIMEOUT).withThrowableThat().withCauseInstanceOf(OutcomeUnknownException.class);
         run(primary, "LPUSH", "jobs", "one");
 
         assertThat(connection.sync().llen("jobs")).isOne();
     }
 
     @Test
-    void aRefusedWriteThatWasGivenUpDoesNotComeLater() {
-        fence(true);
+    void aRejectedWriteIsNotRetriedAfterItsTimeout() {
+        setFenced(true);
         connection.setTimeout(Duration.ofMillis(300));
         assertThatThrownBy(() -> connection.sync().set("k", "old")).isInstanceOf(RedisCommandTimeoutException.class);
-        connection.setTimeout(SOON);
+        connection.setTimeout(TIMEOUT);
         // This read is queued behind any attempt that is still in flight.
         connection.async().get("k").toCompletableFuture().join();
 
-        fence(false);
+        setFenced(false);
 
         Awaitility.await()
                 .during(Duration.ofMillis(500))
@@ -127,7 +127,7 @@ class LettuceRetriesIT extends AdaptersAtAShard {
             node.command("CONFIG", "SET", "maxclients", "1");
             try {
                 node.command("CLIENT", "KILL", "TYPE", "normal");
-                Await.until(SOON, () -> "the connection to close", () -> !link.isOpen());
+                Await.until(TIMEOUT, () -> "the connection to close", () -> !link.isOpen());
                 connection.async().set("k", "old").cancel(false);
             } finally {
                 node.command("CONFIG", "SET", "maxclients", "1000");
@@ -138,14 +138,14 @@ class LettuceRetriesIT extends AdaptersAtAShard {
     }
 
     @Test
-    void aRefusalIsFinalWhileTheApplicationFlushesByItself() {
+    void aRejectedWriteIsNotRetriedWhileAutoFlushIsOff() {
         connection.sync().get("count");
-        fence(true);
+        setFenced(true);
         connection.setAutoFlushCommands(false);
         Future<Long> count = connection.async().incr("count");
         connection.flushCommands();
 
-        assertThat(count).failsWithin(SOON).withThrowableThat().withMessageContaining("NOREPLICAS");
+        assertThat(count).failsWithin(TIMEOUT).withThrowableThat().withMessageContaining("NOREPLICAS");
     }
 
     /**
@@ -153,7 +153,7 @@ class LettuceRetriesIT extends AdaptersAtAShard {
      * buffers.
      */
     @Test
-    void aReadWhoseAnswerIsCutOffIsNotSentAgain() {
+    void aReadWithAPartialReplyIsNotRetried() {
         for (int i = 0; i < 400; i++) {
             connection.sync().rpush("list", "x".repeat(100_000));
         }
@@ -171,6 +171,6 @@ class LettuceRetriesIT extends AdaptersAtAShard {
                         0,
                         -1);
 
-        assertThat(elements).failsWithin(SOON).withThrowableThat().withCauseInstanceOf(OutcomeUnknownException.class);
+        assertThat(elements).failsWithin(TIMEOUT).withThrowableThat().withCauseInstanceOf(OutcomeUnknownException.class);
     }
 }

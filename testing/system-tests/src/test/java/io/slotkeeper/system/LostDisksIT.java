@@ -28,29 +28,29 @@ class LostDisksIT implements PrintLogs.Source {
     }
 
     @Test
-    void theClusterIsTakenOverWithItsDataAndFailsOverAgain() throws IOException {
+    void theClusterIsAdoptedWithItsDataAndFailsOverAgain() throws IOException {
         try (SystemCluster started = SystemCluster.start(SystemOptions.of("lost-disks", 1, 1))) {
             cluster = started;
             restartForAHigherTerm();
             Path backup = cluster.scratch().resolve("backup.json");
-            done(cluster.cli("coordinator", "backup", backup.toString()), "");
+            assertSucceeded(cluster.cli("coordinator", "backup", backup.toString()), "");
             assertThat(backup).satisfies(file -> assertThat(Files.getPosixFilePermissions(file))
                     .isEqualTo(PosixFilePermissions.fromString("rw-------")));
             History history = write();
 
             loseTheDisk();
             cluster.restartCoordinator();
-            takeOver("waiting", "which already form a cluster with data");
+            adopt("waiting", "which already form a cluster with data");
             failOver();
 
             loseTheDisk();
-            List<String> words = new ArrayList<>(cluster.coordinators().words("c1"));
-            words.addAll(List.of("restore", backup.toString()));
-            CommandRun restored = CommandRun.of(words.toArray(String[]::new));
+            List<String> arguments = new ArrayList<>(cluster.coordinators().arguments("c1"));
+            arguments.addAll(List.of("restore", backup.toString()));
+            CommandRun restored = CommandRun.of(arguments.toArray(String[]::new));
             assertThat(restored.code()).as(restored.toString()).isZero();
-            assertThat(CommandRun.of(words.toArray(String[]::new)).err()).contains("it already contains a coordinator's Raft log");
+            assertThat(CommandRun.of(arguments.toArray(String[]::new)).err()).contains("it already contains a coordinator's Raft log");
             cluster.restartCoordinator();
-            takeOver("observing", "Slotkeeper is observing");
+            adopt("observing", "Slotkeeper is observing");
             assertThat(cluster.history(0))
                     .as("the history from before the backup")
                     .anySatisfy(entry -> assertThat(entry.path("code").asText()).isEqualTo("SHARD_FORMED"));
@@ -80,7 +80,7 @@ class LostDisksIT implements PrintLogs.Source {
         }
     }
 
-    private void takeOver(String phase, String text) {
+    private void adopt(String phase, String text) {
         cluster.awaitCoordinator();
         Await.asserted(SystemCluster.SOON, () -> {
             var status = cluster.rest().get("/v1/status");
@@ -88,7 +88,7 @@ class LostDisksIT implements PrintLogs.Source {
             assertThat(status.path("text").asText()).contains(text);
             assertThat(status.path("nodes").size()).isEqualTo(2);
         });
-        Await.asserted(SystemCluster.SOON, () -> done(cluster.cli("adopt"), "All 1 shards serve"));
+        Await.asserted(SystemCluster.SOON, () -> assertSucceeded(cluster.cli("adopt"), "The shard is serving clients"));
         cluster.awaitHealthy();
     }
 
@@ -119,7 +119,7 @@ class LostDisksIT implements PrintLogs.Source {
         }
     }
 
-    private static void done(CommandResult result, String output) {
+    private static void assertSucceeded(CommandResult result, String output) {
         assertThat(result.code()).as(result.toString()).isZero();
         assertThat(result.out()).contains(output);
     }

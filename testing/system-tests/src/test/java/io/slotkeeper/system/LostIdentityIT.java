@@ -17,13 +17,13 @@ import org.junit.jupiter.api.Test;
  */
 class LostIdentityIT {
     @Test
-    void itsReplicaTakesOver() throws IOException {
+    void theReplicaTakesOver() throws IOException {
         assertTakesOver(RedisBinary.find());
     }
 
     /** On Valkey, the replica cannot be told to replicate the same primary again. */
     @Test
-    void alsoOnValkey() throws IOException {
+    void theReplicaTakesOverOnValkey() throws IOException {
         assertTakesOver(ValkeyIT.valkeyOrSkip());
     }
 

@@ -14,39 +14,39 @@ import org.junit.jupiter.api.Test;
 /** Tests maintenance pauses and planned restarts of single nodes. */
 @OnSharedCluster
 class MaintenanceIT {
-    private static final Duration QUIET = Duration.ofSeconds(2);
+    private static final Duration OBSERVATION_TIME = Duration.ofSeconds(2);
     private static final Duration BOUND = Duration.ofSeconds(20);
 
     @Test
-    void primaryThatDiesDuringAPauseIsReplacedWhenThatIsOver(SystemCluster cluster) {
+    void aPrimaryThatCrashesDuringAPauseIsReplacedAfterThePause(SystemCluster cluster) {
         long entries = cluster.historyEnd();
         String victim = cluster.primary("s1");
-        String heir = cluster.replicas("s1").get(0);
+        String successor = cluster.replicas("s1").get(0);
         assertThat(cluster.cli("pause", "--shard", "s1", "--for", "5m", "--reason", "new kernel")
                         .out())
                 .contains("shard s1 are paused");
         cluster.server(victim).kill9();
         cluster.awaitHistory(entries, "s1", "DECISION_NOTED", "MAINTENANCE_PAUSE");
-        Await.throughout(QUIET, () -> assertThat(cluster.primary("s1")).isEqualTo(victim));
+        Await.throughout(OBSERVATION_TIME, () -> assertThat(cluster.primary("s1")).isEqualTo(victim));
         assertThat(cluster.rest().get("/v1/status").path("pauses"))
                 .singleElement()
                 .satisfies(pause -> assertThat(pause.path("reason").asText()).isEqualTo("new kernel"));
 
         assertThat(cluster.cli("resume", "--shard", "s1").code()).isZero();
         Await.until(BOUND, () -> "the failover after the pause", () -> cluster.primary("s1")
-                .equals(heir));
+                .equals(successor));
         assertThat(cluster.rest().get("/v1/status").path("pauses")).isEmpty();
     }
 
     @Test
-    void aReplicaThatIsPromotedByHandInPlaceOfADeadPrimaryServes(SystemCluster cluster) {
+    void aManuallyPromotedReplicaOfADeadPrimaryAcceptsWrites(SystemCluster cluster) {
         long entries = cluster.historyEnd();
-        String heir = cluster.replicas("s3").get(0);
+        String successor = cluster.replicas("s3").get(0);
         String key = HashTags.forSlot(
                 cluster.shard("s3").path("slots").path(0).path(0).asInt());
-        awaitEpochAbovePrimary(cluster, "s3", heir);
+        awaitEpochAbovePrimary(cluster, "s3", successor);
         assertThat(cluster.cli("pause", "--shard", "s3", "--for", "5m").code()).isZero();
-        try (RedisProbe replica = cluster.probe(heir)) {
+        try (RedisProbe replica = cluster.probe(successor)) {
 
             cluster.server(cluster.primary("s3")).kill9();
             Await.until(BOUND, () -> "the replication link to go down", () -> replica.info("master_link_status")
@@ -54,7 +54,7 @@ class MaintenanceIT {
             replica.command("CLUSTER", "FAILOVER", "TAKEOVER");
 
             cluster.awaitHistory(entries, "s3", "PRIMARY_ACTIVATED", "PRIMARY_REPLACED");
-            assertThat(cluster.primary("s3")).isEqualTo(heir);
+            assertThat(cluster.primary("s3")).isEqualTo(successor);
             Await.asserted(BOUND, () -> replica.command("DEL", key));
         } finally {
             cluster.cli("resume", "--shard", "s3");
@@ -65,9 +65,9 @@ class MaintenanceIT {
      * Waits until the replica's current epoch is above its primary's config epoch. Otherwise a takeover could end up
      * with the primary's config epoch.
      */
-    private static void awaitEpochAbovePrimary(SystemCluster cluster, String shard, String heir) {
+    private static void awaitEpochAbovePrimary(SystemCluster cluster, String shard, String successor) {
         try (RedisProbe primary = cluster.probe(cluster.primary(shard));
-                RedisProbe replica = cluster.probe(heir)) {
+                RedisProbe replica = cluster.probe(successor)) {
             Await.asserted(
                     SystemCluster.SOON, () -> assertThat(Long.parseLong(replica.clusterInfo("cluster_current_epoch")))
                             .isGreaterThan(Long.parseLong(primary.clusterInfo("cluster_my_epoch"))));

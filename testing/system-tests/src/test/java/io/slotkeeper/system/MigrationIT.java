@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Migrates slots while a client reads and writes their keys, and while processes are killed. */
 @OnSharedCluster
 class MigrationIT {
-    private static final Duration WITHIN = Duration.ofSeconds(40);
+    private static final Duration TIMEOUT = Duration.ofSeconds(40);
     /**
      * The pause between requests for clients that run while JVMs restart. In a migration without faults, clients do not
      * pause.
@@ -36,7 +36,7 @@ class MigrationIT {
     private static final int KEYS_PER_SLOT = 5;
     private static final int FIRST = 100;
     private static final int KEYS_PER_SECOND = 500;
-    private static final int LASTS_MILLIS = SLOTS * KEYS_PER_SLOT * 1000 / KEYS_PER_SECOND;
+    private static final int DURATION_MILLIS = SLOTS * KEYS_PER_SLOT * 1000 / KEYS_PER_SECOND;
 
     /** The process that is killed during the migration. */
     enum Victim {
@@ -91,7 +91,7 @@ class MigrationIT {
             assertThat(there.code()).as(there.toString()).isZero();
             assertThat(cluster.owns(pair.to(), FIRST)).isTrue();
             assertThat(data.differences()).isEmpty();
-            assertClosed(cluster);
+            assertNoOpenSlots(cluster);
             CommandResult back = cluster.cli("move", "--slots", range(), "--to", pair.from(), "-o", "json");
             assertThat(back.code()).as(back.toString()).isZero();
             assertThat(back.json().path("state").asText()).isEqualTo("done");
@@ -102,7 +102,7 @@ class MigrationIT {
             assertThat(data.differences()).isEmpty();
             frames.assertGapFree();
         }
-        assertClosed(cluster);
+        assertNoOpenSlots(cluster);
         ClusterChecks.assertServes(cluster, 3, 1);
     }
 
@@ -115,7 +115,7 @@ class MigrationIT {
 
     @ParameterizedTest
     @MethodSource("deaths")
-    void goesOnAfterADeathInTheMiddle(Victim victim, SystemCluster cluster) {
+    void theMigrationContinuesAfterAProcessIsKilled(Victim victim, SystemCluster cluster) {
         long seed = System.nanoTime();
         System.out.println("seed " + seed);
         Pair pair = pair(cluster);
@@ -125,10 +125,10 @@ class MigrationIT {
                         new CheckingClient(cluster.addresses(), Login.NONE, PACE).start(2, slots(), 300, seed)) {
             Await.until(SystemCluster.SOON, client::toString, () -> client.answers() > 200);
             long id = move(cluster, pair.to(), KEYS_PER_SECOND);
-            int millis = new Random(seed).nextInt(LASTS_MILLIS * 2 / 3);
+            int millis = new Random(seed).nextInt(DURATION_MILLIS * 2 / 3);
             long moment = System.nanoTime() + millis * 1_000_000L;
             Await.until(
-                    WITHIN,
+                    TIMEOUT,
                     () -> operation(cluster, id).toString(),
                     () -> System.nanoTime() - moment >= 0 || !isRunning(cluster, id));
             assertThat(isRunning(cluster, id)).as("the migration is still running at the time of the kill").isTrue();
@@ -151,7 +151,7 @@ class MigrationIT {
             assertThat(data.differences()).isEmpty();
             assertThat(cluster.owns(pair.to(), FIRST)).isTrue();
             assertThat(StrayKeys.count(cluster.addresses())).isZero();
-            assertClosed(cluster);
+            assertNoOpenSlots(cluster);
         }
         // A node that has just restarted learns the new owner by gossip.
         Await.asserted(SystemCluster.SOON, () -> ClusterChecks.assertServes(cluster, 3, 1));
@@ -162,7 +162,7 @@ class MigrationIT {
      * until then.
      */
     @Test
-    void aDeletedKeyStaysSoWhenLeaderAndSourcesAgentDieAfterTheSwitch(SystemCluster cluster) {
+    void aDeletedKeyStaysDeletedWhenLeaderAndSourceAgentDieAfterTheCutover(SystemCluster cluster) {
         assumeFalse(RedisBinary.find().isValkey(), "Valkey deletes the source's keys at the cutover");
         Pair pair = pair(cluster);
         String tag = "{" + HashTags.forSlot(FIRST) + "}";
@@ -174,9 +174,9 @@ class MigrationIT {
             try {
                 id = move(cluster, pair.to(), 0);
                 Await.asserted(
-                        WITHIN, () -> assertThat(target.get("deleted" + tag)).isPresent());
-                Await.asserted(WITHIN, () -> target.command("DEL", "deleted" + tag));
-                Await.asserted(WITHIN, () -> assertThat(
+                        TIMEOUT, () -> assertThat(target.get("deleted" + tag)).isPresent());
+                Await.asserted(TIMEOUT, () -> target.command("DEL", "deleted" + tag));
+                Await.asserted(TIMEOUT, () -> assertThat(
                                 operation(cluster, id).path("code").asText())
                         .isEqualTo("SOURCE_REFUSES"));
                 Victim.SOURCE_AGENT.kill(cluster, pair);
@@ -194,7 +194,7 @@ class MigrationIT {
             assertThat(owner.get("kept" + tag)).isPresent();
             assertThat(owner.get("deleted" + tag)).isEmpty();
         }
-        assertClosed(cluster);
+        assertNoOpenSlots(cluster);
     }
 
     /** Deletes the keys of a shard. The keys of earlier rounds would make each round longer. */
@@ -205,18 +205,18 @@ class MigrationIT {
     }
 
     @Test
-    void anAbortLeavesNothingOpen(SystemCluster cluster) {
+    void anAbortLeavesNoOpenSlot(SystemCluster cluster) {
         Pair pair = pair(cluster);
         try (SlotData data = new SlotData(cluster.addresses()).fill("a", slots(), KEYS_PER_SLOT, 5)) {
             long id = move(cluster, pair.to(), 250);
-            Await.until(WITHIN, () -> operation(cluster, id).toString(), () -> progress(cluster, id) > 0);
+            Await.until(TIMEOUT, () -> operation(cluster, id).toString(), () -> progress(cluster, id) > 0);
             CommandResult aborted = cluster.cli("operations", Long.toString(id), "--abort");
             assertThat(aborted.code()).as(aborted.toString()).isZero();
             Await.until(
-                    WITHIN,
+                    TIMEOUT,
                     () -> operation(cluster, id).toString(),
                     () -> operation(cluster, id).path("state").asText().equals("aborted"));
-            assertClosed(cluster);
+            assertNoOpenSlots(cluster);
             assertThat(cluster.owns(pair.from(), FIRST + SLOTS - 1)).isTrue();
             assertThat(data.differences()).isEmpty();
             awaitDone(cluster, move(cluster, pair.from(), 0));
@@ -226,7 +226,7 @@ class MigrationIT {
     }
 
     static long move(SystemCluster cluster, String to, int keysPerSecond) {
-        Rest.Answer answer = cluster.rest()
+        Rest.Response answer = cluster.rest()
                 .post(
                         "/v1/operations",
                         "{\"kind\":\"move\",\"slots\":\"" + range() + "\",\"shard\":\"" + to + "\",\"keysPerSecond\":"
@@ -249,13 +249,13 @@ class MigrationIT {
 
     static void awaitDone(SystemCluster cluster, long id) {
         Await.until(
-                WITHIN,
+                TIMEOUT,
                 () -> operation(cluster, id).toString(),
                 () -> operation(cluster, id).path("state").asText().equals("done"));
     }
 
     /** Checks that no node has a slot in IMPORTING or MIGRATING state, and that the slot map lists no migration. */
-    static void assertClosed(SystemCluster cluster) {
+    static void assertNoOpenSlots(SystemCluster cluster) {
         assertThat(cluster.rest().get("/v1/slots").path("migrations").size()).isZero();
         for (String shard : cluster.shards()) {
             for (String agent :

@@ -27,12 +27,12 @@ import redis.clients.jedis.exceptions.JedisMovedDataException;
  * may undo that write.
  */
 final class MirroredClient implements AutoCloseable {
-    private static final JedisClientConfig PATIENT = DefaultJedisClientConfig.builder()
+    private static final JedisClientConfig CLIENT_CONFIG = DefaultJedisClientConfig.builder()
             .serverDefaultProtocol()
             .timeoutMillis(10_000)
             .build();
     private static final int CONFIRM_MILLIS = 300;
-    private static final Duration AFTER_REFUSAL = Duration.ofMillis(5);
+    private static final Duration REJECTION_BACKOFF = Duration.ofMillis(5);
 
     private final String name;
     private final List<HostAndPort> nodes;
@@ -48,11 +48,11 @@ final class MirroredClient implements AutoCloseable {
     /**
      * @param name distinguishes this client's keys from those of other clients
      */
-    MirroredClient(String name, List<HostAndPort> nodes, HostAndPort single) {
+    MirroredClient(String name, List<HostAndPort> nodes, HostAndPort standalone) {
         this.name = name;
         this.random = StormSeed.random(name);
         this.nodes = List.copyOf(nodes);
-        this.mirror = new Jedis(single, PATIENT);
+        this.mirror = new Jedis(standalone, CLIENT_CONFIG);
     }
 
     /** Returns the number of replies that were compared and equal. */
@@ -61,16 +61,16 @@ final class MirroredClient implements AutoCloseable {
     }
 
     /** Sends one command and compares the replies, unless the node rejects the command. */
-    void ask(int slot) {
+    void sendCommand(int slot) {
         HostAndPort node = owners.computeIfAbsent(slot, unknown -> nodes.get(random.nextInt(nodes.size())));
         try {
-            connection(node).ifPresentOrElse(redis -> compare(slot, redis), () -> refused(slot));
+            connection(node).ifPresentOrElse(redis -> compare(slot, redis), () -> onRejected(slot));
         } catch (JedisMovedDataException e) {
             owners.put(slot, e.getTargetNode());
         } catch (JedisDataException e) {
-            refused(slot);
+            onRejected(slot);
         } catch (JedisConnectionException e) {
-            giveUp(slot);
+            abandonKeys(slot);
             closeQuietly(connections.remove(node));
         }
     }
@@ -83,7 +83,7 @@ final class MirroredClient implements AutoCloseable {
                 .isEqualTo(command.apply(mirror));
         compared++;
         if (!isConfirmed(redis)) {
-            giveUp(slot);
+            abandonKeys(slot);
         }
     }
 
@@ -108,18 +108,18 @@ final class MirroredClient implements AutoCloseable {
         }
     }
 
-    private void giveUp(int slot) {
+    private void abandonKeys(int slot) {
         generations.merge(slot, 1, Integer::sum);
     }
 
-    private void refused(int slot) {
+    private void onRejected(int slot) {
         owners.remove(slot);
-        Await.pass(System.nanoTime(), AFTER_REFUSAL);
+        Await.sleepUntilElapsed(System.nanoTime(), REJECTION_BACKOFF);
     }
 
     private Optional<Jedis> connection(HostAndPort node) {
         try {
-            return Optional.of(connections.computeIfAbsent(node, at -> new Jedis(at, PATIENT)));
+            return Optional.of(connections.computeIfAbsent(node, at -> new Jedis(at, CLIENT_CONFIG)));
         } catch (JedisConnectionException | JedisDataException down) {
             return Optional.empty();
         }

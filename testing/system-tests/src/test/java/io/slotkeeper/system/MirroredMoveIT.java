@@ -67,33 +67,33 @@ class MirroredMoveIT {
     private final AtomicInteger rounds = new AtomicInteger();
 
     private final AtomicInteger moves = new AtomicInteger();
-    private volatile boolean goesOn = true;
+    private volatile boolean running = true;
 
     @Test
-    void theClusterAnswersAsASingleServerDoes(@TempDir Path directory) throws Exception {
+    void theClusterRepliesLikeAStandaloneServer(@TempDir Path directory) throws Exception {
         Duration time = Duration.parse(System.getProperty(TIME, "PT0S"));
         assumeTrue(!time.isZero(), "this test needs several minutes; enable it with -D" + TIME);
         RedisServerOptions alone =
                 RedisServerOptions.in(directory, FreePorts.reserve()).withLine("cluster-enabled no");
         SystemOptions options =
-                SystemOptions.of("mirrored", SHARDS, 1).withAgentsApart().withCoordinators(3);
+                SystemOptions.of("mirrored", SHARDS, 1).withSeparateAgents().withCoordinators(3);
         try (SystemCluster cluster = SystemCluster.start(options);
-                RedisServer single =
+                RedisServer standalone =
                         new RedisServer(RedisBinary.find(), alone).start().awaitAnswering(SystemCluster.SOON)) {
             // With s3 empty, a shard receives its first slots and gives up its last ones in every cycle.
             assertThat(cluster.cli("drain-shard", "s3").code()).isZero();
             Map<String, Callable<Number>> tasks = new TreeMap<>();
             tasks.put("moves", () -> move(cluster));
             tasks.put("switchovers", () -> switchOver(cluster));
-            tasks.put("faults", () -> strike(cluster, time));
+            tasks.put("faults", () -> inject(cluster, time));
             for (int i = 1; i <= CLIENTS; i++) {
                 String name = "client" + i;
-                tasks.put("replies to " + name, () -> compare(name, cluster, single));
+                tasks.put("replies to " + name, () -> compare(name, cluster, standalone));
             }
             try {
                 runTogether(tasks);
             } finally {
-                cluster.keepLogsOfNodes();
+                cluster.keepNodeLogs();
             }
         } finally {
             FreePorts.release(alone.port());
@@ -108,7 +108,7 @@ class MirroredMoveIT {
             try {
                 return task.call();
             } finally {
-                goesOn = false;
+                running = false;
             }
         })));
         threads.shutdown();
@@ -124,36 +124,36 @@ class MirroredMoveIT {
         }
     }
 
-    private long compare(String name, SystemCluster cluster, RedisServer single) {
-        try (MirroredClient client = new MirroredClient(name, cluster.addresses(), single.address())) {
-            while (goesOn) {
+    private long compare(String name, SystemCluster cluster, RedisServer standalone) {
+        try (MirroredClient client = new MirroredClient(name, cluster.addresses(), standalone.address())) {
+            while (running) {
                 // Half of the commands go to slots spread over the whole range, most of which do not migrate.
-                client.ask(random.nextBoolean() ? 10 * random.nextInt(SLOTS / 10) : 1000 * random.nextInt(17));
-                Await.pass(System.nanoTime(), Duration.ofMillis(1));
+                client.sendCommand(random.nextBoolean() ? 10 * random.nextInt(SLOTS / 10) : 1000 * random.nextInt(17));
+                Await.sleepUntilElapsed(System.nanoTime(), Duration.ofMillis(1));
             }
             return client.compared();
         }
     }
 
     /** Injects faults for the given time. After each fault, migrations must continue without intervention. */
-    private int strike(SystemCluster cluster, Duration time) {
+    private int inject(SystemCluster cluster, Duration time) {
         List<Fault> faults = Stream.of(Fault.values())
                 .filter(fault -> fault.name().matches(System.getProperty(FAULTS, ".*")))
                 .toList();
         int done = 0;
-        for (long began = System.nanoTime(); goesOn && System.nanoTime() - began < time.toNanos(); done++) {
-            passUpTo(500);
+        for (long began = System.nanoTime(); running && System.nanoTime() - began < time.toNanos(); done++) {
+            sleepUpTo(500);
             Fault fault = faults.get(random.nextInt(faults.size()));
             JavaProcess leader = cluster.coordinator(cluster.leader());
-            String agent = random.nextInt(4) == 0 ? anyAgent() : awaitHandover(cluster);
+            String agent = random.nextInt(4) == 0 ? anyAgent() : awaitCutover(cluster);
             System.out.println(Instant.now() + " " + fault + " " + agent + ", after " + moves + " moves");
-            strike(cluster, fault, agent, fault.name().startsWith("LEADER") ? leader : cluster.agent(agent));
+            inject(cluster, fault, agent, fault.name().startsWith("LEADER") ? leader : cluster.agent(agent));
             cluster.heal();
             int before = moves.get();
             Await.until(
                     SystemCluster.SOON.multipliedBy(2),
                     () -> "another move: " + cluster.rest().get("/v1/status"),
-                    () -> moves.get() > before || !goesOn);
+                    () -> moves.get() > before || !running);
         }
         return done;
     }
@@ -166,20 +166,20 @@ class MirroredMoveIT {
      * Waits for a cutover, and returns the agent of the source or the target. The cutover takes milliseconds, and
      * follows when the copy disappears from the source's replica list.
      */
-    private String awaitHandover(SystemCluster cluster) {
+    private String awaitCutover(SystemCluster cluster) {
         int next = rounds.get();
         String source = cluster.primary(targetOf(next - 1));
         String target = cluster.primary(targetOf(next));
         try (RedisProbe probe = cluster.probe(source)) {
             for (boolean copying : List.of(true, false)) {
-                while (goesOn
+                while (running
                         && rounds.get() == next
                         && probe.command("INFO", "replication").toString().contains("port=0,") != copying) {
-                    passUpTo(10);
+                    sleepUpTo(10);
                 }
             }
         }
-        passUpTo(40);
+        sleepUpTo(40);
         return random.nextBoolean() ? source : target;
     }
 
@@ -187,20 +187,20 @@ class MirroredMoveIT {
         return "s" + (1 + Math.floorMod(round, SHARDS));
     }
 
-    private void strike(SystemCluster cluster, Fault fault, String name, JavaProcess jvm) {
+    private void inject(SystemCluster cluster, Fault fault, String name, JavaProcess jvm) {
         RedisServer node = cluster.server(name);
         switch (fault) {
             case NONE -> {}
             case AGENT_STOPPED, LEADER_STOPPED -> {
                 jvm.freeze();
-                passUpTo(LONGEST_FAULT_MILLIS);
+                sleepUpTo(LONGEST_FAULT_MILLIS);
                 jvm.thaw();
             }
             case AGENT_KILLED, LEADER_KILLED -> jvm.kill9();
             case NODE_STOPPED -> stop(node);
             case NODE_KILLED -> {
                 node.kill9();
-                passUpTo(LONGEST_FAULT_MILLIS / 4);
+                sleepUpTo(LONGEST_FAULT_MILLIS / 4);
             }
             case NODE_SHUT_DOWN -> node.stop();
             case HOST_STOPPED -> {
@@ -216,7 +216,7 @@ class MirroredMoveIT {
                 Await.asserted(
                         SystemCluster.SOON,
                         () -> assertThat(cluster.shards()).map(cluster::primary).doesNotContain(name));
-                passUpTo(LONGEST_FAULT_MILLIS);
+                sleepUpTo(LONGEST_FAULT_MILLIS);
             }
         }
     }
@@ -224,7 +224,7 @@ class MirroredMoveIT {
     /** Freezes a node for a random time. The node's agent may kill it meanwhile. */
     private void stop(RedisServer node) {
         node.sigstop();
-        passUpTo(LONGEST_FAULT_MILLIS);
+        sleepUpTo(LONGEST_FAULT_MILLIS);
         try {
             node.sigcont();
         } catch (RedisProcessException killed) {
@@ -235,20 +235,20 @@ class MirroredMoveIT {
     }
 
     private int move(SystemCluster cluster) {
-        while (goesOn) {
+        while (running) {
             String move = MOVE.formatted(SLOTS - 1, targetOf(rounds.incrementAndGet()));
-            granted(() -> cluster.rest().post("/v1/operations", move))
+            tryRequest(() -> cluster.rest().post("/v1/operations", move))
                     .ifPresent(
                             operation -> awaitEnd(cluster, operation.path("id").asLong()));
-            passUpTo(50);
+            sleepUpTo(50);
         }
         return moves.get();
     }
 
     private void awaitEnd(SystemCluster cluster, long id) {
-        while (goesOn) {
-            passUpTo(100);
-            Optional<JsonNode> operation = granted(() -> cluster.rest().exchange("/v1/operations/" + id));
+        while (running) {
+            sleepUpTo(100);
+            Optional<JsonNode> operation = tryRequest(() -> cluster.rest().exchange("/v1/operations/" + id));
             String state = operation.map(known -> known.path("state").asText()).orElse("");
             assertThat(state).as("%s", operation).isNotIn("paused", "aborted");
             if (state.equals("done")) {
@@ -260,10 +260,10 @@ class MirroredMoveIT {
 
     private int switchOver(SystemCluster cluster) {
         int done = 0;
-        while (goesOn) {
-            passUpTo(3000);
+        while (running) {
+            sleepUpTo(3000);
             String shard = "s" + (1 + random.nextInt(SHARDS));
-            if (granted(() -> cluster.rest().promoteNow("switchover", shard, ""))
+            if (tryRequest(() -> cluster.rest().promoteNow("switchover", shard, ""))
                     .isPresent()) {
                 done++;
             }
@@ -275,18 +275,18 @@ class MirroredMoveIT {
      * Returns the body of a successful response. A request can be refused, for example during a cutover, or reach a
      * coordinator that is down.
      */
-    private static Optional<JsonNode> granted(Supplier<Rest.Answer> request) {
+    private static Optional<JsonNode> tryRequest(Supplier<Rest.Response> request) {
         try {
             return Optional.of(request.get())
                     .filter(answer -> answer.status() < 300)
-                    .map(Rest.Answer::body);
+                    .map(Rest.Response::body);
         } catch (CompletionException unanswered) {
             return Optional.empty();
         }
     }
 
     /** Sleeps for a random time, which varies the start and the duration of faults. */
-    private void passUpTo(int millis) {
-        Await.pass(System.nanoTime(), Duration.ofMillis(random.nextInt(millis)));
+    private void sleepUpTo(int millis) {
+        Await.sleepUntilElapsed(System.nanoTime(), Duration.ofMillis(random.nextInt(millis)));
     }
 }

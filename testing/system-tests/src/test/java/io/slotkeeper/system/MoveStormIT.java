@@ -41,57 +41,57 @@ class MoveStormIT {
         }
     }
 
-    private record Strike(StormFault fault, String shard) {}
+    private record ShardFault(StormFault fault, String shard) {}
 
     @Test
     void noKeyIsLost() throws IOException {
         assumeTrue(ClusterChecks.redisCliInstalled(), "requires redis-cli");
         try (Storm storm = new Storm("storm", MigrationIT.slots())) {
-            storm.blow(round -> play(storm, round));
+            storm.runRounds(round -> runRound(storm, round));
         }
     }
 
-    private static void play(Storm storm, int round) {
+    private static void runRound(Storm storm, int round) {
         SystemCluster cluster = storm.cluster();
         Pair pair = MigrationIT.pair(cluster);
         Start start = storm.any(STARTS);
-        List<Strike> strikes = strikes(storm, pair, start);
-        System.out.println("round " + round + ": " + strikes + " during " + pair + ", " + start);
-        storm.age(pair.from(), round);
-        OptionalLong ordered = begin(storm, start, pair);
+        List<ShardFault> shardFaults = shardFaults(storm, pair, start);
+        System.out.println("round " + round + ": " + shardFaults + " during " + pair + ", " + start);
+        storm.saveAndChangeKeys(pair.from(), round);
+        OptionalLong operationId = begin(storm, start, pair);
 
-        if (start == Start.BY_A_TOOL && strikes.get(0).fault == StormFault.CUT_WITH_OTHER_END) {
+        if (start == Start.BY_A_TOOL && shardFaults.get(0).fault == StormFault.CUT_WITH_OTHER_END) {
             // Losing the slot state on both nodes before an agent has read it is outside the limits in
             // docs/design/slots.md.
             Await.asserted(SystemCluster.SOON, () -> assertThat(
                             cluster.rest().get("/v1/status").toString())
                     .contains("OPEN_SLOT"));
         }
-        for (Strike strike : strikes) {
-            String other = strike.shard.equals(pair.from()) ? pair.to() : pair.from();
-            storm.strike(strike.fault, storm.hosts(strike.shard), storm.hosts(other));
+        for (ShardFault shardFault : shardFaults) {
+            String other = shardFault.shard.equals(pair.from()) ? pair.to() : pair.from();
+            storm.inject(shardFault.fault, storm.hosts(shardFault.shard), storm.hosts(other));
         }
 
         cluster.heal();
         if (start == Start.PAUSED) {
             Await.asserted(SystemCluster.START, () -> {
-                steer(cluster, ordered.orElseThrow(), "--resume");
-                assertState(cluster, ordered.orElseThrow(), "running|done");
+                control(cluster, operationId.orElseThrow(), "--resume");
+                assertState(cluster, operationId.orElseThrow(), "running|done");
             });
         }
-        ordered.ifPresent(id -> awaitState(cluster, id, start == Start.ABORTED ? "aborted|done" : "done"));
+        operationId.ifPresent(id -> awaitState(cluster, id, start == Start.ABORTED ? "aborted|done" : "done"));
         // Check before the next migration, which would recover keys that are stranded on its target.
-        storm.assertAllThere();
+        storm.assertAllKeysIntact();
         JsonNode target = cluster.shard(pair.to());
-        if (!MigrationIT.slots().stream().allMatch(slot -> ClusterByRest.inSlots(target, slot))) {
-            awaitState(cluster, order(cluster, pair), "done");
-            storm.assertAllThere();
+        if (!MigrationIT.slots().stream().allMatch(slot -> ClusterRestView.inSlots(target, slot))) {
+            awaitState(cluster, requestMigration(cluster, pair), "done");
+            storm.assertAllKeysIntact();
         }
-        storm.assertNoCopiesLeft();
+        storm.assertNoLeftoverKeys();
     }
 
     /** Pauses, resumes or aborts an operation. The command is refused if the operation has ended. */
-    private static void steer(SystemCluster cluster, long id, String flag) {
+    private static void control(SystemCluster cluster, long id, String flag) {
         cluster.cli("operations", Long.toString(id), flag);
     }
 
@@ -107,16 +107,16 @@ class MoveStormIT {
         assertThat(operation.path("state").asText()).as(operation.toString()).matches(states);
     }
 
-    private static List<Strike> strikes(Storm storm, Pair pair, Start start) {
+    private static List<ShardFault> shardFaults(Storm storm, Pair pair, Start start) {
         // The replacement of a lost node would wait behind the paused migration.
-        String unfit = start == Start.PAUSED ? "LOSS_OF_DISK.*" : "";
-        List<Strike> both = storm.shuffled(List.of(pair.from(), pair.to())).stream()
-                .map(shard -> new Strike(storm.anyFaultBut(unfit), shard))
+        String excluded = start == Start.PAUSED ? "LOSS_OF_DISK.*" : "";
+        List<ShardFault> both = storm.shuffled(List.of(pair.from(), pair.to())).stream()
+                .map(shard -> new ShardFault(storm.anyFaultBut(excluded), shard))
                 .toList();
         // A second fault while the state of a half-migrated slot cannot be set is outside the limits in
         // docs/design/slots.md.
         boolean unmarked = start.isHalfDone()
-                && both.stream().anyMatch(strike -> strike.fault == StormFault.CRASH_BESIDE_FORGOTTEN);
+                && both.stream().anyMatch(shardFault -> shardFault.fault == StormFault.CRASH_BESIDE_FORGOTTEN);
         return both.subList(0, unmarked ? 1 : storm.any(List.of(1, 1, 2)));
     }
 
@@ -125,11 +125,11 @@ class MoveStormIT {
         SystemCluster cluster = storm.cluster();
         if (start.isHalfDone()) {
             // A tool starts only when all nodes agree, and the agreement must outlast the moment after a CLUSTER MEET.
-            storm.outlastBans();
+            storm.awaitForgetExpiry();
             Await.asserted(
                     SystemCluster.START,
                     () -> Await.throughout(AGREED_FOR, () -> ClusterChecks.assertCleanForRedisCli(cluster)));
-            try (ByHand tool = new ByHand(cluster, pair.from(), pair.to())) {
+            try (ManualResharder tool = new ManualResharder(cluster, pair.from(), pair.to())) {
                 MigrationIT.slots().stream().filter(slot -> slot % 50 == 1).forEach(slot -> tool.begin(slot, 2));
             }
             // Keys that the tool has migrated are lost if the target fails before its replica has them.
@@ -138,20 +138,20 @@ class MoveStormIT {
         }
         if (!start.isHalfDone()) {
             // Key-by-key migration gives a weaker guarantee: deleted keys may reappear.
-            storm.write();
+            storm.startWrites();
         }
-        OptionalLong ordered = start == Start.BY_A_TOOL ? OptionalLong.empty() : OptionalLong.of(order(cluster, pair));
-        storm.passUpTo(600);
+        OptionalLong operationId = start == Start.BY_A_TOOL ? OptionalLong.empty() : OptionalLong.of(requestMigration(cluster, pair));
+        storm.sleepUpTo(600);
         if (start == Start.PAUSED || start == Start.ABORTED) {
-            steer(cluster, ordered.orElseThrow(), start == Start.PAUSED ? "--pause" : "--abort");
+            control(cluster, operationId.orElseThrow(), start == Start.PAUSED ? "--pause" : "--abort");
         }
-        return ordered;
+        return operationId;
     }
 
     /**
      * Requests the migration. Retries, because the request is refused while the leader finishes a half-migrated slot.
      */
-    private static long order(SystemCluster cluster, Pair pair) {
+    private static long requestMigration(SystemCluster cluster, Pair pair) {
         AtomicLong id = new AtomicLong();
         Await.asserted(SystemCluster.START, () -> {
             Shortages.resumeOperations(cluster);

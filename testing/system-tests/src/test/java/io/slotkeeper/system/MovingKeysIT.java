@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 @OnSharedCluster
 class MovingKeysIT {
-    private static final Duration WITHIN = Duration.ofSeconds(40);
+    private static final Duration TIMEOUT = Duration.ofSeconds(40);
     private static final int SLOT = 700;
     /** The size of the migrated hash. Use 300 for a long run. */
     private static final int HASH_MEGABYTES = Integer.getInteger("slotkeeper.migration.hash-mb", 20);
@@ -55,7 +55,7 @@ class MovingKeysIT {
     }
 
     private static JsonNode request(SystemCluster cluster, String slots, String to, String more) {
-        Rest.Answer answer = cluster.rest()
+        Rest.Response answer = cluster.rest()
                 .post(
                         "/v1/operations",
                         "{\"kind\":\"move\",\"slots\":\"" + slots + "\",\"shard\":\"" + to + "\"" + more + "}");
@@ -64,7 +64,7 @@ class MovingKeysIT {
     }
 
     private static JsonNode await(SystemCluster cluster, long id, String state) {
-        Await.until(WITHIN, () -> cluster.rest().get("/v1/operations/" + id).toString(), () -> cluster.rest()
+        Await.until(TIMEOUT, () -> cluster.rest().get("/v1/operations/" + id).toString(), () -> cluster.rest()
                 .get("/v1/operations/" + id)
                 .path("state")
                 .asText()
@@ -78,7 +78,7 @@ class MovingKeysIT {
     }
 
     @Test
-    void aCopyOfUnknownOriginIsLeftToPeople(SystemCluster cluster) {
+    void aConflictingKeyOnTheTargetPausesTheMigration(SystemCluster cluster) {
         String to = other(cluster);
         try (RedisProbe source = primary(cluster, owner(cluster));
                 RedisProbe target = primary(cluster, to)) {
@@ -101,7 +101,7 @@ class MovingKeysIT {
     }
 
     @Test
-    void aTargetWithoutMemoryIsWaitedFor(SystemCluster cluster) {
+    void aTargetWithoutMemoryPausesTheMigration(SystemCluster cluster) {
         String to = other(cluster);
         List<Integer> slots = IntStream.range(SLOT, SLOT + 20).boxed().toList();
         try (SlotData data = new SlotData(cluster.addresses()).fill("oom", slots, 5, 3);
@@ -126,7 +126,7 @@ class MovingKeysIT {
     }
 
     @Test
-    void keysThatEndOnTheWayStayGone(SystemCluster cluster) {
+    void keysThatExpireDuringTheMigrationDoNotReappear(SystemCluster cluster) {
         String to = other(cluster);
         List<String> keys = new ArrayList<>();
         Set<?> others;
@@ -156,13 +156,13 @@ class MovingKeysIT {
         try (RedisProbe source = primary(cluster, from);
                 RedisProbe target = primary(cluster, to)) {
             long others = (long) source.command("CLUSTER", "COUNTKEYSINSLOT", Integer.toString(SLOT));
-            forMany(source, fill, many, 10_000);
+            runInSteps(source, fill, many, 10_000);
             await(cluster, move(cluster, Integer.toString(SLOT), to, ""), "done");
             assertThat(target.command("CLUSTER", "COUNTKEYSINSLOT", Integer.toString(SLOT)))
                     .isEqualTo(others + many);
             assertThat(source.command("CLUSTER", "COUNTKEYSINSLOT", Integer.toString(SLOT)))
                     .isEqualTo(0L);
-            forMany(target, empty, many, 10_000);
+            runInSteps(target, empty, many, 10_000);
         }
     }
 
@@ -179,10 +179,10 @@ class MovingKeysIT {
         try (RedisProbe source = primary(cluster, owner(cluster));
                 RedisProbe target = primary(cluster, to)) {
             long others = (long) source.command("CLUSTER", "COUNTKEYSINSLOT", Integer.toString(SLOT));
-            forMany(source, each.formatted("redis.call('SET', name, i)"), 1200, 100);
+            runInSteps(source, each.formatted("redis.call('SET', name, i)"), 1200, 100);
             cluster.awaitReplicated(owner(cluster));
             if (begun) {
-                try (ByHand tool = new ByHand(cluster, owner(cluster), to)) {
+                try (ManualResharder tool = new ManualResharder(cluster, owner(cluster), to)) {
                     tool.begin(SLOT, 1);
                 }
             }
@@ -191,14 +191,14 @@ class MovingKeysIT {
                     .isEqualTo(others + 1200);
             assertThat(source.command("CLUSTER", "COUNTKEYSINSLOT", Integer.toString(SLOT)))
                     .isEqualTo(0L);
-            forMany(target, each.formatted("redis.call('DEL', name)"), 1200, 100);
+            runInSteps(target, each.formatted("redis.call('DEL', name)"), 1200, 100);
         }
         assertThat(cluster.agents().names())
                 .allMatch(name -> cluster.agent(name).isAlive());
     }
 
     /** Runs a script in steps, each small enough to finish within the probe's timeout on a busy machine. */
-    private static void forMany(RedisProbe node, String script, int many, int step) {
+    private static void runInSteps(RedisProbe node, String script, int many, int step) {
         for (int i = 0; i < many; i += step) {
             node.command("EVAL", script, "1", key(""), Integer.toString(i), Integer.toString(i + step - 1));
         }
@@ -250,12 +250,12 @@ class MovingKeysIT {
         try (RedisProbe source = primary(cluster, shard)) {
             String value = "x".repeat(1000);
             for (int megabyte = 0; megabyte < HASH_MEGABYTES; megabyte++) {
-                List<String> words = new ArrayList<>(List.of("HSET", key("hash")));
+                List<String> arguments = new ArrayList<>(List.of("HSET", key("hash")));
                 for (int i = 0; i < 1024; i++) {
-                    words.add(megabyte + "-" + i);
-                    words.add(value);
+                    arguments.add(megabyte + "-" + i);
+                    arguments.add(value);
                 }
-                source.command(words.toArray(String[]::new));
+                source.command(arguments.toArray(String[]::new));
             }
         }
         cluster.awaitReplicated(shard);
@@ -266,7 +266,7 @@ class MovingKeysIT {
      * since.
      */
     @Test
-    void redis62NodesWithAPasswordGiveAndTakeKeys() {
+    void keysMigrateBetweenRedis62NodesWithAPassword() {
         SystemOptions options = SystemOptions.of("move62", 2, 0)
                 .inOneJvm()
                 .withBinary(RedisBinary.embedded())
@@ -286,7 +286,7 @@ class MovingKeysIT {
                 }
                 target.command("DEL", key("list0"));
             }
-            cluster.awaitCalm();
+            cluster.awaitIdle();
 
             cluster.server(cluster.primary(from)).restart();
 

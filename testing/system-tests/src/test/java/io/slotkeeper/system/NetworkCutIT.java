@@ -23,117 +23,117 @@ class NetworkCutIT {
     private static final Duration ZONE_WRITABLE = Duration.ofSeconds(3);
 
     @FaultTest
-    void aPrimaryThatIsCutOffIsFencedThenReplaced(SystemCluster cluster) {
-        replaced(cluster, (network, host) -> network.cut(host));
+    void aPartitionedPrimaryIsFencedThenReplaced(SystemCluster cluster) {
+        assertReplacedAfter(cluster, (network, host) -> network.cut(host));
     }
 
     @FaultTest
-    void aPrimaryThatIsHeardByNobodyIsFencedThenReplaced(SystemCluster cluster) {
-        replaced(cluster, TestNetwork::cutOut);
+    void aPrimaryThatCannotSendIsFencedThenReplaced(SystemCluster cluster) {
+        assertReplacedAfter(cluster, TestNetwork::cutOut);
     }
 
     @FaultTest
-    void aPrimaryThatHearsNobodyIsFencedThenReplaced(SystemCluster cluster) {
-        replaced(cluster, TestNetwork::cutIn);
+    void aPrimaryThatCannotReceiveIsFencedThenReplaced(SystemCluster cluster) {
+        assertReplacedAfter(cluster, TestNetwork::cutIn);
     }
 
-    private static void replaced(SystemCluster cluster, BiFunction<TestNetwork, Host, Long> cut) {
-        try (FaultWatch watch = FaultWatch.start(cluster).atHeir("s1").inside("s1")) {
-            long fault = cut.apply(cluster.network(), cluster.host(watch.primary("s1")));
-            Duration writable = watch.awaitHeirWritable("s1", fault);
-            Duration last = watch.lastInside("s1", fault);
-            FaultFigures.add("primary cut off: refused inside", last, FENCED);
-            FaultFigures.add("primary cut off: writable outside", writable, WRITABLE);
-            watch.lossAllowed("s1", fault);
-            watch.judge();
-            assertThat(watch.elections("s1")).hasSize(1);
-            assertThat(watch.elections("s2")).isEmpty();
-            assertThat(watch.elections("s3")).isEmpty();
+    private static void assertReplacedAfter(SystemCluster cluster, BiFunction<TestNetwork, Host, Long> cut) {
+        try (FaultWorkload workload = FaultWorkload.start(cluster).writeToReplica("s1").localWriter("s1")) {
+            long fault = cut.apply(cluster.network(), cluster.host(workload.primary("s1")));
+            Duration writable = workload.awaitReplicaWritable("s1", fault);
+            Duration last = workload.stopLocalWriter("s1", fault);
+            FaultTimings.add("primary cut off: refused inside", last, FENCED);
+            FaultTimings.add("primary cut off: writable outside", writable, WRITABLE);
+            workload.allowLoss("s1", fault);
+            workload.verify();
+            assertThat(workload.elections("s1")).hasSize(1);
+            assertThat(workload.elections("s2")).isEmpty();
+            assertThat(workload.elections("s3")).isEmpty();
         }
     }
 
     @FaultTest
     void aPrimaryThatLosesOnlyItsReplicaStays(SystemCluster cluster) {
-        try (FaultWatch watch = FaultWatch.start(cluster).inside("s1")) {
+        try (FaultWorkload workload = FaultWorkload.start(cluster).localWriter("s1")) {
             String replica = cluster.replicas("s1").get(0);
             long fault = cluster.network()
-                    .cutBetween(List.of(cluster.host(watch.primary("s1"))), List.of(cluster.host(replica)));
-            stays(cluster, watch, fault);
+                    .cutBetween(List.of(cluster.host(workload.primary("s1"))), List.of(cluster.host(replica)));
+            assertPrimaryStays(cluster, workload, fault);
         }
     }
 
     @FaultTest
-    void aPrimaryThatOnlyTheCoordinatorsLoseStays(SystemCluster cluster) {
-        try (FaultWatch watch = FaultWatch.start(cluster).inside("s1")) {
+    void aPrimaryThatLosesOnlyTheCoordinatorsStays(SystemCluster cluster) {
+        try (FaultWorkload workload = FaultWorkload.start(cluster).localWriter("s1")) {
             List<Host> coordinators =
                     cluster.coordinatorIds().stream().map(cluster::host).toList();
-            long fault = cluster.network().cutBetween(List.of(cluster.host(watch.primary("s1"))), coordinators);
-            stays(cluster, watch, fault);
+            long fault = cluster.network().cutBetween(List.of(cluster.host(workload.primary("s1"))), coordinators);
+            assertPrimaryStays(cluster, workload, fault);
         }
     }
 
     /** The leader still reaches its followers, so Raft alone would not replace it. */
     @FaultTest
-    void aLeaderThatHearsNoAgentGivesWayToOneThatDoes(SystemCluster cluster) {
-        try (FaultWatch watch = FaultWatch.start(cluster).atHeir("s1")) {
+    void aLeaderThatReachesNoAgentTransfersLeadership(SystemCluster cluster) {
+        try (FaultWorkload workload = FaultWorkload.start(cluster).writeToReplica("s1")) {
             List<Host> agents =
                     cluster.agents().names().stream().map(cluster::host).toList();
             cluster.network().cutBetween(List.of(cluster.host(cluster.leader())), agents);
-            long fault = cluster.server(watch.primary("s1")).kill9();
-            watch.awaitHeirWritable("s1", fault);
-            watch.lossAllowed("s1", fault);
-            watch.judge();
-            assertThat(watch.elections("s1")).hasSize(1);
+            long fault = cluster.server(workload.primary("s1")).kill9();
+            workload.awaitReplicaWritable("s1", fault);
+            workload.allowLoss("s1", fault);
+            workload.verify();
+            assertThat(workload.elections("s1")).hasSize(1);
         }
     }
 
-    private static void stays(SystemCluster cluster, FaultWatch watch, long fault) {
+    private static void assertPrimaryStays(SystemCluster cluster, FaultWorkload workload, long fault) {
         Duration time = Duration.ofSeconds(3);
-        Await.throughout(time, () -> assertThat(watch.elections("s1")).isEmpty());
-        Duration last = watch.lastInside("s1", fault);
-        watch.judge();
+        Await.throughout(time, () -> assertThat(workload.elections("s1")).isEmpty());
+        Duration last = workload.stopLocalWriter("s1", fault);
+        workload.verify();
         assertThat(last).isGreaterThan(time.minusMillis(500));
-        assertThat(cluster.primary("s1")).isEqualTo(watch.primary("s1"));
+        assertThat(cluster.primary("s1")).isEqualTo(workload.primary("s1"));
     }
 
     /** Packet loss repeatedly stalls connections throughout the cluster for a few hundred milliseconds. */
     @FaultTest
-    void linksThatLosePacketsCostNoAcknowledgedWrite(SystemCluster cluster) {
+    void packetLossLosesNoAcknowledgedWrite(SystemCluster cluster) {
         assumeThat(NetworkSupport.nftablesMissing()).as("nftables").isEmpty();
-        try (FaultWatch watch = FaultWatch.start(cluster)) {
+        try (FaultWorkload workload = FaultWorkload.start(cluster)) {
             long fault = cluster.network().lose(LOST_PERCENT, cluster.network().hosts());
-            watch.writeFor(Duration.ofSeconds(10));
+            workload.writeFor(Duration.ofSeconds(10));
             cluster.network().heal();
             for (String shard : cluster.shards()) {
-                int failovers = watch.elections(shard).size();
+                int failovers = workload.elections(shard).size();
                 System.out.println(LOST_PERCENT + " % of packets lost: " + failovers + " failovers of " + shard);
                 if (failovers > 0) {
-                    watch.lossAllowed(shard, fault);
+                    workload.allowLoss(shard, fault);
                 }
             }
-            watch.judge();
+            workload.verify();
         }
     }
 
     /** The hosts of the zone still reach each other. They include one coordinator, which has no quorum. */
     @FaultTest
-    void aZoneThatIsCutOffIsFencedThenReplaced(SystemCluster cluster) {
-        try (FaultWatch watch = FaultWatch.start(cluster)) {
+    void thePrimariesOfAPartitionedZoneAreFencedThenReplaced(SystemCluster cluster) {
+        try (FaultWorkload workload = FaultWorkload.start(cluster)) {
             Zone zone = Zone.withAllPrimaries(cluster);
-            watch.rememberPrimaries();
-            cluster.shards().forEach(shard -> watch.atHeir(shard).inside(shard));
+            workload.rememberPrimaries();
+            cluster.shards().forEach(shard -> workload.writeToReplica(shard).localWriter(shard));
             long fault = cluster.network().island(zone.hosts());
             for (String shard : cluster.shards()) {
-                Duration writable = watch.awaitHeirWritable(shard, fault);
-                FaultFigures.add("zone cut off: shard writable outside", writable, ZONE_WRITABLE);
+                Duration writable = workload.awaitReplicaWritable(shard, fault);
+                FaultTimings.add("zone cut off: shard writable outside", writable, ZONE_WRITABLE);
             }
             for (String shard : cluster.shards()) {
-                FaultFigures.add("zone cut off: refused inside", watch.lastInside(shard, fault), FENCED);
+                FaultTimings.add("zone cut off: refused inside", workload.stopLocalWriter(shard, fault), FENCED);
             }
             // Heal before querying the coordinators, because each request to a partitioned one costs several seconds.
             cluster.network().heal();
-            cluster.shards().forEach(shard -> watch.lossAllowed(shard, fault));
-            watch.judge();
+            cluster.shards().forEach(shard -> workload.allowLoss(shard, fault));
+            workload.verify();
         }
     }
 }

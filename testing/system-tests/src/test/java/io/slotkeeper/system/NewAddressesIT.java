@@ -26,7 +26,7 @@ class NewAddressesIT {
         assumeTrue(TestNetwork.missing().isEmpty(), () -> TestNetwork.missing().orElseThrow());
         SystemOptions options = SystemOptions.of("addresses", 1, 2)
                 .withAppendOnly(true)
-                .withPlaces(Places.on(TestNetwork.create(List.of("c1", "a1", "a2", "a3"))));
+                .withHostLayout(HostLayout.on(TestNetwork.create(List.of("c1", "a1", "a2", "a3"))));
         try (SystemCluster cluster = SystemCluster.start(options)) {
             write(cluster, "before");
             cluster.awaitReplicated("s1");

@@ -53,14 +53,14 @@ class OldRedisIT implements PrintLogs.Source {
     void failsOver() {
         ClusterChecks.assertServes(cluster, 2, 1);
         String former = cluster.primary("s1");
-        String heir = cluster.replicas("s1").get(0);
+        String successor = cluster.replicas("s1").get(0);
         try (WriteLoad load = cluster.load(2)) {
             load.awaitMore(100, SystemCluster.SOON);
             long killed = cluster.server(former).kill9();
             load.awaitAckSentAfter(killed, slot -> true, SystemCluster.SOON);
             // The new primary accepts writes one commit before the slot map shows it.
             Await.asserted(
-                    SystemCluster.SOON, () -> assertThat(cluster.primary("s1")).isEqualTo(heir));
+                    SystemCluster.SOON, () -> assertThat(cluster.primary("s1")).isEqualTo(successor));
         }
         cluster.heal();
         assertThat(cluster.replicas("s1")).containsExactly(former);
@@ -68,7 +68,7 @@ class OldRedisIT implements PrintLogs.Source {
 
     @Test
     void switchesOver() {
-        String heir = cluster.replicas("s1").get(0);
+        String successor = cluster.replicas("s1").get(0);
         try (WriteLoad load = cluster.load(2)) {
             load.awaitMore(100, SystemCluster.SOON);
             Promote.bySwitchover(cluster.rest(), "s1");
@@ -76,7 +76,7 @@ class OldRedisIT implements PrintLogs.Source {
             HistoryChecker.Report report = new HistoryChecker(cluster.addresses()).check(load.stop());
             assertThat(report.clean()).as(report.toString()).isTrue();
         }
-        assertThat(cluster.primary("s1")).isEqualTo(heir);
+        assertThat(cluster.primary("s1")).isEqualTo(successor);
     }
 
     /**
@@ -84,7 +84,7 @@ class OldRedisIT implements PrintLogs.Source {
      * repair the node would never accept the current owner.
      */
     @Test
-    void aNodeThatWasDownWhileSlotsMovedHearsWhoOwnsThem() throws IOException {
+    void aNodeThatWasDownDuringAMigrationLearnsTheNewOwner() throws IOException {
         String viewer = cluster.replicas("s1").get(0);
         String former = cluster.nodeId(cluster.primary("s1"));
         String present = cluster.nodeId(cluster.primary("s2"));
@@ -119,8 +119,8 @@ class OldRedisIT implements PrintLogs.Source {
     }
 
     private static String withEpoch(String line, String epoch) {
-        String[] words = line.split(" ", -1);
-        words[EPOCH] = epoch;
-        return String.join(" ", words);
+        String[] fields = line.split(" ", -1);
+        fields[EPOCH] = epoch;
+        return String.join(" ", fields);
     }
 }

@@ -19,7 +19,7 @@ public final class OpenPorts {
     private OpenPorts() {}
 
     /** Returns whether this system has {@code /proc}. */
-    public static boolean areTold() {
+    public static boolean isSupported() {
         return Files.isDirectory(Path.of("/proc/self/fd"));
     }
 

@@ -46,11 +46,11 @@ class PrimaryCrashIT {
     private static LossCheck.Deposed killPrimary(
             SystemCluster cluster, String shard, FrameRecorder frames, WriteLoad load) {
         String former = cluster.primary(shard);
-        String heir = cluster.replicas(shard).get(0);
+        String successor = cluster.replicas(shard).get(0);
         JsonNode before = cluster.shard(shard);
         long version = cluster.version();
         long entries = cluster.historyEnd();
-        String heirId = cluster.nodeId(heir);
+        String successorId = cluster.nodeId(successor);
 
         long killed = cluster.server(former).kill9();
         Ack first = load.awaitAckFromOtherNode(cluster.server(former).address(), killed, slot -> owns(before, slot), BOUND);
@@ -58,7 +58,7 @@ class PrimaryCrashIT {
                 "%s: first write after kill -9 of %s acknowledged after %.1f ms%n",
                 shard, former, (first.times().acked() - killed) / 1e6);
 
-        JsonNode frame = frames.awaitPrimary(shard, heirId, version, SystemCluster.SOON);
+        JsonNode frame = frames.awaitPrimary(shard, successorId, version, SystemCluster.SOON);
         assertThat(frame.path("type").asText()).isEqualTo("change");
         assertThat(frame.path("cause").asText()).isEqualTo("PRIMARY_CRASHED");
         assertThat(FrameRecorder.shardOf(frame, shard).path("epoch").asLong())
@@ -67,7 +67,7 @@ class PrimaryCrashIT {
 
         cluster.heal();
         assertThat(cluster.replicas(shard)).contains(former);
-        assertInSync(cluster, former, heir);
+        assertInSync(cluster, former, successor);
         return LossCheck.Deposed.killed(cluster.server(former).address(), killed);
     }
 
@@ -75,14 +75,14 @@ class PrimaryCrashIT {
         cluster.awaitHistory(since, shard, "PRIMARY_ELECTED", "PRIMARY_CRASHED");
         Await.asserted(SystemCluster.SOON, () -> {
             JsonNode entry = cluster.awaitHistory(since, shard, "PRIMARY_ACTIVATED", "PRIMARY_CRASHED");
-            JsonNode figures = entry.path("figures");
+            JsonNode timings = entry.path("figures");
             for (String phase : List.of("detectMicros", "commitMicros", "promoteMicros", "publishMicros")) {
-                assertThat(figures.path(phase).asLong(-1))
+                assertThat(timings.path(phase).asLong(-1))
                         .as(phase + " of " + entry)
                         .isNotNegative();
             }
-            assertThat(figures.has("estimatedLossBytes")).as("loss of " + entry).isTrue();
-            System.out.println(shard + ": " + figures);
+            assertThat(timings.has("estimatedLossBytes")).as("loss of " + entry).isTrue();
+            System.out.println(shard + ": " + timings);
         });
     }
 

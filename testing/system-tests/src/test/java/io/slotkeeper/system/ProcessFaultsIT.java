@@ -17,15 +17,15 @@ class ProcessFaultsIT {
 
     @FaultTest
     void theLeaderIsKilledTogetherWithAPrimary(SystemCluster cluster) {
-        try (FaultWatch watch = FaultWatch.start(cluster).atHeir("s1")) {
+        try (FaultWorkload workload = FaultWorkload.start(cluster).writeToReplica("s1")) {
             JavaProcess leader = cluster.coordinator(cluster.leader());
-            RedisServer primary = cluster.server(watch.primary("s1"));
+            RedisServer primary = cluster.server(workload.primary("s1"));
             leader.terminateForcibly();
             long fault = primary.kill9();
-            Duration writable = watch.awaitHeirWritable("s1", fault);
-            FaultFigures.add("leader and primary killed: writable", writable, Duration.ofMillis(1_500));
-            watch.lossAllowed("s1", fault);
-            watch.judge();
+            Duration writable = workload.awaitReplicaWritable("s1", fault);
+            FaultTimings.add("leader and primary killed: writable", writable, Duration.ofMillis(1_500));
+            workload.allowLoss("s1", fault);
+            workload.verify();
         }
     }
 
@@ -35,33 +35,33 @@ class ProcessFaultsIT {
      */
     @FaultTest
     void aZoneIsKilled(SystemCluster cluster) {
-        try (FaultWatch watch = FaultWatch.start(cluster)) {
+        try (FaultWorkload workload = FaultWorkload.start(cluster)) {
             Zone zone = Zone.withAllPrimaries(cluster);
-            watch.rememberPrimaries();
-            cluster.shards().forEach(watch::atHeir);
+            workload.rememberPrimaries();
+            cluster.shards().forEach(workload::writeToReplica);
             long fault = zone.kill();
             for (String shard : cluster.shards()) {
-                Duration writable = watch.awaitHeirWritable(shard, fault);
-                watch.lossAllowed(shard, fault);
-                FaultFigures.add("zone killed: shard writable", writable, Duration.ofSeconds(3));
+                Duration writable = workload.awaitReplicaWritable(shard, fault);
+                workload.allowLoss(shard, fault);
+                FaultTimings.add("zone killed: shard writable", writable, Duration.ofSeconds(3));
             }
-            watch.judge();
+            workload.verify();
         }
     }
 
     /** The agent kills the frozen primary before a replica is promoted, so SIGCONT cannot wake it. */
     @FaultTest
     void aPrimaryIsFrozenWhileWritesOfManyClientsAreQueued(SystemCluster cluster) {
-        try (FaultWatch watch = FaultWatch.start(cluster).atHeir("s1")) {
-            watch.manyAt("s1", CLIENTS);
-            RedisServer primary = cluster.server(watch.primary("s1"));
+        try (FaultWorkload workload = FaultWorkload.start(cluster).writeToReplica("s1")) {
+            workload.addClients("s1", CLIENTS);
+            RedisServer primary = cluster.server(workload.primary("s1"));
             long fault = System.nanoTime();
             primary.sigstop();
-            Duration writable = watch.awaitHeirWritable("s1", fault);
-            FaultFigures.add("primary frozen: writable", writable, Duration.ofMillis(2_500));
+            Duration writable = workload.awaitReplicaWritable("s1", fault);
+            FaultTimings.add("primary frozen: writable", writable, Duration.ofMillis(2_500));
             wakeIfAlive(primary);
-            watch.lossAllowed("s1", fault);
-            watch.judge();
+            workload.allowLoss("s1", fault);
+            workload.verify();
         }
     }
 
@@ -78,15 +78,15 @@ class ProcessFaultsIT {
     /** The writes sent during the freeze are acknowledged late, and are kept. */
     @FaultTest
     void aPrimaryIsFrozenForLessThanHangAfter(SystemCluster cluster) {
-        try (FaultWatch watch = FaultWatch.start(cluster)) {
-            watch.manyAt("s1", CLIENTS);
-            RedisServer primary = cluster.server(watch.primary("s1"));
+        try (FaultWorkload workload = FaultWorkload.start(cluster)) {
+            workload.addClients("s1", CLIENTS);
+            RedisServer primary = cluster.server(workload.primary("s1"));
             primary.sigstop();
             // The length of the freeze is the subject of this test, so a fixed sleep is right.
             LockSupport.parkNanos(SHORT_FREEZE.toNanos());
             primary.sigcont();
-            watch.judge();
-            assertThat(watch.elections("s1")).isEmpty();
+            workload.verify();
+            assertThat(workload.elections("s1")).isEmpty();
         }
     }
 }

@@ -15,7 +15,7 @@ import java.util.concurrent.atomic.AtomicInteger;
  * <p>If no target is named, an unknown outcome is also retried once, so the shard may be promoted twice.
  */
 final class Promote {
-    private static final Set<String> NOT_YET = Set.of(
+    private static final Set<String> RETRYABLE_CODES = Set.of(
             "REPLICA_NOT_IN_SYNC",
             "NO_ELIGIBLE_REPLICA",
             "REPLICA_DOWN",
@@ -24,7 +24,7 @@ final class Promote {
             "NOT_LEADER");
 
     /** More timeouts or unknown outcomes in a row indicate a real failure. */
-    private static final int MOST_MISHAPS = 1;
+    private static final int MAX_FAILURES = 1;
 
     private Promote() {}
 
@@ -34,8 +34,8 @@ final class Promote {
     }
 
     /** Switches over to the node of the given agent. */
-    static JsonNode bySwitchover(Rest rest, String shard, String heir) {
-        return by("switchover", rest, shard, "{\"to\":\"" + heir + "\"}");
+    static JsonNode bySwitchover(Rest rest, String shard, String target) {
+        return by("switchover", rest, shard, "{\"to\":\"" + target + "\"}");
     }
 
     static JsonNode byFailover(Rest rest, String shard) {
@@ -43,25 +43,25 @@ final class Promote {
     }
 
     /** Runs a command that promotes a replica, and returns its first result that is not a temporary refusal. */
-    static CommandResult byCommand(SystemCluster cluster, String... words) {
-        return Await.value(SystemCluster.SOON, () -> String.join(" ", words), () -> Optional.of(cluster.cli(words))
-                .filter(result -> result.code() == 0 || NOT_YET.stream().noneMatch(result.toString()::contains)));
+    static CommandResult byCommand(SystemCluster cluster, String... arguments) {
+        return Await.value(SystemCluster.SOON, () -> String.join(" ", arguments), () -> Optional.of(cluster.cli(arguments))
+                .filter(result -> result.code() == 0 || RETRYABLE_CODES.stream().noneMatch(result.toString()::contains)));
     }
 
     private static JsonNode by(String kind, Rest rest, String shard, String body) {
-        AtomicInteger mishaps = new AtomicInteger();
+        AtomicInteger failures = new AtomicInteger();
         return Await.value(SystemCluster.SOON, () -> "a " + kind + " of " + rest.get("/v1/shards/" + shard), () -> {
-            Rest.Answer answer = rest.promoteNow(kind, shard, body);
+            Rest.Response answer = rest.promoteNow(kind, shard, body);
             if (answer.status() == 200) {
                 return Optional.of(answer.body());
             }
             // If any replica is acceptable, a second promotion is acceptable too.
-            boolean mishap =
-                    isUndone(answer) || (body.isEmpty() && answer.code().equals("OUTCOME_UNKNOWN"));
-            if (mishap && mishaps.incrementAndGet() <= MOST_MISHAPS) {
+            boolean failed =
+                    isRolledBack(answer) || (body.isEmpty() && answer.code().equals("OUTCOME_UNKNOWN"));
+            if (failed && failures.incrementAndGet() <= MAX_FAILURES) {
                 System.out.println("Retrying once after " + answer);
             } else {
-                assertThat(answer.code()).as(answer.toString()).isIn(NOT_YET);
+                assertThat(answer.code()).as(answer.toString()).isIn(RETRYABLE_CODES);
             }
             return Optional.empty();
         });
@@ -71,7 +71,7 @@ final class Promote {
      * Returns whether a switchover timed out and was rolled back. The same code is also used for a partitioned replica,
      * and that case may lose writes.
      */
-    private static boolean isUndone(Rest.Answer answer) {
+    private static boolean isRolledBack(Rest.Response answer) {
         return answer.code().equals("TIMED_OUT")
                 && answer.body().path("detail").asText().contains("was rolled back");
     }

@@ -110,7 +110,7 @@ class QuickstartIT {
         long version;
         try (QuickstartProcess first = start(ports, flags).awaitReady()) {
             version = get(ports, "/v1/slots").path("version").asLong();
-            refusesStrangers(first, ports);
+            assertRequiresCertificates(first, ports);
             first.terminate();
             assertThat(first.awaitExit()).isEqualTo(143);
         }
@@ -135,8 +135,8 @@ class QuickstartIT {
      * Checks that the internal ports require a certificate. The REST ports are open here, and the agents' migration
      * ports are for Redis nodes, which have no such certificates.
      */
-    private void refusesStrangers(QuickstartProcess quickstart, Ports ports) {
-        if (!OpenPorts.areTold()) {
+    private void assertRequiresCertificates(QuickstartProcess quickstart, Ports ports) {
+        if (!OpenPorts.isSupported()) {
             return;
         }
         Set<Integer> open = OpenPorts.of(quickstart.pid());
@@ -168,7 +168,7 @@ class QuickstartIT {
             write(ports, "kept", "1");
             version = get(ports, "/v1/slots").path("version").asLong();
             history = history(ports);
-            refusesASecondOne(data);
+            assertSecondQuickstartIsRefused(data);
             List<ProcessHandle> children = first.children();
             first.terminate();
             assertThat(first.awaitExit()).isEqualTo(143);
@@ -190,17 +190,17 @@ class QuickstartIT {
             third.terminate();
             assertThat(third.awaitExit()).isEqualTo(143);
         }
-        refusesHalfOfACluster(ports, data, flags);
+        assertIncompleteDataIsRefused(ports, data, flags);
     }
 
-    private void refusesASecondOne(Path data) {
+    private void assertSecondQuickstartIsRefused(Path data) {
         try (QuickstartProcess second = start(Ports.forNodes(2), "--shards=1", "--replicas=1", "--data-dir=" + data)) {
             assertThat(second.awaitExit()).isEqualTo(1);
             assertThat(second.output()).contains("Another quickstart is using " + data);
         }
     }
 
-    private void refusesHalfOfACluster(Ports ports, Path data, String... flags) throws IOException {
+    private void assertIncompleteDataIsRefused(Ports ports, Path data, String... flags) throws IOException {
         Files.delete(data.resolve("nodes/" + ports.redis() + "/nodes.conf"));
         try (QuickstartProcess half = start(ports, flags)) {
             assertThat(half.awaitExit()).isEqualTo(1);
@@ -233,7 +233,7 @@ class QuickstartIT {
     }
 
     @Test
-    void aSignalDuringTheStartStopsWhatWasBegun() {
+    void aSignalDuringStartupStopsAllStartedProcesses() {
         Ports ports = Ports.forNodes(2);
         try (QuickstartProcess quickstart = start(ports, "--shards=1", "--replicas=1")) {
             quickstart.awaitOutput("Redis nodes up");
@@ -249,9 +249,9 @@ class QuickstartIT {
     void aSignalStopsACoordinatorThatIsStillStarting() {
         Ports ports = Ports.forNodes(1);
         Path data = directory.resolve("c1");
-        List<String> words = new ArrayList<>(List.of("coordinator", "--data-dir=" + data));
-        words.addAll(ports.flags().subList(1, 4));
-        try (QuickstartProcess coordinator = QuickstartProcess.start(directory, words)) {
+        List<String> arguments = new ArrayList<>(List.of("coordinator", "--data-dir=" + data));
+        arguments.addAll(ports.flags().subList(1, 4));
+        try (QuickstartProcess coordinator = QuickstartProcess.start(directory, arguments)) {
             Awaitility.await().atMost(SOON).until(() -> Files.isDirectory(data));
             coordinator.terminate();
             assertThat(coordinator.awaitExit()).isEqualTo(143);
@@ -263,13 +263,13 @@ class QuickstartIT {
 
     @Test
     void aSignalStopsAnAgentThatWaitsForACoordinator() {
-        List<String> words = List.of(
+        List<String> arguments = List.of(
                 "agent",
                 "--name=a1",
                 "--redis=127.0.0.1:" + FreePorts.reserve(),
                 "--cluster-port=" + FreePorts.reserve(),
                 "--seeds=127.0.0.1:" + FreePorts.reserve());
-        try (QuickstartProcess agent = QuickstartProcess.start(directory, words)) {
+        try (QuickstartProcess agent = QuickstartProcess.start(directory, arguments)) {
             agent.awaitOutput("is waiting for a coordinator").terminate();
             assertThat(agent.awaitExit()).isEqualTo(143);
             assertThat(agent.output()).contains("agent a1 is stopping").doesNotContain("did not");
@@ -277,10 +277,10 @@ class QuickstartIT {
     }
 
     private QuickstartProcess start(Ports ports, String... flags) {
-        List<String> words = new ArrayList<>(List.of("quickstart"));
-        words.addAll(ports.flags());
-        words.addAll(List.of(flags));
-        return QuickstartProcess.start(directory, words);
+        List<String> arguments = new ArrayList<>(List.of("quickstart"));
+        arguments.addAll(ports.flags());
+        arguments.addAll(List.of(flags));
+        return QuickstartProcess.start(directory, arguments);
     }
 
     private static void assertNothingIsLeft(QuickstartProcess quickstart, Ports ports, List<ProcessHandle> children) {

@@ -58,14 +58,14 @@ final class QuickstartProcess implements AutoCloseable {
     }
 
     /** Starts {@code slotkeeper} with the arguments. Its output and temporary files go below the directory. */
-    static QuickstartProcess start(Path directory, List<String> words) {
+    static QuickstartProcess start(Path directory, List<String> arguments) {
         try {
             Path own = Files.createTempDirectory(directory, "run");
             Path temporary = Files.createDirectory(own.resolve("tmp"));
             Path output = own.resolve("output");
             List<String> command = new ArrayList<>(Signals.defaultSigintPrefix());
             command.addAll(SlotkeeperJvm.command(List.of("-Xmn32m", "-Djava.io.tmpdir=" + temporary)));
-            command.addAll(words);
+            command.addAll(arguments);
             ProcessBuilder builder =
                     new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(output.toFile());
             builder.environment().keySet().removeIf(name -> name.startsWith("SLOTKEEPER_"));
@@ -90,7 +90,7 @@ final class QuickstartProcess implements AutoCloseable {
      */
     QuickstartProcess awaitReady() {
         awaitOutput("READY");
-        SlotkeeperJvm.givePrecedence(process);
+        SlotkeeperJvm.raisePriority(process);
         return this;
     }
 

@@ -8,15 +8,15 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks that {@code import} follows data types and replicated commands that only Redis 8 has. */
-class Redis8DataIT extends SourceAndCluster {
+class Redis8DataIT extends ImportFixture {
     Redis8DataIT() {
         super("redis-8", binary -> !binary.isValkey() && binary.major() >= 8);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"+client", "-client", "-subscribe"})
-    void vectorSetsAreFollowedThoughTheySendNoNotifications(String right) {
-        source.aclSetUser("default", "-psync", right);
+    void vectorSetsAreFollowedThoughTheySendNoNotifications(String aclRule) {
+        source.aclSetUser("default", "-psync", aclRule);
         atSource("VADD old VALUES 2 1 0 a", "VADD old VALUES 2 0 1 b");
 
         importWhile(() -> atSource("VREM old a", "VADD new VALUES 2 1 0 c"));
@@ -28,7 +28,7 @@ class Redis8DataIT extends SourceAndCluster {
 
     /** A large key that is copied again after every change would delay the cutover. */
     @Test
-    void largeKeysTakeTheCommandsOfQueuesAndSlidingWindows() {
+    void queueAndSlidingWindowCommandsAreReplayedOnLargeKeys() {
         String filling = "x".repeat(100_000);
         source.configSet("rdbcompression", "no");
 

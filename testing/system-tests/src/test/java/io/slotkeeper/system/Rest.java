@@ -23,14 +23,14 @@ final class Rest {
      * The timeout when another coordinator is left to try. A partitioned coordinator does not refuse the connection, so
      * the request would hang.
      */
-    private static final Duration PATIENCE = Duration.ofSeconds(3);
+    private static final Duration FALLBACK_TIMEOUT = Duration.ofSeconds(3);
 
     private final List<String> bases;
     private final HttpClient http =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
     /** An HTTP response. The body is null if it is empty. */
-    record Answer(int status, JsonNode body, HttpHeaders headers) {
+    record Response(int status, JsonNode body, HttpHeaders headers) {
         String code() {
             return body == null ? "" : body.path("code").asText();
         }
@@ -53,7 +53,7 @@ final class Rest {
 
     /** Sends a GET and returns the body. Fails unless the status is 200. */
     JsonNode get(String path) {
-        Answer answer = exchange(path);
+        Response answer = exchange(path);
         if (answer.status() != 200) {
             throw new AssertionError("GET " + path + " returned " + answer);
         }
@@ -61,10 +61,10 @@ final class Rest {
     }
 
     /** Sends a GET with the given header names and values, and returns the response whatever its status. */
-    Answer exchange(String path, String... headers) {
+    Response exchange(String path, String... headers) {
         for (String base : bases.subList(0, bases.size() - 1)) {
             try {
-                return exchangeWith(request(base, path).timeout(PATIENCE), headers);
+                return exchangeWith(request(base, path).timeout(FALLBACK_TIMEOUT), headers);
             } catch (CompletionException e) {
                 if (!(e.getCause() instanceof IOException)) {
                     throw e;
@@ -74,7 +74,7 @@ final class Rest {
         return exchangeWith(request(bases.get(bases.size() - 1), path), headers);
     }
 
-    private Answer exchangeWith(HttpRequest.Builder request, String... headers) {
+    private Response exchangeWith(HttpRequest.Builder request, String... headers) {
         if (headers.length > 0) {
             request.headers(headers);
         }
@@ -82,7 +82,7 @@ final class Rest {
     }
 
     /** Sends a POST to the first coordinator, and returns the response whatever its status. */
-    Answer post(String path, String body) {
+    Response post(String path, String body) {
         HttpRequest post = request(bases.get(0), path)
                 .header("Content-Type", "application/json")
                 .POST(HttpRequest.BodyPublishers.ofString(body))
@@ -91,7 +91,7 @@ final class Rest {
     }
 
     /** Requests a {@code failover} or {@code switchover} from the first coordinator. The body may be empty. */
-    CompletableFuture<Answer> promote(String kind, String shard, String body) {
+    CompletableFuture<Response> promote(String kind, String shard, String body) {
         HttpRequest.Builder request = request(bases.get(0), "/v1/shards/" + shard + "/" + kind);
         HttpRequest post = body.isEmpty()
                 ? request.POST(HttpRequest.BodyPublishers.noBody()).build()
@@ -102,7 +102,7 @@ final class Rest {
     }
 
     /** Calls {@link #promote} and waits for the response. */
-    Answer promoteNow(String kind, String shard, String body) {
+    Response promoteNow(String kind, String shard, String body) {
         return join(promote(kind, shard, body));
     }
 
@@ -110,12 +110,12 @@ final class Rest {
         return HttpRequest.newBuilder(URI.create(base + path)).timeout(TIMEOUT);
     }
 
-    private static Answer join(CompletableFuture<Answer> answer) {
+    private static Response join(CompletableFuture<Response> answer) {
         return answer.join();
     }
 
-    private static Answer answer(java.net.http.HttpResponse<String> response) {
-        return new Answer(response.statusCode(), parse(response.body()), response.headers());
+    private static Response answer(java.net.http.HttpResponse<String> response) {
+        return new Response(response.statusCode(), parse(response.body()), response.headers());
     }
 
     static JsonNode parse(String text) {

@@ -30,7 +30,7 @@ import software.amazon.awssdk.core.sync.RequestBody;
 /** Recovery paths of backup and restore, on a cluster of two shards that each test leaves empty. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class RestoreIT {
-    private static final String RESTORE_MARK = "slotkeeper:restore";
+    private static final String RESTORE_MARKER = "slotkeeper:restore";
 
     private SystemCluster cluster;
     private RedisClusterClient redis;
@@ -83,14 +83,14 @@ class RestoreIT {
         }
     }
 
-    private CommandResult succeed(String... words) {
-        CommandResult result = cluster.cli(words);
+    private CommandResult succeed(String... arguments) {
+        CommandResult result = cluster.cli(arguments);
         assertThat(result.code()).as(result.toString()).isZero();
         return result;
     }
 
-    private String fail(String... words) {
-        CommandResult result = cluster.cli(words);
+    private String fail(String... arguments) {
+        CommandResult result = cluster.cli(arguments);
         assertThat(result.code()).as(result.toString()).isEqualTo(1);
         return result.err();
     }
@@ -180,7 +180,7 @@ class RestoreIT {
         atPrimaries("CONFIG", "SET", "maxmemory", "12mb");
         assertThat(fail("restore", backup)).contains("The restore stopped after", "--resume");
         atPrimaries("CONFIG", "SET", "maxmemory", "0");
-        assertThat(redis.exists(RESTORE_MARK)).isTrue();
+        assertThat(redis.exists(RESTORE_MARKER)).isTrue();
 
         assertThat(fail("restore", rdb("other.rdb", "", 'a', '1'), "--resume")).contains("a different backup");
         succeed("restore", backup, flag);
@@ -288,10 +288,10 @@ class RestoreIT {
         assertThat(refused.err()).contains("HTTP 403").doesNotContain("wrong-secret");
     }
 
-    private void succeedWith(S3Server s3, String... words) {
+    private void succeedWith(S3Server s3, String... arguments) {
         Map<String, String> environment = new HashMap<>(s3.environment());
         environment.put("SLOTKEEPER_COORDINATOR", cluster.rest().base());
-        CommandRun run = CommandRun.of(environment, words);
+        CommandRun run = CommandRun.of(environment, arguments);
         assertThat(run.code()).as(run.toString()).isZero();
     }
 }

@@ -46,7 +46,7 @@ final class RunningImport implements AutoCloseable {
             }
         });
         thread.start();
-        Await.until(SystemCluster.SOON, this::output, () -> output().contains(ImportIT.ALL_HERE));
+        Await.until(SystemCluster.SOON, this::output, () -> output().contains(ImportIT.INITIAL_COPY_DONE));
     }
 
     String output() {

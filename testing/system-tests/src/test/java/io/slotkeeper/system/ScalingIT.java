@@ -18,7 +18,7 @@ class ScalingIT {
             IntStream.range(0, 16_384).filter(slot -> slot % 41 == 0).boxed().toList();
 
     @Test
-    void shardsAndReplicasComeAndGoUnderLoad() {
+    void shardsAndReplicasAreAddedAndRemovedUnderLoad() {
         try (SystemCluster cluster =
                         SystemCluster.start(SystemOptions.of("scaling", 2, 1).inOneJvm());
                 CheckingClient client = new CheckingClient(cluster.addresses(), Login.NONE, Duration.ofNanos(500_000))
@@ -26,19 +26,19 @@ class ScalingIT {
             cluster.agents().addNodes("a5", "a6");
             awaitSpare(cluster, "a5");
             awaitSpare(cluster, "a6");
-            cluster.agents().takePrecedence();
-            check(cluster, 2, 4);
+            cluster.agents().raisePriority();
+            assertTopology(cluster, 2, 4);
 
-            done(cluster.cli("add-shard", "--dry-run"), "");
-            done(cluster.cli("add-shard", "-o", "json"), "done");
+            assertSucceeded(cluster.cli("add-shard", "--dry-run"), "");
+            assertSucceeded(cluster.cli("add-shard", "-o", "json"), "done");
             assertThat(cluster.shards()).containsExactly("s1", "s2", "s3");
             assertThat(slots(cluster, "s3")).isBetween(5461, 5462);
             assertThat(cluster.replicas("s3")).hasSize(1);
-            check(cluster, 3, 6);
+            assertTopology(cluster, 3, 6);
 
-            done(cluster.cli("remove-shard", "s3", "-o", "json"), "done");
+            assertSucceeded(cluster.cli("remove-shard", "s3", "-o", "json"), "done");
             assertThat(cluster.shards()).containsExactly("s1", "s2");
-            check(cluster, 2, 4);
+            assertTopology(cluster, 2, 4);
             assertSpare(cluster, "a5");
             assertSpare(cluster, "a6");
 
@@ -47,17 +47,17 @@ class ScalingIT {
                     .as("removed nodes are reused only when named: %s", unnamed)
                     .isNotZero();
             assertThat(unnamed.toString()).contains("NOT_ENOUGH_NODES");
-            done(cluster.cli("add-replica", "s1", "--nodes", "a5", "-o", "json"), "done");
+            assertSucceeded(cluster.cli("add-replica", "s1", "--nodes", "a5", "-o", "json"), "done");
             assertThat(cluster.replicas("s1")).hasSize(2).contains("a5");
-            check(cluster, 2, 5);
+            assertTopology(cluster, 2, 5);
 
             CommandResult primary = cluster.cli("remove-replica", cluster.primary("s1"));
             assertThat(primary.toString()).contains("NODE_IS_PRIMARY").contains("switchover s1");
-            done(Promote.byCommand(cluster, "switchover", "s1", "--to", "a5"), "");
+            assertSucceeded(Promote.byCommand(cluster, "switchover", "s1", "--to", "a5"), "");
             String former = cluster.replicas("s1").get(0);
-            done(cluster.cli("remove-replica", former, "-o", "json"), "done");
+            assertSucceeded(cluster.cli("remove-replica", former, "-o", "json"), "done");
             assertThat(cluster.replicas("s1")).hasSize(1).doesNotContain(former);
-            check(cluster, 2, 4);
+            assertTopology(cluster, 2, 4);
             assertSpare(cluster, former);
 
             client.stop();
@@ -67,7 +67,7 @@ class ScalingIT {
         }
     }
 
-    private static void done(CommandResult result, String state) {
+    private static void assertSucceeded(CommandResult result, String state) {
         assertThat(result.code()).as(result.toString()).isZero();
         if (!state.isEmpty()) {
             assertThat(result.json().path("state").asText()).isEqualTo(state);
@@ -106,7 +106,7 @@ class ScalingIT {
     }
 
     /** Checks that {@code redis-cli --cluster check} passes, and that the members know exactly each other. */
-    private static void check(SystemCluster cluster, int shards, int members) {
+    private static void assertTopology(SystemCluster cluster, int shards, int members) {
         String member = cluster.primary("s1");
         ClusterChecks.assertCleanForRedisCli(cluster, cluster.server(member).address());
         List<String> agents = new ArrayList<>();

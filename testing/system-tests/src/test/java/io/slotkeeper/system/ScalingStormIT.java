@@ -22,12 +22,12 @@ class ScalingStormIT {
             IntStream.range(0, 16_384).filter(slot -> slot % 41 == 0).boxed().toList();
 
     /** The approximate time to add or remove a shard. */
-    private static final int LASTS_MILLIS = 4000;
+    private static final int DURATION_MILLIS = 4000;
 
     @Test
     void noKeyIsLost() throws IOException {
         try (Storm storm = new Storm("scaling-storm", SLOTS)) {
-            storm.blow(round -> grow(storm, shrink(storm, 2 * round - 1), 2 * round));
+            storm.runRounds(round -> grow(storm, shrink(storm, 2 * round - 1), 2 * round));
         }
     }
 
@@ -35,15 +35,15 @@ class ScalingStormIT {
     private static Hosts shrink(Storm storm, int step) {
         SystemCluster cluster = storm.cluster();
         List<String> shards = storm.shuffled(cluster.shards());
-        storm.age(shards.get(0), step);
+        storm.saveAndChangeKeys(shards.get(0), step);
         Hosts leaving = storm.hosts(shards.get(0));
         Hosts staying = storm.hosts(shards.get(1));
-        long id = order(cluster, "remove-shard", leaving.shard());
+        long id = startOperation(cluster, "remove-shard", leaving.shard());
 
-        strike(storm, "is removed", leaving, staying);
+        injectFaults(storm, "is removed", leaving, staying);
 
         awaitDone(cluster, id);
-        storm.assertAllThere();
+        storm.assertAllKeysIntact();
         leaving.all().forEach(agent -> awaitEmpty(cluster, agent));
         return leaving;
     }
@@ -69,8 +69,8 @@ class ScalingStormIT {
     private static void grow(Storm storm, Hosts spares, int step) {
         SystemCluster cluster = storm.cluster();
         List<String> shards = storm.shuffled(cluster.shards());
-        storm.age(shards.get(0), step);
-        long id = order(cluster, "add-shard", "--nodes", spares.primary() + "," + String.join(",", spares.replicas()));
+        storm.saveAndChangeKeys(shards.get(0), step);
+        long id = startOperation(cluster, "add-shard", "--nodes", spares.primary() + "," + String.join(",", spares.replicas()));
         String added = Await.value(
                 SystemCluster.START, () -> operation(cluster, id).toString(), () -> cluster.shards().stream()
                         .filter(shard -> !shards.contains(shard))
@@ -78,22 +78,22 @@ class ScalingStormIT {
                                 cluster.shard(shard).path("state").asText().equals("active"))
                         .findFirst());
 
-        strike(storm, "is added", storm.hosts(added), storm.hosts(shards.get(0)));
+        injectFaults(storm, "is added", storm.hosts(added), storm.hosts(shards.get(0)));
 
         awaitDone(cluster, id);
         cluster.heal();
-        storm.assertAllThere();
+        storm.assertAllKeysIntact();
     }
 
-    private static void strike(Storm storm, String what, Hosts changing, Hosts other) {
-        storm.write();
-        storm.passUpTo(LASTS_MILLIS);
+    private static void injectFaults(Storm storm, String change, Hosts changing, Hosts other) {
+        storm.startWrites();
+        storm.sleepUpTo(DURATION_MILLIS);
         for (Hosts hosts : storm.shuffled(List.of(changing, other)).subList(0, storm.any(List.of(1, 1, 2)))) {
             // By now the shard may have no node to forget, or be removed before a replica can join it.
             StormFault fault = storm.anyFaultBut(".*FORGOTTEN|LOSS_OF_DISK.*");
             System.out.println(
-                    Instant.now() + " " + fault + " of " + hosts + " while " + changing.shard() + " " + what);
-            storm.strike(fault, hosts, other);
+                    Instant.now() + " " + fault + " of " + hosts + " while " + changing.shard() + " " + change);
+            storm.inject(fault, hosts, other);
         }
     }
 
@@ -101,8 +101,8 @@ class ScalingStormIT {
      * Starts an operation and returns its ID. Retries, because the request is refused while required nodes are
      * unreachable.
      */
-    private static long order(SystemCluster cluster, String... words) {
-        String[] detached = Stream.concat(Stream.of(words), Stream.of("--detach", "-o", "json"))
+    private static long startOperation(SystemCluster cluster, String... arguments) {
+        String[] detached = Stream.concat(Stream.of(arguments), Stream.of("--detach", "-o", "json"))
                 .toArray(String[]::new);
         AtomicLong id = new AtomicLong();
         Await.asserted(SystemCluster.START, () -> {

@@ -23,7 +23,7 @@ final class ScriptedCoordinator implements AutoCloseable {
         map = snapshot(version, primary, replicas);
         server = vertx.createHttpServer(
                         new HttpServerOptions().setHost("127.0.0.1").addWebSocketSubProtocol("slotkeeper.v1.json"))
-                .requestHandler(this::answer)
+                .requestHandler(this::handle)
                 .listen(0)
                 .toCompletionStage()
                 .toCompletableFuture()
@@ -55,7 +55,7 @@ final class ScriptedCoordinator implements AutoCloseable {
         streams.forEach(stream -> stream.writeTextMessage(map));
     }
 
-    private synchronized void answer(HttpServerRequest request) {
+    private synchronized void handle(HttpServerRequest request) {
         if (request.path().equals("/v1/slots")) {
             request.response().end(map);
         } else {

@@ -79,10 +79,10 @@ class SecuredIT implements PrintLogs.Source {
     void switchesOverToEachReplicaByName() {
         try (WriteLoad load = cluster.load(2)) {
             load.awaitMore(100, SystemCluster.SOON);
-            for (String heir : List.copyOf(cluster.replicas("s1"))) {
+            for (String successor : List.copyOf(cluster.replicas("s1"))) {
                 cluster.awaitHealthy();
-                Promote.bySwitchover(cluster.rest(), "s1", heir);
-                assertThat(cluster.primary("s1")).isEqualTo(heir);
+                Promote.bySwitchover(cluster.rest(), "s1", successor);
+                assertThat(cluster.primary("s1")).isEqualTo(successor);
             }
             cluster.awaitHealthy();
             HistoryChecker.Report report = check(load.stop());
@@ -103,8 +103,8 @@ class SecuredIT implements PrintLogs.Source {
             // one.
             changePassword(NEXT, SECRET);
             cluster.awaitHealthy();
-            String heir = cluster.replicas("s1").get(0);
-            Promote.bySwitchover(cluster.rest(), "s1", heir);
+            String successor = cluster.replicas("s1").get(0);
+            Promote.bySwitchover(cluster.rest(), "s1", successor);
             load.awaitMore(100, SystemCluster.SOON);
             History writes = load.stop();
             assertThat(writes.errors()).isEmpty();
@@ -114,7 +114,7 @@ class SecuredIT implements PrintLogs.Source {
 
     private void changePassword(String old, String next) {
         atEachNode(old, probe -> probe.command("ACL", "SETUSER", "default", ">" + next));
-        cluster.agents().secretFile(next);
+        cluster.agents().writePasswordFile(next);
         atEachNode(
                 next,
                 probe -> Await.until(

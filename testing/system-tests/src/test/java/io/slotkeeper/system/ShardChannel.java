@@ -98,7 +98,7 @@ final class ShardChannel implements AutoCloseable {
     }
 
     /** Unsubscribes all clients, and checks that the adapters do not subscribe again. */
-    void assertEnds() {
+    void assertUnsubscribes() {
         listener.sunsubscribe();
         connection.sync().sunsubscribe(name);
         subscription.close();

@@ -13,13 +13,13 @@ class ShardLossIT {
     private static final String KEY = "foo";
 
     @Test
-    void slotsOfALostShardAreServedByTheOtherAndItsNodeTakesNothingBack() {
+    void slotsOfALostShardAreReassignedAndNotReclaimedByItsNode() {
         SystemOptions options = SystemOptions.of("lost", 2, 0)
                 .inOneJvm()
                 .withCoordinatorFlags("--shard-lost=reassign", "--reassign-after=5s");
         try (SystemCluster cluster = SystemCluster.start(options)) {
             String lost = cluster.primary("s2");
-            String heir = cluster.primary("s1");
+            String successor = cluster.primary("s1");
             try (RedisProbe probe = cluster.probe(lost)) {
                 probe.command("SET", KEY, "old");
             }
@@ -28,13 +28,13 @@ class ShardLossIT {
                     SystemCluster.SOON,
                     () -> "a new owner of all slots",
                     () -> cluster.shard("s1").path("slotCount").asInt() == 16_384);
-            try (RedisProbe probe = cluster.probe(heir)) {
-                Await.until(SystemCluster.SOON, () -> "a write to a slot that was lost", () -> isWritten(probe));
+            try (RedisProbe probe = cluster.probe(successor)) {
+                Await.until(SystemCluster.SOON, () -> "a write to a slot that was lost", () -> tryWrite(probe));
                 cluster.server(lost).start();
                 Await.asserted(SystemCluster.SOON, () -> {
                     JsonNode node = cluster.rest().get("/v1/nodes/" + lost);
                     assertThat(node.path("process").asText()).isEqualTo("up");
-                    assertThat(answerOf(cluster, lost)).startsWith("MOVED");
+                    assertThat(replyOf(cluster, lost)).startsWith("MOVED");
                 });
                 assertThat(probe.command("GET", KEY)).isEqualTo("new");
                 assertThat(cluster.shard("s1").path("slotCount").asInt()).isEqualTo(16_384);
@@ -42,7 +42,7 @@ class ShardLossIT {
         }
     }
 
-    private static String answerOf(SystemCluster cluster, String agent) {
+    private static String replyOf(SystemCluster cluster, String agent) {
         try (RedisProbe probe = cluster.probe(agent)) {
             return String.valueOf(probe.command("GET", KEY));
         } catch (JedisDataException e) {
@@ -51,7 +51,7 @@ class ShardLossIT {
     }
 
     /** Tries a write. Until the node has taken the slot, it redirects to the lost node. */
-    private static boolean isWritten(RedisProbe probe) {
+    private static boolean tryWrite(RedisProbe probe) {
         try {
             return probe.command("SET", KEY, "new").equals("OK");
         } catch (JedisDataException moved) {

@@ -55,7 +55,7 @@ class SharedCluster implements ParameterResolver, BeforeEachCallback, TestExecut
 
     /** Starts the shared cluster. */
     SystemCluster start() {
-        return SystemCluster.start(SystemOptions.of("shared", 3, 1).withAgentsApart());
+        return SystemCluster.start(SystemOptions.of("shared", 3, 1).withSeparateAgents());
     }
 
     @Override

@@ -16,9 +16,9 @@ final class SharedHosts extends SharedCluster implements ExecutionCondition {
 
     @Override
     SystemCluster start() {
-        Places places = Places.on(TestNetwork.create(HOSTS));
+        HostLayout places = HostLayout.on(TestNetwork.create(HOSTS));
         return SystemCluster.start(
-                SystemOptions.of("hosts", 3, 1).withCoordinators(3).withPlaces(places));
+                SystemOptions.of("hosts", 3, 1).withCoordinators(3).withHostLayout(places));
     }
 
     @Override

@@ -37,14 +37,14 @@ final class Shortages {
      *
      * @param limit the name of the setting
      */
-    void of(String limit, String node, int millis) {
+    void exhaust(String limit, String node, int millis) {
         try (RedisProbe probe = cluster.probe(node)) {
             String before = probe.config(limit);
             probe.command("CONFIG", "SET", limit, "1");
-            Strikes.pass(millis);
+            FaultInjector.sleep(millis);
             Await.asserted(SystemCluster.SOON, () -> probe.command("CONFIG", "SET", limit, before));
-        } catch (JedisException gone) {
-            System.out.println(node + " is down: " + gone.getMessage());
+        } catch (JedisException down) {
+            System.out.println(node + " is down: " + down.getMessage());
         }
     }
 
@@ -52,22 +52,22 @@ final class Shortages {
      * Simulates a full disk. A directory in place of the RDB file makes BGSAVE fail, and the server then rejects
      * writes.
      */
-    void ofDisk(String node, int millis) {
-        Path dump = cluster.server(node).options().directory().resolve("dump.rdb");
+    void exhaustDisk(String node, int millis) {
+        Path rdb = cluster.server(node).options().directory().resolve("dump.rdb");
         try (RedisProbe probe = cluster.probe(node)) {
             String before = probe.config("save");
-            Files.deleteIfExists(dump);
-            Files.createDirectory(dump);
+            Files.deleteIfExists(rdb);
+            Files.createDirectory(rdb);
             try {
                 probe.command("CONFIG", "SET", "save", "3600 1");
                 probe.command("BGSAVE", "SCHEDULE");
-                Strikes.pass(millis);
+                FaultInjector.sleep(millis);
             } finally {
-                Files.delete(dump);
+                Files.delete(rdb);
             }
             probe.command("CONFIG", "SET", "save", before);
-        } catch (JedisException gone) {
-            System.out.println(node + " is down: " + gone.getMessage());
+        } catch (JedisException down) {
+            System.out.println(node + " is down: " + down.getMessage());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -50,7 +50,7 @@ public final class SlotkeeperJvm {
     /** The quick tier starts too few JVMs to gain from an archive. */
     private static final boolean SKIP_ARCHIVE = Boolean.getBoolean("slotkeeper.tests.skip-cds");
 
-    private static final long REHEARSAL_SECONDS = 300;
+    private static final long TRAINING_TIMEOUT_SECONDS = 300;
 
     private SlotkeeperJvm() {}
 
@@ -122,9 +122,9 @@ public final class SlotkeeperJvm {
     private static final class Archive {
         static final List<String> OPTIONS = SKIP_ARCHIVE || entries().anyMatch(Files::isDirectory)
                 ? List.of()
-                : List.of("-XX:SharedArchiveFile=" + written(Path.of("target", "servers-" + build() + ".jsa")));
+                : List.of("-XX:SharedArchiveFile=" + ensureWritten(Path.of("target", "servers-" + buildHash() + ".jsa")));
 
-        private static Path written(Path archive) {
+        private static Path ensureWritten(Path archive) {
             Path lock = Path.of("target", "servers.lock");
             try (FileChannel channel = FileChannel.open(lock, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
                     FileLock held = channel.lock()) {
@@ -141,7 +141,7 @@ public final class SlotkeeperJvm {
          * Returns a hash of the class path and its modification times. The JVM ignores an archive whose jars have
          * changed.
          */
-        private static String build() {
+        private static String buildHash() {
             return Integer.toHexString(entries()
                     .map(jar -> jar + " " + jar.toFile().lastModified())
                     .toList()
@@ -157,7 +157,7 @@ public final class SlotkeeperJvm {
             builder.environment().keySet().removeIf(name -> name.startsWith("SLOTKEEPER_"));
             Process process = ProcessReaper.start(builder);
             try {
-                if (!process.waitFor(REHEARSAL_SECONDS, TimeUnit.SECONDS) || process.exitValue() != 0) {
+                if (!process.waitFor(TRAINING_TIMEOUT_SECONDS, TimeUnit.SECONDS) || process.exitValue() != 0) {
                     process.destroyForcibly();
                     throw new AssertionError(
                             "slotkeeper build-cds failed:\n" + Files.readString(Path.of("target", "build-cds.log")));
@@ -170,7 +170,7 @@ public final class SlotkeeperJvm {
     }
 
     /** Raises the scheduling priority of a JVM's session if the system allows it, as the launcher does for a server. */
-    public static void givePrecedence(Process jvm) {
+    public static void raisePriority(Process jvm) {
         try {
             // Otherwise the JVM shares the session of the user who runs the tests.
             if (ProcessReaper.coversKill9() && jvm.isAlive()) {

@@ -42,7 +42,7 @@ final class Storm implements AutoCloseable {
             .filter(fault -> fault.isPossible() && fault.name().matches(System.getProperty(FAULTS, "(?!TAKEOVER).*")))
             .toList();
     private final SystemCluster cluster;
-    private final Strikes strikes;
+    private final FaultInjector injector;
     private final SlotData data;
     private final ConfirmedWrites writes;
     private final List<Integer> slots;
@@ -59,24 +59,24 @@ final class Storm implements AutoCloseable {
         assumeTrue(Integer.getInteger(ROUNDS, 0) > 0, "a round can take minutes; enable the test with -D" + ROUNDS);
         this.slots = slots;
         SystemOptions options = SystemOptions.of(name, shards, Integer.getInteger(REPLICAS, 1));
-        this.cluster = SystemCluster.start(options.withPlaces(places(options.nodes(), coordinators))
+        this.cluster = SystemCluster.start(options.withHostLayout(places(options.nodes(), coordinators))
                 .withCoordinators(coordinators)
-                .withAgentsApart()
+                .withSeparateAgents()
                 .withAppendOnly(Boolean.getBoolean(APPEND_ONLY))
                 .withPlainConf(Boolean.getBoolean(PLAIN_CONF))
                 .withCoordinatorFlags("--foreign-change=adopt", "--migrate-atomic=" + Boolean.getBoolean(ATOMIC)));
-        this.strikes = new Strikes(cluster, random);
+        this.injector = new FaultInjector(cluster, random);
         this.data = new SlotData(cluster.addresses());
         this.writes = new ConfirmedWrites(cluster.addresses(), slots, options.replicas());
     }
 
-    private static Places places(int nodes, int group) {
+    private static HostLayout places(int nodes, int group) {
         Stream<String> agents = IntStream.rangeClosed(1, nodes).mapToObj(i -> "a" + i);
         Stream<String> coordinators = IntStream.rangeClosed(1, group).mapToObj(i -> "c" + i);
         return Boolean.getBoolean(NETWORK)
-                ? Places.on(
+                ? HostLayout.on(
                         TestNetwork.create(Stream.concat(coordinators, agents).toList()))
-                : Places.LOOPBACK;
+                : HostLayout.LOOPBACK;
     }
 
     SystemCluster cluster() {
@@ -84,20 +84,20 @@ final class Storm implements AutoCloseable {
     }
 
     /** Writes the test data and runs all rounds. Keeps the logs of the nodes if a round fails. */
-    void blow(IntConsumer round) throws IOException {
+    void runRounds(IntConsumer round) throws IOException {
         List<Integer> everywhere =
                 IntStream.range(0, 160).mapToObj(i -> 100 * i).toList();
         data.fill("stays", everywhere, 2, 1).fill("moves", slots, 5, 1);
         try {
             IntStream.rangeClosed(1, Integer.getInteger(ROUNDS)).forEach(round);
         } catch (AssertionError | RuntimeException e) {
-            cluster.keepLogsOfNodes();
+            cluster.keepNodeLogs();
             throw e;
         }
     }
 
     /** Saves RDBs on some nodes of a shard, and then changes keys. This makes it detectable when old data reappears. */
-    void age(String shard, int round) {
+    void saveAndChangeKeys(String shard, int round) {
         for (String node : List.of(cluster.primary(shard), any(cluster.replicas(shard)))) {
             try (RedisProbe probe = cluster.probe(node)) {
                 if (random.nextBoolean()) {
@@ -120,12 +120,12 @@ final class Storm implements AutoCloseable {
 
     /** Deletes all keys, including those in the nodes' RDBs. */
     void empty() {
-        cluster.shards().forEach(shard -> insist(cluster.primary(shard), "FLUSHALL"));
+        cluster.shards().forEach(shard -> runWithRetries(cluster.primary(shard), "FLUSHALL"));
         cluster.shards().forEach(cluster::awaitReplicated);
-        cluster.agents().names().forEach(node -> insist(node, "SAVE"));
+        cluster.agents().names().forEach(node -> runWithRetries(node, "SAVE"));
     }
 
-    private void insist(String node, String command) {
+    private void runWithRetries(String node, String command) {
         Await.asserted(SystemCluster.SOON, () -> {
             try (RedisProbe probe = cluster.probe(node)) {
                 probe.command(command);
@@ -134,20 +134,20 @@ final class Storm implements AutoCloseable {
     }
 
     /** Injects faults into the source shard, the target shard or both. Starts the migration in half of the rounds. */
-    void strikeBesideMove(int round, String unfit) {
+    void injectDuringMigration(int round, String excluded) {
         MigrationIT.Pair pair = MigrationIT.pair(cluster);
         List<Hosts> ends = shuffled(List.of(hosts(pair.from()), hosts(pair.to())));
-        List<StormFault> both = List.of(anyFaultBut(unfit), anyFaultBut(unfit)).subList(0, any(List.of(1, 2)));
+        List<StormFault> both = List.of(anyFaultBut(excluded), anyFaultBut(excluded)).subList(0, any(List.of(1, 2)));
         boolean moves = random.nextBoolean();
         System.out.println("round " + round + ": " + both + " of " + ends + (moves ? " during " + pair : ""));
-        passUpTo(1000);
+        sleepUpTo(1000);
         if (moves) {
             Await.asserted(SystemCluster.START, () -> MigrationIT.move(cluster, pair.to(), 0));
         }
-        passUpTo(1500);
+        sleepUpTo(1500);
         for (int i = 0; i < both.size(); i++) {
-            strike(both.get(i), ends.get(i), ends.get(1 - i));
-            passUpTo(1500);
+            inject(both.get(i), ends.get(i), ends.get(1 - i));
+            sleepUpTo(1500);
         }
     }
 
@@ -159,7 +159,7 @@ final class Storm implements AutoCloseable {
     }
 
     /** Starts confirmed writes, which run until the keys are compared. */
-    void write() {
+    void startWrites() {
         writes.start();
     }
 
@@ -167,7 +167,7 @@ final class Storm implements AutoCloseable {
      * Checks that all keys are intact. The timeout is doubled, because nodes may have forgotten each other for a
      * minute.
      */
-    void assertAllThere() {
+    void assertAllKeysIntact() {
         writes.stop();
         Await.asserted(SystemCluster.SOON.multipliedBy(2), () -> {
             data.reconnect(primaries());
@@ -181,14 +181,14 @@ final class Storm implements AutoCloseable {
      * Checks that no shard has leftover keys. The next migration to that shard would mistake them for manually migrated
      * keys.
      */
-    void assertNoCopiesLeft() {
+    void assertNoLeftoverKeys() {
         Await.asserted(SystemCluster.SOON, () -> {
             for (String shard : cluster.shards()) {
                 JsonNode owned = cluster.shard(shard);
                 try (RedisProbe primary = cluster.probe(cluster.primary(shard))) {
                     assertThat(slots)
                             .as("slots of other shards with keys on %s", shard)
-                            .filteredOn(slot -> !ClusterByRest.inSlots(owned, slot))
+                            .filteredOn(slot -> !ClusterRestView.inSlots(owned, slot))
                             .allMatch(slot -> primary.command("CLUSTER", "COUNTKEYSINSLOT", slot.toString())
                                     .equals(0L));
                 }
@@ -209,11 +209,11 @@ final class Storm implements AutoCloseable {
     /**
      * Returns a random fault.
      *
-     * @param unfit a regular expression for the faults that the test cannot tolerate; a crash replaces them
+     * @param excluded a regular expression for the faults that the test cannot tolerate; a crash replaces them
      */
-    StormFault anyFaultBut(String unfit) {
+    StormFault anyFaultBut(String excluded) {
         StormFault fault = any(faults);
-        return fault.name().matches(unfit) ? StormFault.CRASH : fault;
+        return fault.name().matches(excluded) ? StormFault.CRASH : fault;
     }
 
     /**
@@ -221,25 +221,25 @@ final class Storm implements AutoCloseable {
      *
      * @param other the other shard of the migration
      */
-    void strike(StormFault fault, Hosts hosts, Hosts other) {
+    void inject(StormFault fault, Hosts hosts, Hosts other) {
         if (fault.restartsFromFile()) {
             // Deleted keys can reappear if this hits a target right after a cutover. See the limits in
             // docs/design/slots.md.
-            writes.letDeletedKeysComeBack();
+            writes.allowDeletedKeysToReappear();
         }
         if (fault.name().matches("(SWITCHOVER|PAUSE|SHUTDOWN)_BY_HAND|LONG_SCRIPT")) {
             // TTLs can shift by the time that the target is stalled. See the limits in docs/design/slots.md.
             data.setExpiryTolerance(Duration.ofMinutes(1));
         }
-        strikes.strike(fault, hosts, other);
+        injector.inject(fault, hosts, other);
         if (fault.restartsFromFile() && fault.name().startsWith("RESTART")) {
-            strikes.settleWhoseDataCounts(hosts.shard());
+            injector.resolveDataConflict(hosts.shard());
         }
     }
 
     /** Waits until the {@code CLUSTER FORGET} ban from {@link StormFault#CRASH_BESIDE_FORGOTTEN} has expired. */
-    void outlastBans() {
-        strikes.outlastBans();
+    void awaitForgetExpiry() {
+        injector.awaitForgetExpiry();
     }
 
     <T> T any(List<T> choices) {
@@ -253,8 +253,8 @@ final class Storm implements AutoCloseable {
     }
 
     /** Sleeps for a random time, which varies the moment of a fault. */
-    void passUpTo(int millis) {
-        Strikes.pass(random.nextInt(millis));
+    void sleepUpTo(int millis) {
+        FaultInjector.sleep(random.nextInt(millis));
     }
 
     @Override

@@ -1,6 +1,6 @@
 package io.slotkeeper.system;
 
-/** The faults that can hit a shard in a {@link Storm}. {@link Strikes} injects them. */
+/** The faults that can hit a shard in a {@link Storm}. {@link FaultInjector} injects them. */
 enum StormFault {
     CRASH,
     REBOOT,

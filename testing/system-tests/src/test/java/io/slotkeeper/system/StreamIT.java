@@ -27,7 +27,7 @@ class StreamIT {
         long first = cluster.version();
         AtomicBoolean stopped = new AtomicBoolean();
         CompletableFuture<List<JsonNode>> reader =
-                CompletableFuture.supplyAsync(() -> readInPieces(cluster, first, stopped));
+                CompletableFuture.supplyAsync(() -> readWithReconnects(cluster, first, stopped));
         try (FrameRecorder steady = cluster.stream()) {
             for (int i = 0; i < PROMOTIONS; i++) {
                 String shard = "s" + (1 + i % 3);
@@ -61,7 +61,7 @@ class StreamIT {
      * Reads the stream, and reconnects with {@code since} after every few frames. Once stopped, reads on to the current
      * version.
      */
-    private static List<JsonNode> readInPieces(SystemCluster cluster, long since, AtomicBoolean stopped) {
+    private static List<JsonNode> readWithReconnects(SystemCluster cluster, long since, AtomicBoolean stopped) {
         List<JsonNode> all = new ArrayList<>();
         long version = since;
         int connections = 0;
@@ -81,15 +81,15 @@ class StreamIT {
 
     @Test
     void anUnchangedMapIsNotSentAgain(SystemCluster cluster) {
-        Rest.Answer full = cluster.rest().exchange("/v1/slots");
+        Rest.Response full = cluster.rest().exchange("/v1/slots");
         String tag = full.headers().firstValue("ETag").orElseThrow();
         assertThat(tag).isEqualTo("\"" + full.body().path("version").asLong() + "\"");
-        Rest.Answer same = cluster.rest().exchange("/v1/slots", "If-None-Match", tag);
+        Rest.Response same = cluster.rest().exchange("/v1/slots", "If-None-Match", tag);
         assertThat(same.status()).isEqualTo(304);
         assertThat(same.body()).isNull();
 
         Promote.bySwitchover(cluster.rest(), "s1");
-        Rest.Answer changed = cluster.rest().exchange("/v1/slots", "If-None-Match", tag);
+        Rest.Response changed = cluster.rest().exchange("/v1/slots", "If-None-Match", tag);
         assertThat(changed.status()).isEqualTo(200);
         assertThat(changed.body().path("version").asLong())
                 .isGreaterThan(full.body().path("version").asLong());
@@ -104,11 +104,11 @@ class StreamIT {
      */
     @Test
     void changesAreOnTheChannelOfEveryNode(SystemCluster cluster) throws InterruptedException {
-        List<JsonNode> heard = new CopyOnWriteArrayList<>();
+        List<JsonNode> received = new CopyOnWriteArrayList<>();
         JedisPubSub listener = new JedisPubSub() {
             @Override
             public void onMessage(String channel, String message) {
-                heard.add(Json.parse(message));
+                received.add(Json.parse(message));
             }
         };
         try (FrameRecorder stream = cluster.stream();
@@ -126,10 +126,10 @@ class StreamIT {
             Promote.bySwitchover(cluster.rest(), "s2");
             Promote.bySwitchover(cluster.rest(), "s1");
             long last = cluster.version();
-            Await.until(SystemCluster.SOON, heard::toString, () -> heard.stream()
+            Await.until(SystemCluster.SOON, received::toString, () -> received.stream()
                     .anyMatch(frame -> FrameRecorder.versionOf(frame) == last));
             stream.await("version " + last, SystemCluster.SOON, f -> FrameRecorder.versionOf(f) == last);
-            assertThat(heard)
+            assertThat(received)
                     .containsSubsequence(stream.frames().stream()
                             .filter(frame ->
                                     FrameRecorder.versionOf(frame) > before && FrameRecorder.versionOf(frame) <= last)

@@ -38,10 +38,10 @@ class StrictWritesIT implements PrintLogs.Source {
     @BeforeAll
     static void startCluster() {
         SystemOptions options =
-                SystemOptions.of("strict", 1, 1).withAgentsApart().withCoordinatorFlags("--write-safety=strict");
+                SystemOptions.of("strict", 1, 1).withSeparateAgents().withCoordinatorFlags("--write-safety=strict");
         cluster = SystemCluster.start(
                 TestNetwork.missing().isEmpty()
-                        ? options.withPlaces(Places.on(TestNetwork.create(List.of("c1", "a1", "a2"))))
+                        ? options.withHostLayout(HostLayout.on(TestNetwork.create(List.of("c1", "a1", "a2"))))
                         : options);
     }
 
@@ -58,12 +58,12 @@ class StrictWritesIT implements PrintLogs.Source {
     }
 
     @BeforeEach
-    void awaitTightened() {
+    void awaitStrictMode() {
         cluster.heal();
-        Await.until(SystemCluster.SOON, () -> "min-replicas-to-write to be 1", () -> required(cluster.primary("s1")) == 1);
+        Await.until(SystemCluster.SOON, () -> "min-replicas-to-write to be 1", () -> requiredReplicas(cluster.primary("s1")) == 1);
     }
 
-    private static int required(String agent) {
+    private static int requiredReplicas(String agent) {
         try (RedisProbe probe = cluster.probe(agent)) {
             return Integer.parseInt(probe.config("min-replicas-to-write"));
         }
@@ -71,7 +71,7 @@ class StrictWritesIT implements PrintLogs.Source {
 
     @ParameterizedTest
     @ValueSource(strings = {"10", "0"})
-    void anotherLagIsSetBack(String seconds) {
+    void aChangedMaxLagIsReverted(String seconds) {
         try (RedisProbe probe = cluster.probe(cluster.primary("s1"))) {
             probe.command("CONFIG", "SET", "min-replicas-max-lag", seconds);
 
@@ -89,12 +89,12 @@ class StrictWritesIT implements PrintLogs.Source {
             long killed = cluster.server(cluster.replicas("s1").get(0)).kill9();
             long lastRefusal = killed;
             while (probe.config("min-replicas-to-write").equals("1")) {
-                lastRefusal = isRefused(probe) ? System.nanoTime() : lastRefusal;
+                lastRefusal = writeFails(probe) ? System.nanoTime() : lastRefusal;
                 assertThat(System.nanoTime() - killed)
                         .as("nanoseconds until writes need no replica")
                         .isLessThan(RESUMES_WITHIN.toNanos());
             }
-            assertThat(isRefused(probe)).isFalse();
+            assertThat(writeFails(probe)).isFalse();
             System.out.printf(
                     "Strict: the last write was refused %.1f ms after the only replica was killed%n",
                     (lastRefusal - killed) / 1e6);
@@ -106,7 +106,7 @@ class StrictWritesIT implements PrintLogs.Source {
     }
 
     @Test
-    void primaryWithoutAgentCoordinatorAndReplicaStopsByItself() {
+    void aPrimaryWithoutAgentCoordinatorAndReplicaRejectsWrites() {
         String primary = cluster.primary("s1");
         String replica = cluster.replicas("s1").get(0);
         try (RedisProbe probe = cluster.probe(primary)) {
@@ -115,7 +115,7 @@ class StrictWritesIT implements PrintLogs.Source {
             cluster.server(replica).sigstop();
             long cut = System.nanoTime();
             probe.command("SET", "inside", "1");
-            Await.until(STOPS_WITHIN, () -> "the server to reject writes", () -> isRefused(probe));
+            Await.until(STOPS_WITHIN, () -> "the server to reject writes", () -> writeFails(probe));
             System.out.printf("Strict: the primary rejected writes after %.0f ms%n", (System.nanoTime() - cut) / 1e6);
             assertThatThrownBy(() -> probe.command("SET", "inside", "2")).hasMessageContaining("NOREPLICAS");
             assertThat(probe.command("GET", "inside")).isNotNull();
@@ -124,22 +124,22 @@ class StrictWritesIT implements PrintLogs.Source {
         }
         cluster.heal();
         try (RedisProbe probe = cluster.probe(cluster.primary("s1"))) {
-            Await.until(SystemCluster.SOON, () -> "an accepted write", () -> !isRefused(probe));
+            Await.until(SystemCluster.SOON, () -> "an accepted write", () -> !writeFails(probe));
         }
     }
 
     @Test
     void newPrimaryAcceptsWritesAtOnce() {
         String former = cluster.primary("s1");
-        String heir = cluster.replicas("s1").get(0);
+        String successor = cluster.replicas("s1").get(0);
         long killed = cluster.server(former).kill9();
-        try (RedisProbe probe = cluster.probe(heir)) {
-            Await.until(RESUMES_WITHIN, () -> "a write at the new primary", () -> !isRefused(probe));
+        try (RedisProbe probe = cluster.probe(successor)) {
+            Await.until(RESUMES_WITHIN, () -> "a write at the new primary", () -> !writeFails(probe));
             System.out.printf("Strict: failed over in %.0f ms%n", (System.nanoTime() - killed) / 1e6);
         }
         cluster.heal();
-        Await.until(SystemCluster.SOON, () -> "the new primary to require a replica", () -> required(heir) == 1);
-        assertThat(required(former)).isZero();
+        Await.until(SystemCluster.SOON, () -> "the new primary to require a replica", () -> requiredReplicas(successor) == 1);
+        assertThat(requiredReplicas(former)).isZero();
     }
 
     /**
@@ -151,22 +151,22 @@ class StrictWritesIT implements PrintLogs.Source {
     @FaultTest
     void theAgentIsKilledJustBeforeItsHostIsCutOff() {
         assumeThat(TestNetwork.missing()).as("test networks").isEmpty();
-        try (FaultWatch watch = FaultWatch.start(cluster).atHeir("s1").inside("s1")) {
-            String former = watch.primary("s1");
+        try (FaultWorkload workload = FaultWorkload.start(cluster).writeToReplica("s1").localWriter("s1")) {
+            String former = workload.primary("s1");
             Await.until(
-                    SystemCluster.START, () -> "a strict primary without its agent", () -> killAgentOfStrict(former));
+                    SystemCluster.START, () -> "a strict primary without its agent", () -> tryKillAgentWhileStrict(former));
             long fault = cluster.network().cut(cluster.host(former));
-            Duration writable = watch.awaitHeirWritable("s1", fault);
-            FaultFigures.add("agent killed, then cut off: writable outside", writable, WRITABLE);
+            Duration writable = workload.awaitReplicaWritable("s1", fault);
+            FaultTimings.add("agent killed, then cut off: writable outside", writable, WRITABLE);
             Await.until(
                     SystemCluster.SOON,
                     () -> "the deadline for the server to reject writes",
                     () -> System.nanoTime() - fault > STOPPED.plusSeconds(3).toNanos());
-            Duration last = watch.lastInside("s1", fault);
-            FaultFigures.add("agent killed, then cut off: refused inside", last, STOPPED);
+            Duration last = workload.stopLocalWriter("s1", fault);
+            FaultTimings.add("agent killed, then cut off: refused inside", last, STOPPED);
             assertThat(last).isLessThan(STOPPED.plusSeconds(2));
-            watch.secondPrimaryAllowed("s1", fault, last);
-            watch.judge();
+            workload.allowSplitBrain("s1", fault, last);
+            workload.verify();
         }
     }
 
@@ -174,7 +174,7 @@ class StrictWritesIT implements PrintLogs.Source {
      * Kills the primary's agent, and returns whether the primary still requires a replica. On a busy machine a replica
      * can lag, and the leader may lift the requirement at the last moment.
      */
-    private static boolean killAgentOfStrict(String primary) {
+    private static boolean tryKillAgentWhileStrict(String primary) {
         cluster.heal();
         try (RedisProbe probe = cluster.probe(primary)) {
             Await.until(SystemCluster.SOON, () -> "strict mode on " + primary, () -> isStrict(probe));
@@ -187,7 +187,7 @@ class StrictWritesIT implements PrintLogs.Source {
         return node.config("min-replicas-to-write").equals("1");
     }
 
-    private static boolean isRefused(RedisProbe probe) {
+    private static boolean writeFails(RedisProbe probe) {
         try {
             probe.command("SET", "inside", "1");
             return false;

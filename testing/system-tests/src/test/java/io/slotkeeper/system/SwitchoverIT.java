@@ -49,44 +49,44 @@ class SwitchoverIT {
      * Switches over, with or without naming the target's agent. Returns how long writes were paused, in milliseconds.
      */
     private static double switchOver(SystemCluster cluster, String shard, boolean named) {
-        String heir = cluster.replicas(shard).get(0);
+        String successor = cluster.replicas(shard).get(0);
         JsonNode answer =
-                named ? Promote.bySwitchover(cluster.rest(), shard, heir) : Promote.bySwitchover(cluster.rest(), shard);
-        assertThat(answer.path("primary").path("id").asText()).isEqualTo(cluster.nodeId(heir));
+                named ? Promote.bySwitchover(cluster.rest(), shard, successor) : Promote.bySwitchover(cluster.rest(), shard);
+        assertThat(answer.path("primary").path("id").asText()).isEqualTo(cluster.nodeId(successor));
         return answer.path("blockedMillis").asDouble();
     }
 
     /** The old primary is busy, so the leader sees the successor while the old primary still counts as serving. */
     @Test
-    void aTakeoverByHandIsFollowedAndCostsNoKey(SystemCluster cluster) {
-        String heir = cluster.replicas("s1").get(0);
+    void aManualTakeoverIsFollowedWithoutLosingKeys(SystemCluster cluster) {
+        String successor = cluster.replicas("s1").get(0);
         int slot = cluster.shard("s1").path("slots").path(0).path(0).asInt();
         try (SlotData data = new SlotData(cluster.addresses()).fill("t", List.of(slot), 20, 1);
                 RedisProbe primary = cluster.probe(cluster.primary("s1"));
-                RedisProbe replica = cluster.probe(heir)) {
+                RedisProbe replica = cluster.probe(successor)) {
             cluster.awaitReplicated("s1");
             long since = cluster.historyEnd();
 
             CompletableFuture<?> busy =
-                    CompletableFuture.runAsync(() -> primary.command("EVAL", Meddler.BUSY_SCRIPT, "0", BUSY_MILLIS));
+                    CompletableFuture.runAsync(() -> primary.command("EVAL", ManualCommands.BUSY_SCRIPT, "0", BUSY_MILLIS));
             replica.command("CLUSTER", "FAILOVER", "TAKEOVER");
             busy.join();
 
             cluster.awaitHistory(since, "s1", "PRIMARY_ACTIVATED", "PRIMARY_REPLACED");
             cluster.awaitHealthy();
-            assertThat(cluster.primary("s1")).isEqualTo(heir);
+            assertThat(cluster.primary("s1")).isEqualTo(successor);
             assertThat(data.differences()).isEmpty();
         }
     }
 
     @Test
-    void whatCannotWorkIsRefused(SystemCluster cluster) {
+    void invalidSwitchoversAreRefused(SystemCluster cluster) {
         String primary = cluster.primary("s1");
-        String stranger = cluster.replicas("s2").get(0);
+        String otherShardReplica = cluster.replicas("s2").get(0);
         JsonNode map = cluster.rest().get("/v1/slots");
         assertRefused(cluster, "s9", "", 404, "UNKNOWN_SHARD");
         assertRefused(cluster, "s1", "a99", 404, "UNKNOWN_NODE");
-        assertRefused(cluster, "s1", stranger, 409, "NOT_A_REPLICA");
+        assertRefused(cluster, "s1", otherShardReplica, 409, "NOT_A_REPLICA");
         assertRefused(cluster, "s1", primary, 409, "ALREADY_PRIMARY");
         assertThat(cluster.rest().get("/v1/slots")).isEqualTo(map);
     }
@@ -110,14 +110,14 @@ class SwitchoverIT {
     }
 
     @Test
-    void aSwitchoverToAFrozenReplicaIsUndone(SystemCluster cluster) {
+    void aSwitchoverToAFrozenReplicaIsRolledBack(SystemCluster cluster) {
         String primary = cluster.primary("s3");
         String replica = cluster.replicas("s3").get(0);
         int slot = cluster.shard("s3").path("slots").path(0).path(0).asInt();
         try (WriteLoad load = cluster.load(2)) {
             load.awaitMore(100, SystemCluster.SOON);
             cluster.server(replica).sigstop();
-            CompletableFuture<Rest.Answer> first =
+            CompletableFuture<Rest.Response> first =
                     cluster.rest().promote("switchover", "s3", "{\"timeoutMillis\":1500}");
             Await.until(
                     SystemCluster.SOON,
@@ -125,7 +125,7 @@ class SwitchoverIT {
                     () -> cluster.shard("s3").path("state").asText().equals("switching-over"));
             assertRefused(cluster, "s3", "", 409, "OPERATION_IN_PROGRESS");
 
-            Rest.Answer answer = first.join();
+            Rest.Response answer = first.join();
             assertThat(answer.status()).as(answer.toString()).isEqualTo(504);
             assertThat(answer.code())
                     .as("on a slow machine the outcome may still be unknown at the timeout")
@@ -149,7 +149,7 @@ class SwitchoverIT {
     private static void assertRefused(SystemCluster cluster, String shard, String to, int status, String code) {
         String body = to.isEmpty() ? "" : "{\"to\":\"" + to + "\"}";
         Await.asserted(SystemCluster.SOON, () -> {
-            Rest.Answer answer = cluster.rest().promoteNow("switchover", shard, body);
+            Rest.Response answer = cluster.rest().promoteNow("switchover", shard, body);
             assertThat(answer.status()).as(answer.toString()).isNotEqualTo(200);
             assertThat(answer.code()).as(answer.toString()).isEqualTo(code);
             assertThat(answer.status()).isEqualTo(status);

@@ -32,7 +32,7 @@ import redis.clients.jedis.HostAndPort;
  * A whole cluster of real processes on free loopback ports: redis-servers, and separate or shared JVMs for coordinators
  * and agents. The output of the JVMs is kept below {@code target/system-logs}. Not thread-safe.
  */
-final class SystemCluster extends ClusterByRest implements AutoCloseable {
+final class SystemCluster extends ClusterRestView implements AutoCloseable {
     private static final Path LOGS = Path.of("target", "system-logs");
     private static final AtomicInteger COUNT = new AtomicInteger();
 
@@ -71,7 +71,7 @@ final class SystemCluster extends ClusterByRest implements AutoCloseable {
     /**
      * Starts agents and coordinators for nodes that are already running. Does not form a cluster, and does not wait.
      */
-    static SystemCluster beside(LocalRedisGroup running, SystemOptions options) {
+    static SystemCluster attachTo(LocalRedisGroup running, SystemOptions options) {
         SystemCluster cluster = new SystemCluster(options, running);
         cluster.startJvms();
         return cluster;
@@ -87,7 +87,7 @@ final class SystemCluster extends ClusterByRest implements AutoCloseable {
 
     private void startJvms() {
         if (options.oneJvm()) {
-            agents.startIn(coordinators::startBeside);
+            agents.startIn(coordinators::startWithAgents);
         } else {
             coordinators.start();
             agents.start();
@@ -107,11 +107,11 @@ final class SystemCluster extends ClusterByRest implements AutoCloseable {
     }
 
     /** Restarts a coordinator or agent with another release, and with arguments in addition to its original ones. */
-    void replace(String part, Release release, String... more) {
-        if (coordinators.ids().contains(part)) {
-            coordinators.replace(part, release, List.of(more));
+    void replace(String member, Release release, String... more) {
+        if (coordinators.ids().contains(member)) {
+            coordinators.replace(member, release, List.of(more));
         } else {
-            agents.replace(part, release, List.of(more));
+            agents.replace(member, release, List.of(more));
         }
     }
 
@@ -154,8 +154,8 @@ final class SystemCluster extends ClusterByRest implements AutoCloseable {
     }
 
     /** Runs a {@code slotkeeper} client command against this cluster, in this JVM. */
-    CommandResult cli(String... words) {
-        return CommandResult.here(rest().base(), words);
+    CommandResult cli(String... arguments) {
+        return CommandResult.runInProcess(rest().base(), arguments);
     }
 
     // --- Addresses ---
@@ -189,7 +189,7 @@ final class SystemCluster extends ClusterByRest implements AutoCloseable {
     }
 
     /** Copies the logs of the Redis servers into the directory with the JVM logs. */
-    void keepLogsOfNodes() throws IOException {
+    void keepNodeLogs() throws IOException {
         for (String agent : agents.names()) {
             RedisServer server = server(agent);
             Files.copy(
@@ -247,7 +247,7 @@ final class SystemCluster extends ClusterByRest implements AutoCloseable {
      * all agents are alive.
      */
     void heal() {
-        options.places().network().ifPresent(TestNetwork::heal);
+        options.hostLayout().network().ifPresent(TestNetwork::heal);
         startMissing();
         awaitCoordinators();
         Await.asserted(START, () -> {
@@ -306,8 +306,8 @@ final class SystemCluster extends ClusterByRest implements AutoCloseable {
         Await.asserted(timeout, this::assertHealthy);
         // Without a higher priority, the agents' shared JVM gets no more CPU on a busy machine than a single node, and
         // fences primaries. Raising the priority during startup would starve the cluster of another test.
-        agents.takePrecedence();
-        coordinators.takePrecedence();
+        agents.raisePriority();
+        coordinators.raisePriority();
         Await.asserted(timeout, this::assertNoneFenced);
     }
 
@@ -370,12 +370,12 @@ final class SystemCluster extends ClusterByRest implements AutoCloseable {
 
     /** Returns the test network, which has a host for every coordinator and every agent. */
     TestNetwork network() {
-        return options.places().network().orElseThrow();
+        return options.hostLayout().network().orElseThrow();
     }
 
     /** Returns the host of a coordinator, or of an agent and its node. */
-    Host host(String part) {
-        return network().host(part);
+    Host host(String member) {
+        return network().host(member);
     }
 
     @Override
@@ -383,7 +383,7 @@ final class SystemCluster extends ClusterByRest implements AutoCloseable {
         agents.close();
         coordinators.close();
         agents.closeNodes();
-        options.places().network().ifPresent(TestNetwork::close);
+        options.hostLayout().network().ifPresent(TestNetwork::close);
     }
 
     private static Path newDirectory(String name) {

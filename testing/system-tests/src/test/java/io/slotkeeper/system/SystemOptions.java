@@ -22,8 +22,8 @@ final class SystemOptions implements Cloneable {
     private boolean appendOnly;
     private boolean plainConf;
     private int coordinators = 1;
-    private Places places = Places.LOOPBACK;
-    private boolean agentsApart;
+    private HostLayout hostLayout = HostLayout.LOOPBACK;
+    private boolean separateAgents;
     private boolean oneJvm;
     private Release release = Release.THIS;
     private List<String> coordinatorFlags = List.of();
@@ -88,13 +88,13 @@ final class SystemOptions implements Cloneable {
     }
 
     /** Sets the hosts that the processes run on. */
-    SystemOptions withPlaces(Places others) {
-        return with(copy -> copy.places = others);
+    SystemOptions withHostLayout(HostLayout others) {
+        return with(copy -> copy.hostLayout = others);
     }
 
     /** Gives every agent its own process, as in production. Needed by tests that kill or freeze an agent. */
-    SystemOptions withAgentsApart() {
-        return with(copy -> copy.agentsApart = true);
+    SystemOptions withSeparateAgents() {
+        return with(copy -> copy.separateAgents = true);
     }
 
     /**
@@ -109,7 +109,7 @@ final class SystemOptions implements Cloneable {
     SystemOptions withRelease(Release first) {
         return with(copy -> {
             copy.release = first;
-            copy.agentsApart = true;
+            copy.separateAgents = true;
         });
     }
 
@@ -159,13 +159,13 @@ final class SystemOptions implements Cloneable {
         return coordinators;
     }
 
-    Places places() {
-        return places;
+    HostLayout hostLayout() {
+        return hostLayout;
     }
 
     /** Returns whether every agent has its own process, which separate hosts require. */
-    boolean agentsApart() {
-        return agentsApart || places.network().isPresent();
+    boolean separateAgents() {
+        return separateAgents || hostLayout.network().isPresent();
     }
 
     boolean oneJvm() {
@@ -197,7 +197,7 @@ final class SystemOptions implements Cloneable {
         // Release 0.2.0 does not form a cluster from fenced nodes.
         boolean bootGuard = release.launcher().isEmpty();
         return defaults -> {
-            RedisServerOptions options = places.host("a" + agents.incrementAndGet())
+            RedisServerOptions options = hostLayout.host("a" + agents.incrementAndGet())
                     .map(defaults::withHost)
                     .orElse(defaults)
                     .withLine(binary.debugLine())

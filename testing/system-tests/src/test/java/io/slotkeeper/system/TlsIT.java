@@ -82,7 +82,7 @@ class TlsIT implements PrintLogs.Source {
      * target's agent.
      */
     @Test
-    void keysOfASlotThatSomebodyHasOpenedMoveThroughTheGate() {
+    void keysOfAManuallyOpenedSlotMigrateThroughTheMigrationPort() {
         String from = cluster.owns("s1", MIGRATED) ? "s1" : "s2";
         try (RedisProbe source = cluster.probe(cluster.primary(from));
                 RedisProbe target = cluster.probe(cluster.primary(other(from)))) {
@@ -97,7 +97,7 @@ class TlsIT implements PrintLogs.Source {
 
     /** The user has only the permissions that docs/backup.md lists. */
     @Test
-    void aUserOfItsOwnSavesAndRestores(@TempDir Path temporary) throws IOException {
+    void aDedicatedUserCanBackUpAndRestore(@TempDir Path temporary) throws IOException {
         Path password = Files.writeString(temporary.resolve("password"), "secret\n");
         Await.until(
                 SystemCluster.SOON,
@@ -120,15 +120,15 @@ class TlsIT implements PrintLogs.Source {
                     "--redis-ca-file=" + cluster.tls().orElseThrow().authority(),
                     "--redis-cert-file=" + cluster.tls().orElseThrow().certificate(),
                     "--redis-key-file=" + cluster.tls().orElseThrow().key());
-            String shelf = temporary.resolve("backups").toString();
+            String backups = temporary.resolve("backups").toString();
             for (int i = 0; i < 2; i++) {
-                CommandRun saved = run(login, "backup", "--keep=1", "--to=" + shelf);
+                CommandRun saved = run(login, "backup", "--keep=1", "--to=" + backups);
                 assertThat(saved.code()).as(saved.toString()).isZero();
                 assertThat(saved.err()).contains("now holds 1 backups");
-                Await.pass(System.nanoTime(), Duration.ofSeconds(1));
+                Await.sleepUntilElapsed(System.nanoTime(), Duration.ofSeconds(1));
             }
             node.command("DEL", key(SAVED, 7));
-            CommandRun restored = run(login, "restore", shelf, "--match=key*{" + HashTags.forSlot(SAVED) + "}");
+            CommandRun restored = run(login, "restore", backups, "--match=key*{" + HashTags.forSlot(SAVED) + "}");
             assertThat(restored.out())
                     .as(restored.toString())
                     .contains("1 keys restored; " + (KEYS - 1) + " already existed");
@@ -137,12 +137,12 @@ class TlsIT implements PrintLogs.Source {
         run("users", "remove", "saver");
     }
 
-    private CommandRun run(String... words) {
-        return run(List.of(), words);
+    private CommandRun run(String... arguments) {
+        return run(List.of(), arguments);
     }
 
-    private CommandRun run(List<String> more, String... words) {
-        List<String> all = new ArrayList<>(List.of(words));
+    private CommandRun run(List<String> more, String... arguments) {
+        List<String> all = new ArrayList<>(List.of(arguments));
         all.addAll(more);
         all.add("--coordinator=http://127.0.0.1:" + cluster.httpPort());
         return CommandRun.of(all.toArray(String[]::new));
@@ -164,7 +164,7 @@ class TlsIT implements PrintLogs.Source {
 
     private void move(int slot, String to) {
         String move = "{\"kind\":\"move\",\"slots\":\"" + slot + "\",\"shard\":\"" + to + "\"}";
-        Rest.Answer begun = cluster.rest().post("/v1/operations", move);
+        Rest.Response begun = cluster.rest().post("/v1/operations", move);
         assertThat(begun.status()).as(begun.toString()).isEqualTo(200);
         String operation = "/v1/operations/" + begun.body().path("id").asLong();
         Await.until(

@@ -35,7 +35,7 @@ class TopologyPortIT {
             IntStream.range(0, 60).mapToObj(i -> "topology:" + i).toList();
 
     @Test
-    void redisCliIsSentOn(SystemCluster cluster) throws Exception {
+    void redisCliIsRedirected(SystemCluster cluster) throws Exception {
         assumeThat(ClusterChecks.redisCliInstalled())
                 .as("redis-cli is on the PATH")
                 .isTrue();
@@ -46,11 +46,11 @@ class TopologyPortIT {
         ClusterChecks.assertCleanForRedisCli(cluster, cluster.coordinators().topology("c1"));
     }
 
-    private static String redisCli(SystemCluster cluster, String... words) throws IOException, InterruptedException {
+    private static String redisCli(SystemCluster cluster, String... arguments) throws IOException, InterruptedException {
         HostAndPort topology = cluster.coordinators().topology("c1");
         List<String> command = Stream.concat(
                         Stream.of("redis-cli", "-h", topology.getHost(), "-p", Integer.toString(topology.getPort())),
-                        Stream.of(words))
+                        Stream.of(arguments))
                 .toList();
         Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
         String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
@@ -59,7 +59,7 @@ class TopologyPortIT {
     }
 
     @Test
-    void jedisFindsTheClusterAndGoesOnAfterAFailover(SystemCluster cluster) {
+    void jedisDiscoversTheClusterAndFollowsAFailover(SystemCluster cluster) {
         try (UnifiedJedis client = redis.clients.jedis.RedisClusterClient.create(
                 cluster.coordinators().topology("c1"))) {
             KEYS.forEach(key -> client.set(key, "jedis"));
@@ -71,7 +71,7 @@ class TopologyPortIT {
 
     /** None of the shard's addresses that the client first discovered is valid any more. */
     @Test
-    void jedisFindsAShardOfWhichEveryNodeHasMoved(SystemCluster cluster) {
+    void jedisFindsAShardAfterAllItsNodesChangeAddress(SystemCluster cluster) {
         try (UnifiedJedis client = redis.clients.jedis.RedisClusterClient.create(
                 cluster.coordinators().topology("c1"))) {
             KEYS.forEach(key -> client.set(key, "here"));
@@ -142,10 +142,10 @@ class TopologyPortIT {
                     .as("Redis version; cluster-announce-hostname needs 7.0")
                     .doesNotStartWith("6.");
             node.command("CONFIG", "SET", "cluster-announce-hostname", "node.example");
-            Await.until(SystemCluster.SOON, () -> "a name in " + cluster.shard("s3"), () -> outside(cluster, agent)
+            Await.until(SystemCluster.SOON, () -> "a name in " + cluster.shard("s3"), () -> externalHost(cluster, agent)
                     .equals("node.example"));
             node.command("CONFIG", "SET", "cluster-announce-hostname", "");
-            Await.until(SystemCluster.SOON, () -> "no name in " + cluster.shard("s3"), () -> outside(cluster, agent)
+            Await.until(SystemCluster.SOON, () -> "no name in " + cluster.shard("s3"), () -> externalHost(cluster, agent)
                     .isEmpty());
         }
     }
@@ -155,7 +155,7 @@ class TopologyPortIT {
      * reach the internal addresses.
      */
     @Test
-    void anAdapterTakesTheAddressesForClientsOutside(SystemCluster cluster) {
+    void anAdapterUsesTheExternalAddresses(SystemCluster cluster) {
         String agent = cluster.primary("s3");
         String key = keyOf(cluster, "s3");
         try (RedisProbe node = cluster.probe(agent);
@@ -184,7 +184,7 @@ class TopologyPortIT {
         return "{" + HashTags.forSlot(slot) + "}key";
     }
 
-    private static String outside(SystemCluster cluster, String agent) {
+    private static String externalHost(SystemCluster cluster, String agent) {
         JsonNode primary = cluster.shard("s3").path("primary");
         assertThat(primary.path("id").asText()).isEqualTo(cluster.nodeId(agent));
         return primary.path("outside").path("host").asText();

@@ -24,7 +24,7 @@ class UpgradeIT {
     private static final List<String> AGENTS = List.of("a1", "a2");
 
     @Test
-    void rollsForthAndBackUnderLoad() {
+    void upgradesAndRollsBackUnderLoad() {
         Release earlier = Release.earlier();
         try (SystemCluster cluster = start("upgrade", earlier)) {
             roll(cluster, COORDINATORS, Release.THIS_AS_SHIPPED, "--keep-way-back");
@@ -50,28 +50,28 @@ class UpgradeIT {
      * Replaces the processes one by one. After each replacement, every coordinator must serve a switchover, and clients
      * must see no error.
      */
-    private static void roll(SystemCluster cluster, List<String> parts, Release next, String... words) {
+    private static void roll(SystemCluster cluster, List<String> members, Release next, String... arguments) {
         try (WriteLoad load = cluster.load(2)) {
             load.awaitMore(100, SystemCluster.SOON);
-            for (String part : parts) {
-                cluster.replace(part, next, words);
+            for (String member : members) {
+                cluster.replace(member, next, arguments);
                 cluster.awaitHealthy();
                 assertThat(load.history().errors())
-                        .as("until %s was replaced", part)
+                        .as("until %s was replaced", member)
                         .isEmpty();
                 for (String id : COORDINATORS) {
                     Promote.bySwitchover(cluster.rest(id), "s1");
                     assertThat(load.history().errors())
-                            .as("until the switchover by %s, after %s was replaced", id, part)
+                            .as("until the switchover by %s, after %s was replaced", id, member)
                             .isEmpty();
                 }
             }
             load.awaitMore(100, SystemCluster.SOON);
-            assertUnharmed(cluster, load);
+            assertNoErrorsOrLoss(cluster, load);
         }
     }
 
-    private static void assertUnharmed(SystemCluster cluster, WriteLoad load) {
+    private static void assertNoErrorsOrLoss(SystemCluster cluster, WriteLoad load) {
         var writes = load.stop();
         assertThat(writes.errors()).isEmpty();
         HistoryChecker.Report report = new HistoryChecker(cluster.addresses()).check(writes);
@@ -91,7 +91,7 @@ class UpgradeIT {
 
     /** Follows docs/security.md. While the agents are stopped there is no failover, and no node stops serving. */
     @Test
-    void getsCertificatesOnTheWay(@TempDir Path directory) {
+    void enablesCertificatesDuringTheUpgrade(@TempDir Path directory) {
         try (SystemCluster cluster = start("upgrade-certificates", Release.earlier());
                 CertificateAuthority authority = CertificateAuthority.open(directory);
                 WriteLoad load = cluster.load(2)) {
@@ -107,7 +107,7 @@ class UpgradeIT {
             cluster.awaitHealthy();
             COORDINATORS.forEach(id -> Promote.bySwitchover(cluster.rest(id), "s1"));
             load.awaitMore(100, SystemCluster.SOON);
-            assertUnharmed(cluster, load);
+            assertNoErrorsOrLoss(cluster, load);
             failOver(cluster);
         }
     }

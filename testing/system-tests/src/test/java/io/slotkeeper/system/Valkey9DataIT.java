@@ -9,13 +9,13 @@ import org.junit.jupiter.api.Test;
 import redis.clients.jedis.Transaction;
 
 /** Checks that Valkey 9 data survives {@code import}, {@code backup} and {@code restore} unchanged. */
-class Valkey9DataIT extends SourceAndCluster {
+class Valkey9DataIT extends ImportFixture {
     Valkey9DataIT() {
         super("valkey-9", binary -> binary.isValkey() && binary.major() >= 9);
     }
 
     @Test
-    void fieldsKeepTheTimeAtWhichTheyExpire() {
+    void hashFieldsKeepTheirTtl() {
         source.hset("hash", Map.of("short", "v", "lasting", "v"));
         source.hexpire("hash", 1000, "short");
 
@@ -28,15 +28,15 @@ class Valkey9DataIT extends SourceAndCluster {
     @Test
     void otherDatabasesAreLeftOutOnlyOnRequest() {
         atSource("SET kept v", "SELECT 1", "SET other v", "SAVE");
-        String dump = server.options().directory().resolve("dump.rdb").toString();
+        String rdb = server.options().directory().resolve("dump.rdb").toString();
 
-        assertThat(cluster.cli("restore", dump).err()).contains("Nothing was restored", "--skip-other-databases");
-        assertThat(cluster.cli("restore", dump, "--match=*").err()).contains("1 keys of databases other than 0");
+        assertThat(cluster.cli("restore", rdb).err()).contains("Nothing was restored", "--skip-other-databases");
+        assertThat(cluster.cli("restore", rdb, "--match=*").err()).contains("1 keys of databases other than 0");
         assertThat(target.keys("*")).containsExactly("kept");
     }
 
     @Test
-    void librariesKeepTheirBytesHoweverTheyNameThemselves() {
+    void librariesKeepTheirBytesWithAnyNameSyntax() {
         Map<String, String> names = Map.of("a", "name=\"a\"", "b", "NAME=b", "c", "name='c'");
         names.forEach((function, name) -> source.functionLoad(
                 ("#!lua " + name + "\nredis.register_function('" + function + "', function() return 'é' end)")
@@ -50,7 +50,7 @@ class Valkey9DataIT extends SourceAndCluster {
     }
 
     @Test
-    void functionsThatChangeTheirLibraryMeanwhileArrive() {
+    void functionsThatMoveBetweenLibrariesDuringTheImportArrive() {
         source.functionLoad(library("former", "renamed"));
         source.functionLoad(library("left", "first"));
         source.functionLoad(library("right", "second"));

@@ -33,16 +33,16 @@ class ValkeyIT {
     }
 
     @Test
-    void aTargetThatComesBackBeforeItsAgentCostsNoKey() {
+    void noKeyIsLostWhenTheTargetRestartsBeforeItsAgent() {
         try (SystemCluster cluster = SystemCluster.start(SystemOptions.of("valkey", 2, 1)
                         .withBinary(valkeyOrSkip())
-                        .withAgentsApart());
+                        .withSeparateAgents());
                 SlotData data = new SlotData(cluster.addresses())
                         .fill("own", List.of(SLOT_OF_TARGET), 100, 1)
                         .fill("moved", MigrationIT.slots(), 5, 1)) {
             String former = cluster.primary("s2");
             long id = MigrationIT.move(cluster, "s2", 50);
-            Await.until(SystemCluster.SOON, () -> "the IMPORTING state in nodes.conf", () -> hasSavedMarks(cluster.server(former)));
+            Await.until(SystemCluster.SOON, () -> "the IMPORTING state in nodes.conf", () -> hasSavedImportingState(cluster.server(former)));
             cluster.server(former).kill9();
             Await.until(SystemCluster.SOON, () -> "a successor", () -> !former.equals(cluster.primary("s2")));
             cluster.agent(former).kill9();
@@ -50,7 +50,7 @@ class ValkeyIT {
 
             Await.asserted(SystemCluster.SOON, () -> assertThat(waitsOrHasEnded(cluster, id))
                     .isTrue());
-            startSoThatItHearsTheSourceFirst(cluster, former);
+            startSoThatItContactsTheSourceFirst(cluster, former);
             Await.asserted(SystemCluster.SOON, () -> {
                 try (RedisProbe probe = cluster.probe(former)) {
                     assertThat(probe.info("role")).isEqualTo("slave");
@@ -60,7 +60,7 @@ class ValkeyIT {
             MigrationIT.awaitDone(cluster, id);
 
             assertThat(data.differences()).isEmpty();
-            Await.asserted(SystemCluster.SOON, () -> MigrationIT.assertClosed(cluster));
+            Await.asserted(SystemCluster.SOON, () -> MigrationIT.assertNoOpenSlots(cluster));
         }
     }
 
@@ -69,7 +69,7 @@ class ValkeyIT {
      * state, like a replica that has just restarted.
      */
     @Test
-    void aTargetThatDiesInAHandoverCostsNoKey() {
+    void noKeyIsLostWhenTheTargetDiesDuringTheCutover() {
         SystemOptions options = SystemOptions.of("valkey-handover", 2, 1)
                 .withBinary(valkeyOrSkip())
                 .inOneJvm();
@@ -98,7 +98,7 @@ class ValkeyIT {
      * state here either.
      */
     @Test
-    void aTargetThatDiesWhileKeysComeOneByOneCostsNoKey() {
+    void noKeyIsLostWhenTheTargetDiesDuringAKeyByKeyMigration() {
         SystemOptions options = SystemOptions.of("valkey-by-hand", 2, 1)
                 .withBinary(valkeyOrSkip())
                 .inOneJvm();
@@ -128,20 +128,20 @@ class ValkeyIT {
 
     /** Simulates NAT. Nothing listens on the announced address, which the agents see too. */
     @Test
-    void nodesThatTellClientsOtherAddressesMoveSlotsAndFailOver() {
+    void nodesThatAnnounceExternalAddressesMigrateSlotsAndFailOver() {
         String outside = "127.0.0.9";
         SystemOptions options =
                 SystemOptions.of("valkey-nat", 2, 1).withBinary(valkeyOrSkip()).inOneJvm();
         try (SystemCluster cluster = SystemCluster.start(options);
                 RedisProbe source = cluster.probe(cluster.primary("s1"));
-                RedisProbe heir = cluster.probe(cluster.replicas("s2").get(0))) {
+                RedisProbe replica = cluster.probe(cluster.replicas("s2").get(0))) {
             for (String agent : cluster.agents().names()) {
                 try (RedisProbe probe = cluster.probe(agent)) {
                     probe.command("CONFIG", "SET", "cluster-announce-client-ipv4", outside);
                 }
             }
             Await.asserted(SystemCluster.SOON, () -> assertThat(
-                            heir.command("CLUSTER", "NODES").toString().lines())
+                            replica.command("CLUSTER", "NODES").toString().lines())
                     .allMatch(line -> line.contains(outside)));
             fill(source);
             long id = moveSlowly(cluster);
@@ -152,12 +152,12 @@ class ValkeyIT {
             // anything.
             assertThat(cluster.cli("pause").code()).isZero();
             cluster.server(cluster.primary("s2")).kill9();
-            Await.until(SystemCluster.SOON, () -> "a broken link", () -> heir.info("master_link_status")
+            Await.until(SystemCluster.SOON, () -> "a broken link", () -> replica.info("master_link_status")
                     .equals("down"));
-            Await.pass(System.nanoTime(), Duration.ofSeconds(2));
+            Await.sleepUntilElapsed(System.nanoTime(), Duration.ofSeconds(2));
             assertThat(cluster.cli("resume").code()).isZero();
 
-            Await.asserted(SystemCluster.SOON, () -> assertThat(heir.command("GET", TAG + 1))
+            Await.asserted(SystemCluster.SOON, () -> assertThat(replica.command("GET", TAG + 1))
                     .isEqualTo("1"));
         }
     }
@@ -168,7 +168,7 @@ class ValkeyIT {
     }
 
     private static long moveSlowly(SystemCluster cluster) {
-        Rest.Answer begun = cluster.rest()
+        Rest.Response begun = cluster.rest()
                 .post("/v1/operations", "{\"kind\":\"move\",\"slots\":\"7\",\"shard\":\"s2\",\"keysPerSecond\":1}");
         assertThat(begun.status()).as(begun.toString()).isEqualTo(200);
         return begun.body().path("id").asLong();
@@ -186,7 +186,7 @@ class ValkeyIT {
         }
     }
 
-    private static boolean hasSavedMarks(RedisServer server) {
+    private static boolean hasSavedImportingState(RedisServer server) {
         try {
             return Files.readString(server.options().directory().resolve("nodes.conf"))
                     .contains("-<-");
@@ -205,7 +205,7 @@ class ValkeyIT {
      * Restarts the former primary while its successor is frozen. Failovers are paused, because the successor could
      * otherwise be reported as hung.
      */
-    private static void startSoThatItHearsTheSourceFirst(SystemCluster cluster, String former) {
+    private static void startSoThatItContactsTheSourceFirst(SystemCluster cluster, String former) {
         assertThat(cluster.cli("pause").code()).isZero();
         RedisServer successor = cluster.server(cluster.primary("s2"));
         successor.sigstop();

@@ -53,7 +53,7 @@ final class WallClock {
     }
 
     /** Returns the prefix that runs a command with this clock. */
-    private List<String> enter() {
+    private List<String> commandPrefix() {
         return List.of(
                 "env",
                 "LD_PRELOAD=" + library,
@@ -69,7 +69,7 @@ final class WallClock {
     RedisBinary redis() {
         Path script = setting.resolveSibling("redis-server");
         String command =
-                String.join(" ", enter()) + " " + RedisBinary.embedded().path();
+                String.join(" ", commandPrefix()) + " " + RedisBinary.embedded().path();
         try {
             Files.writeString(script, "#!/bin/sh\nexec " + command + " \"$@\"\n");
             Files.setPosixFilePermissions(script, PosixFilePermissions.fromString("rwxr-xr-x"));

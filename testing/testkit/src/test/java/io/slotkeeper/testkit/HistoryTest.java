@@ -19,7 +19,7 @@ class HistoryTest {
             Map.of());
 
     @Test
-    void aReplyOnItsWayAtTheInstantDoesNotCount() {
+    void aWriteInFlightAtTheGivenTimeDoesNotCount() {
         assertThat(history.firstAckSentAfter(2_000_000, slot -> true)
                         .orElseThrow()
                         .number())
@@ -40,7 +40,7 @@ class HistoryTest {
     }
 
     @Test
-    void percentilesAreNearestRankAndRefuseNonsense() {
+    void percentilesAreNearestRankAndRejectInvalidInput() {
         Percentiles hundred = Percentiles.ofNanos(java.util.stream.LongStream.rangeClosed(1, 100)
                 .map(i -> i * 1_000_000)
                 .toArray());

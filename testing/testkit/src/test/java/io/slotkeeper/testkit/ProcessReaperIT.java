@@ -47,7 +47,7 @@ class ProcessReaperIT {
     }
 
     @Test
-    void kill9OfTheJvmEndsTheChild() throws IOException {
+    void kill9OfTheJvmKillsTheChild() throws IOException {
         assumeTrue(ProcessReaper.coversKill9(), "no setpriv --pdeathsig here");
         startOwner("wait");
         assertThat(alive()).isTrue();
@@ -56,7 +56,7 @@ class ProcessReaperIT {
     }
 
     @Test
-    void sigtermAndCtrlCEndTheChild() throws IOException {
+    void sigtermAndCtrlCKillTheChild() throws IOException {
         startOwner("wait");
         owner.destroy();
         await().atMost(TIMEOUT).until(() -> !alive());
@@ -66,7 +66,7 @@ class ProcessReaperIT {
     }
 
     @Test
-    void aNormalExitEndsEvenAFrozenChild() throws IOException {
+    void aNormalExitKillsEvenAFrozenChild() throws IOException {
         startOwner("wait");
         Signals.send("STOP", redisPid);
         owner.destroy();
@@ -87,8 +87,8 @@ class ProcessReaperIT {
     @Test
     void aProgramThatDoesNotExistIsAnError() throws IOException {
         owner = new ProcessBuilder("true").start();
-        RedisBinary gone = new RedisBinary(directory.resolve("gone"), "7.0.0", RedisBinary.Origin.EXPLICIT);
-        RedisServer server = new RedisServer(gone, RedisServerOptions.in(directory, port));
+        RedisBinary missing = new RedisBinary(directory.resolve("gone"), "7.0.0", RedisBinary.Origin.EXPLICIT);
+        RedisServer server = new RedisServer(missing, RedisServerOptions.in(directory, port));
         assertThatThrownBy(() -> server.start().awaitAnswering(TIMEOUT)).isInstanceOf(RedisProcessException.class);
     }
 

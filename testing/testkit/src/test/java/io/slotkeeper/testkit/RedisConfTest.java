@@ -16,7 +16,7 @@ class RedisConfTest {
     Path directory;
 
     @Test
-    void defaultsAreWhatSlotkeeperWants() {
+    void defaultsAreWhatSlotkeeperRequires() {
         assertThat(RedisConf.lines(RedisServerOptions.in(directory, 7000)))
                 .contains(
                         "cluster-enabled yes",
@@ -62,7 +62,7 @@ class RedisConfTest {
     }
 
     @Test
-    void secretsStayOutOfTexts() {
+    void toStringHidesSecrets() {
         assertThat(RedisServerOptions.in(directory, 7000).withPassword("s3cret").withLine("user x >s3cret"))
                 .asString()
                 .doesNotContain("s3cret");

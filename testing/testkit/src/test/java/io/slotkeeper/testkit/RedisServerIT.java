@@ -47,7 +47,7 @@ class RedisServerIT {
     }
 
     @Test
-    void closingEndsAForkThatSaves() {
+    void closingKillsABgsaveChild() {
         server.start().awaitAnswering(TIMEOUT);
         write("k", "v");
         try (RedisProbe probe = new RedisProbe(server.address())) {
@@ -114,7 +114,7 @@ class RedisServerIT {
     }
 
     @Test
-    void stopEndsItOrderlyAndEvenWhenItIsFrozen() throws Exception {
+    void stopShutsDownCleanlyAndAlsoStopsAFrozenServer() throws Exception {
         server.start().awaitAnswering(TIMEOUT).stop();
         assertThat(server.onExit().get(1, TimeUnit.SECONDS)).isZero();
         server.start().awaitAnswering(TIMEOUT).sigstop();
@@ -123,7 +123,7 @@ class RedisServerIT {
     }
 
     @Test
-    void aFrozenServerAnswersNothingUntilItGoesOn() {
+    void aFrozenServerAnswersNothingUntilItResumes() {
         server.start().awaitAnswering(TIMEOUT).sigstop();
         assertThat(server.isAlive()).isTrue();
         assertThatThrownBy(() -> server.awaitAnswering(Duration.ofMillis(100)))
@@ -146,7 +146,7 @@ class RedisServerIT {
     }
 
     @Test
-    void aBadSettingIsShownWithRedisOwnWords() {
+    void aBadSettingIsReportedWithTheErrorFromRedis() {
         server = new RedisServer(
                 RedisBinary.find(), RedisServerOptions.in(directory, port).withLine("no-such-setting 1"));
         server.start();
@@ -181,7 +181,7 @@ class RedisServerIT {
     }
 
     @Test
-    void aGuardedRestartedPrimaryFeedsNoReplicaUntilTheDelayIsZero() {
+    void aGuardedPrimaryBlocksFullSyncsUntilTheDelayIsZero() {
         try (LocalRedisGroup group = LocalRedisGroup.start(2);
                 RedisProbe primary = new RedisProbe(group.server(0).address());
                 RedisProbe replica = new RedisProbe(group.server(1).address())) {

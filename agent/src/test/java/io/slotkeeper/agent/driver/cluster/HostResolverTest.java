@@ -38,7 +38,7 @@ class HostResolverTest {
     }
 
     @Test
-    void itFailsIfNoNameResolves() {
+    void failsIfNoNameResolves() {
         assertThatThrownBy(() -> resolve("vanished")).hasCauseInstanceOf(UnknownHostException.class);
     }
 

@@ -14,7 +14,7 @@ class NodeClientsTest {
         "redis://seed, ::1:7001, redis://[::1]:7001",
         "redis://seed, [::1]:7001, redis://[::1]:7001"
     })
-    void aNodeIsReachedAsTheOneThatTheApplicationNamed(URI example, String address, String endpoint) {
+    void aNodeEndpointKeepsTheSchemeAndLoginOfTheSeed(URI example, String address, String endpoint) {
         assertThat(NodeClients.endpoint(example, address)).isEqualTo(endpoint);
     }
 }

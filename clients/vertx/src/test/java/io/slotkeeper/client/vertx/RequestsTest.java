@@ -31,7 +31,7 @@ class RequestsTest {
                 "COPY a d",
                 "INCR d"
             })
-    void whatChangesSomethingIsNeitherSentTwiceNorToReplicas(String words) {
+    void writesAreNeitherSentTwiceNorToReplicas(String words) {
         assertThat(Requests.isReadOnly(request(words))).isFalse();
         assertThat(Requests.mayRunTwice(request(words), Resend.READS)).isFalse();
     }

@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
  * down.
  */
 final class Clusters {
-    static final Address HERE = new Address("10.0.1.1", 26379);
+    static final Address SELF = new Address("10.0.1.1", 26379);
 
     private Clusters() {}
 
@@ -26,17 +26,17 @@ final class Clusters {
         return Samples.s2();
     }
 
-    static TopologyView usual() {
+    static TopologyView standard() {
         return of(List.of(s1(), s2()), 3);
     }
 
     static TopologyView of(List<Shard> shards, Integer... down) {
-        Set<NodeId> gone = Arrays.stream(down).map(Samples::id).collect(Collectors.toSet());
+        Set<NodeId> downIds = Arrays.stream(down).map(Samples::id).collect(Collectors.toSet());
         return new TopologyView(
                 SlotMap.of(7, shards, List.of()),
-                gone,
+                downIds,
                 "7.0.15",
-                HERE,
+                SELF,
                 List.of(new Address("10.0.1.2", 26379)),
                 false,
                 false);

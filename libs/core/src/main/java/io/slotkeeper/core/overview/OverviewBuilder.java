@@ -74,7 +74,7 @@ public final class OverviewBuilder {
                 shards.stream().flatMap(status -> problems(status).stream()).toList();
         boolean serving = shards.stream().allMatch(status -> status.refusal().isEmpty());
         String text = Stream.of(
-                        problems.isEmpty() ? Stream.of("All " + shards.size() + " shards serve.") : problems.stream(),
+                        problems.isEmpty() ? Stream.of(allServing(shards.size())) : problems.stream(),
                         warnings.stream().map(ShardStatus.Finding::text),
                         stuckOperation().stream(),
                         problems.isEmpty() ? incompleteShards() : Stream.<String>empty())
@@ -376,5 +376,9 @@ public final class OverviewBuilder {
 
     private long ageMillis(Optional<AgentSession> session) {
         return session.map(s -> context.now().millisSince(s.receivedNanos())).orElse(-1L);
+    }
+
+    private static String allServing(int shards) {
+        return shards == 1 ? "The shard is serving clients." : "All " + shards + " shards are serving clients.";
     }
 }

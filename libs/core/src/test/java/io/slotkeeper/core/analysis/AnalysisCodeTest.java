@@ -16,18 +16,18 @@ import static io.slotkeeper.core.analysis.AnalysisCode.SHARD_LOST;
 import static io.slotkeeper.core.analysis.AnalysisCode.SHARD_WITHOUT_REPLICA;
 import static io.slotkeeper.core.analysis.AnalysisCode.SPLIT_CLAIM;
 import static io.slotkeeper.core.analysis.AnalysisCode.WRONG_PRIMARY;
-import static io.slotkeeper.core.analysis.Views.abandoned;
+import static io.slotkeeper.core.analysis.Views.agentMoved;
 import static io.slotkeeper.core.analysis.Views.following;
-import static io.slotkeeper.core.analysis.Views.gone;
-import static io.slotkeeper.core.analysis.Views.hindered;
-import static io.slotkeeper.core.analysis.Views.refusing;
+import static io.slotkeeper.core.analysis.Views.down;
+import static io.slotkeeper.core.analysis.Views.withWriteObstacle;
+import static io.slotkeeper.core.analysis.Views.wrongPassword;
 import static io.slotkeeper.core.analysis.Views.resumed;
-import static io.slotkeeper.core.analysis.Views.seeing;
+import static io.slotkeeper.core.analysis.Views.probedPrimary;
 import static io.slotkeeper.core.analysis.Views.shard;
 import static io.slotkeeper.core.analysis.Views.observed;
 import static io.slotkeeper.core.analysis.Views.silent;
-import static io.slotkeeper.core.analysis.Views.supplanted;
-import static io.slotkeeper.core.analysis.Views.unguarded;
+import static io.slotkeeper.core.analysis.Views.replacedAtAddress;
+import static io.slotkeeper.core.analysis.Views.withoutLeaseEnforcement;
 import static io.slotkeeper.core.analysis.Views.up;
 import static io.slotkeeper.core.analysis.Views.view;
 import static io.slotkeeper.core.analysis.Views.with;
@@ -57,19 +57,19 @@ class AnalysisCodeTest {
         ObservedNode unlinked3 = observed(3, ProcessState.UP, following(3, 1, false, true));
         return Stream.of(
                 row("healthy", shard(up(1), up(2), up(3))),
-                row("forming", shard(ShardState.FORMING, gone(1), gone(2), gone(3))),
+                row("forming", shard(ShardState.FORMING, down(1), down(2), down(3))),
                 row(
                         "all nodes down",
-                        shard(gone(1), gone(2)),
+                        shard(down(1), down(2)),
                         SHARD_LOST,
                         PRIMARY_CRASHED,
                         REPLICA_DOWN,
                         SHARD_WITHOUT_REPLICA),
-                row("one replica still up", shard(gone(1), gone(2), up(3)), PRIMARY_CRASHED, REPLICA_DOWN),
-                row("primary down", shard(gone(1), up(2), up(3)), PRIMARY_CRASHED),
-                row("another node at the primary's address", shard(supplanted(1), up(2), up(3)), PRIMARY_CRASHED),
-                row("the primary's agent now manages a node at another address", shard(abandoned(1), up(2), up(3))),
-                row("primary down, no replicas", shard(gone(1)), SHARD_LOST, PRIMARY_CRASHED),
+                row("one replica still up", shard(down(1), down(2), up(3)), PRIMARY_CRASHED, REPLICA_DOWN),
+                row("primary down", shard(down(1), up(2), up(3)), PRIMARY_CRASHED),
+                row("another node at the primary's address", shard(replacedAtAddress(1), up(2), up(3)), PRIMARY_CRASHED),
+                row("the primary's agent now manages a node at another address", shard(agentMoved(1), up(2), up(3))),
+                row("primary down, no replicas", shard(down(1)), SHARD_LOST, PRIMARY_CRASHED),
                 row("primary hangs", shard(observed(1, ProcessState.HUNG, view(1)), up(2)), PRIMARY_HUNG),
                 row("primary is busy", shard(observed(1, ProcessState.BUSY, view(1)), up(2)), PRIMARY_BUSY),
                 row("primary does not respond", shard(observed(1, ProcessState.SILENT, view(1)), up(2)), PRIMARY_BUSY),
@@ -81,15 +81,15 @@ class AnalysisCodeTest {
                                 observed(2, ProcessState.UP, following(2, 1, false, false)))),
                 row(
                         "the primary's disk is full",
-                        shard(hindered(up(1), WriteObstacle.LOG_FAILS), up(2)),
+                        shard(withWriteObstacle(up(1), WriteObstacle.LOG_FAILS), up(2)),
                         PRIMARY_REFUSES_WRITES),
                 row(
                         "primary down, and its disk was full",
-                        shard(hindered(gone(1), WriteObstacle.LOG_FAILS), up(2)),
+                        shard(withWriteObstacle(down(1), WriteObstacle.LOG_FAILS), up(2)),
                         PRIMARY_CRASHED),
                 row(
                         "a replica's disk is full",
-                        shard(up(1), hindered(up(2), WriteObstacle.DUMP_FAILS)),
+                        shard(up(1), withWriteObstacle(up(2), WriteObstacle.DUMP_FAILS)),
                         REPLICA_REFUSES_WRITES),
                 row("restarted empty", shard(observed(1, ProcessState.UP, EMPTY), up(2)), PRIMARY_RESTARTED_EMPTY),
                 row("restarted with data", shard(observed(1, ProcessState.UP, with(view(1), "another", 1, 0)), up(2))),
@@ -118,17 +118,17 @@ class AnalysisCodeTest {
                         "restarted from a complete RDB",
                         shard(observed(1, ProcessState.UP, resumed(view(1), "history", 5_000_000)), up(2))),
                 row("primary unreachable", shard(silent(1, false), unlinked2, unlinked3), PRIMARY_UNREACHABLE),
-                row("no replica reaches the primary", shard(silent(1, false), seeing(2, false)), PRIMARY_UNREACHABLE),
+                row("no replica reaches the primary", shard(silent(1, false), probedPrimary(2, false)), PRIMARY_UNREACHABLE),
                 row(
                         "one replica reaches the primary",
-                        shard(silent(1, false), seeing(2, true), seeing(3, false)),
+                        shard(silent(1, false), probedPrimary(2, true), probedPrimary(3, false)),
                         PRIMARY_PARTITIONED),
                 row(
                         "one replica reaches the primary, which has no lease enforcement",
-                        shard(unguarded(silent(1, false)), seeing(2, true), seeing(3, false)),
+                        shard(withoutLeaseEnforcement(silent(1, false)), probedPrimary(2, true), probedPrimary(3, false)),
                         AGENT_LOST),
-                row("one replica has not probed the primary", shard(silent(1, false), seeing(2, false), up(3)), AGENT_LOST),
-                row("all probes reach the primary", shard(silent(1, true), seeing(2, true)), AGENT_LOST),
+                row("one replica has not probed the primary", shard(silent(1, false), probedPrimary(2, false), up(3)), AGENT_LOST),
+                row("all probes reach the primary", shard(silent(1, true), probedPrimary(2, true)), AGENT_LOST),
                 row(
                         "no replica's agent sends heartbeats",
                         shard(silent(1, false), silent(2, null)),
@@ -152,18 +152,18 @@ class AnalysisCodeTest {
                         "replica claims the slots during an election",
                         shard(ShardState.FAILING_OVER, up(1), observed(2, ProcessState.UP, Samples.primaryView(2)), up(3)),
                         WRONG_PRIMARY),
-                row("wrong password for the primary", shard(refusing(1), up(2)), NODE_UNUSABLE),
-                row("replica down", shard(up(1), gone(2), up(3)), REPLICA_DOWN),
-                row("another node at a replica's address", shard(up(1), supplanted(2), up(3)), REPLICA_DOWN),
+                row("wrong password for the primary", shard(wrongPassword(1), up(2)), NODE_UNUSABLE),
+                row("replica down", shard(up(1), down(2), up(3)), REPLICA_DOWN),
+                row("another node at a replica's address", shard(up(1), replacedAtAddress(2), up(3)), REPLICA_DOWN),
                 row("replica hangs", shard(up(1), observed(2, ProcessState.SILENT, view(2)), up(3)), REPLICA_DOWN),
                 row("replica is loading", shard(up(1), observed(2, ProcessState.LOADING, view(2)), up(3))),
-                row("no replica up", shard(up(1), gone(2), gone(3)), REPLICA_DOWN, SHARD_WITHOUT_REPLICA),
+                row("no replica up", shard(up(1), down(2), down(3)), REPLICA_DOWN, SHARD_WITHOUT_REPLICA),
                 row("no replica configured", shard(up(1))));
     }
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("rows")
-    void exactlyTheseCodesHold(String name, ShardView view, List<AnalysisCode> codes) {
+    void reportsExactlyTheExpectedCodes(String name, ShardView view, List<AnalysisCode> codes) {
         List<Finding> findings = ShardAnalyzer.analyze(view);
 
         assertThat(findings.stream().map(Finding::code)).as(name).isEqualTo(codes);
@@ -171,14 +171,14 @@ class AnalysisCodeTest {
     }
 
     @Test
-    void whatPeopleCanDoStandsThereAsACommand() {
-        assertThat(text(shard(up(1), gone(2), up(3)), REPLICA_DOWN)).contains("`slotkeeper remove-replica a2`");
-        assertThat(text(shard(up(1), supplanted(2), up(3)), REPLICA_DOWN))
+    void findingsNameTheCommandThatFixesThem() {
+        assertThat(text(shard(up(1), down(2), up(3)), REPLICA_DOWN)).contains("`slotkeeper remove-replica a2`");
+        assertThat(text(shard(up(1), replacedAtAddress(2), up(3)), REPLICA_DOWN))
                 .contains("Add the new node as a replica with `slotkeeper add-replica s1 --nodes a2`")
                 .contains("Remove the lost replica with `slotkeeper remove-replica a2`");
         assertThat(text(shard(up(1), silent(2, false), up(3)), AGENT_LOST)).contains("`slotkeeper forget a2`");
-        assertThat(text(shard(silent(1, true), seeing(2, true)), AGENT_LOST)).doesNotContain("forget");
-        assertThat(text(shard(gone(1), gone(2)), SHARD_LOST)).contains("`slotkeeper reassign s1`");
+        assertThat(text(shard(silent(1, true), probedPrimary(2, true)), AGENT_LOST)).doesNotContain("forget");
+        assertThat(text(shard(down(1), down(2)), SHARD_LOST)).contains("`slotkeeper reassign s1`");
     }
 
     private static String text(ShardView view, AnalysisCode code) {

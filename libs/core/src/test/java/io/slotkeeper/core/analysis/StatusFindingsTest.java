@@ -3,7 +3,7 @@ package io.slotkeeper.core.analysis;
 import static io.slotkeeper.core.analysis.AnalysisCode.REPLICA_DOWN;
 import static io.slotkeeper.core.analysis.AnalysisCode.SHARD_WITHOUT_REPLICA;
 import static io.slotkeeper.core.analysis.Views.following;
-import static io.slotkeeper.core.analysis.Views.gone;
+import static io.slotkeeper.core.analysis.Views.down;
 import static io.slotkeeper.core.analysis.Views.shard;
 import static io.slotkeeper.core.analysis.Views.observed;
 import static io.slotkeeper.core.analysis.Views.up;
@@ -18,7 +18,7 @@ class StatusFindingsTest {
      * RDBs.
      */
     @Test
-    void aReplicaThatWaitsForItsFirstCopyDoesNotCount() {
+    void aReplicaThatWaitsForItsFirstFullSyncDoesNotCount() {
         var shard = shard(up(1), observed(2, ProcessState.UP, following(2, 1, false, false)));
 
         assertThat(ShardAnalyzer.forStatus(shard)).singleElement().satisfies(finding -> {
@@ -29,14 +29,14 @@ class StatusFindingsTest {
     }
 
     @Test
-    void oneThatIsInSyncIsEnough() {
+    void oneReplicaInSyncIsEnough() {
         var shard = shard(up(1), observed(2, ProcessState.UP, following(2, 1, false, false)), up(3));
         assertThat(ShardAnalyzer.forStatus(shard)).isEmpty();
     }
 
     @Test
-    void thatNoneIsUpIsToldOnce() {
-        assertThat(ShardAnalyzer.forStatus(shard(up(1), gone(2))))
+    void aShardWithoutARunningReplicaIsReportedOnce() {
+        assertThat(ShardAnalyzer.forStatus(shard(up(1), down(2))))
                 .extracting(Finding::code)
                 .containsExactly(REPLICA_DOWN, SHARD_WITHOUT_REPLICA);
     }

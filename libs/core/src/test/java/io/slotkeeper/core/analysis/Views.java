@@ -26,17 +26,17 @@ public final class Views {
         return observed(number, ProcessState.UP, view(number));
     }
 
-    public static ObservedNode gone(int number) {
+    public static ObservedNode down(int number) {
         return observed(number, ProcessState.GONE, view(number));
     }
 
     /** Returns a node whose agent reports that another node answers at its address. */
-    public static ObservedNode supplanted(int number) {
+    public static ObservedNode replacedAtAddress(int number) {
         return observed(number, ProcessState.UP, view(9));
     }
 
     /** Returns a node whose agent now manages another node at another address. */
-    public static ObservedNode abandoned(int number) {
+    public static ObservedNode agentMoved(int number) {
         AgentReport report = Samples.report(9, "i1", 1, ProcessState.UP, view(9));
         return new ObservedNode(
                 Samples.node(number), Optional.of(report), true, false, Optional.empty(), Optional.empty());
@@ -49,7 +49,7 @@ public final class Views {
     }
 
     /** Returns a node that responds but has no reported state, because its agent has the wrong password. */
-    public static ObservedNode refusing(int number) {
+    public static ObservedNode wrongPassword(int number) {
         AgentReport r = up(number).report().orElseThrow();
         AgentReport refused = new AgentReport(
                 r.identity(),
@@ -76,7 +76,7 @@ public final class Views {
     }
 
     /** Returns a copy whose agent had no lease yet at the time of its last heartbeat. */
-    public static ObservedNode unguarded(ObservedNode s) {
+    public static ObservedNode withoutLeaseEnforcement(ObservedNode s) {
         AgentReport r = s.report().orElseThrow();
         return new ObservedNode(
                 s.node(),
@@ -88,7 +88,7 @@ public final class Views {
     }
 
     /** Returns a running replica whose link is up, with the result of its agent's probe of the primary. */
-    public static ObservedNode seeing(int number, boolean reached) {
+    public static ObservedNode probedPrimary(int number, boolean reached) {
         ObservedNode s = up(number);
         return new ObservedNode(s.node(), s.report(), true, false, Optional.empty(), Optional.of(reached));
     }
@@ -118,7 +118,7 @@ public final class Views {
     }
 
     /** Returns a copy whose data report is still pending. */
-    public static ObservedNode awaited(ObservedNode s) {
+    public static ObservedNode withPendingDataReport(ObservedNode s) {
         return new ObservedNode(
                 s.node(),
                 s.report(),
@@ -158,7 +158,7 @@ public final class Views {
     }
 
     /** Returns a copy whose agent reports why the node rejects writes. */
-    public static ObservedNode hindered(ObservedNode s, WriteObstacle obstacle) {
+    public static ObservedNode withWriteObstacle(ObservedNode s, WriteObstacle obstacle) {
         NodeCondition condition =
                 NodeCondition.of(s.node().agent(), "i1", Optional.of(obstacle), Optional.empty(), Optional.empty());
         return new ObservedNode(
@@ -209,26 +209,26 @@ public final class Views {
      * the given offset of the given history.
      */
     public static ReportedNodeState resumed(ReportedNodeState v, String history, long offset) {
-        return holding(with(v, "new", v.keys(), offset - 1), v.config(), new ResumePoint(history, offset), true, false);
+        return blockingFullSyncs(with(v, "new", v.keys(), offset - 1), v.config(), new ResumePoint(history, offset), true, false);
     }
 
     /** Returns the state of a primary that was elected after its start and still blocks full syncs. */
     public static ReportedNodeState elected(ReportedNodeState v) {
         NodeConfig config = new NodeConfig(true, false, false, 15_000, true, SyncGuard.ELECTED.delaySeconds(), 0, 10);
-        return holding(v, config, ResumePoint.UNKNOWN, true, false);
+        return blockingFullSyncs(v, config, ResumePoint.UNKNOWN, true, false);
     }
 
     /** Returns the state of a primary that started from a file without a replication ID and was fenced immediately. */
     public static ReportedNodeState fenced(ReportedNodeState v) {
-        return holding(v, v.config(), ResumePoint.UNKNOWN, true, true);
+        return blockingFullSyncs(v, v.config(), ResumePoint.UNKNOWN, true, true);
     }
 
     /** Returns the state of such a primary before it is fenced, while the server itself still rejects writes. */
     public static ReportedNodeState starting(ReportedNodeState v) {
-        return holding(v, v.config(), ResumePoint.UNKNOWN, false, false);
+        return blockingFullSyncs(v, v.config(), ResumePoint.UNKNOWN, false, false);
     }
 
-    private static ReportedNodeState holding(ReportedNodeState v, NodeConfig config, ResumePoint resumed, boolean clusterOk, boolean fenced) {
+    private static ReportedNodeState blockingFullSyncs(ReportedNodeState v, NodeConfig config, ResumePoint resumed, boolean clusterOk, boolean fenced) {
         return new ReportedNodeState(
                 v.id(),
                 v.runId(),

@@ -62,12 +62,12 @@ class FieldCodecTest {
     }
 
     @Test
-    void whatIsWrittenIsReadTheSame() {
+    void roundTripsEveryComponentType() {
         assertThat(read(write(FULL), Everything.class)).isEqualTo(FULL);
     }
 
     @Test
-    void anAdditionWithoutAValueIsWhatEarlierReleasesWrite() {
+    void anEmptyAddedFieldIsEncodedAsInEarlierReleases() {
         Address address = new Address("redis.example", 6379);
         byte[] earlier = write(new Earlier(address));
         assertThat(write(new Later(address, Optional.empty()))).isEqualTo(earlier);
@@ -75,7 +75,7 @@ class FieldCodecTest {
     }
 
     @Test
-    void whatNoReleaseWroteIsMalformed() {
+    void rejectsMalformedBytes() {
         byte[] unknownConstant = new BinaryOutput().putText("NEVER").toByteArray();
         assertThatThrownBy(() -> read(unknownConstant, OneConstant.class))
                 .isInstanceOf(MalformedEncodingException.class)

@@ -12,13 +12,13 @@ import org.junit.jupiter.params.provider.ValueSource;
 class SavedTextTest {
     @ParameterizedTest
     @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
-    void aByteOrderMarkIsNoPartOfTheText(String charset) {
+    void stripsTheByteOrderMark(String charset) {
         assertThat(SavedText.decode("\uFEFFpässword\r\n".getBytes(Charset.forName(charset))))
                 .isEqualTo("pässword\r\n");
     }
 
     @Test
-    void textWithoutAMarkIsUtf8() {
+    void textWithoutAByteOrderMarkIsUtf8() {
         assertThat(SavedText.decode("pässword".getBytes(StandardCharsets.UTF_8)))
                 .isEqualTo("pässword");
         assertThat(SavedText.decode(new byte[0])).isEmpty();
@@ -26,7 +26,7 @@ class SavedTextTest {
     }
 
     @Test
-    void otherEncodingsAreNamedAndTheContentIsNot() {
+    void rejectsOtherEncodingsWithoutQuotingTheContent() {
         assertThatThrownBy(() -> SavedText.decode("pässword".getBytes(StandardCharsets.ISO_8859_1)))
                 .isInstanceOf(MalformedEncodingException.class)
                 .hasMessage("it is not valid UTF-8 text; save it as UTF-8 text");

@@ -83,7 +83,7 @@ class ClaimTableTest {
     }
 
     @Test
-    void theSourceOfASwitchedBatchMustNotRaiseItsEpoch() {
+    void theSourceOfABatchInCutoverMustNotRaiseItsEpoch() {
         context.replaceState(Samples.switched());
         SlotMove move = context.state()
                 .operations()

@@ -40,7 +40,7 @@ class OutdatedAgentTest {
     }
 
     @Test
-    void anAgentOfThePreviousReleaseStays() {
+    void anAgentOfThePreviousReleaseIsAccepted() {
         assertThat(commandsFor(FeatureLevel.V0_2)).noneMatch(AgentCommand.Dismiss.class::isInstance);
     }
 }

@@ -23,13 +23,13 @@ class OverviewTest {
     private long sequence;
 
     @Test
-    void aClusterWhosePrimariesRefuseTheirClientsIsNotReady() {
+    void aClusterWhosePrimaryRejectsClientsIsNotReady() {
         loop.step(new ControlEvent.StateReplaced(Samples.formed()), NOW);
         report(Samples.primaryView(4), 4);
         report(Samples.primaryView(1), 1);
         assertThat(loop.overview(NOW).ready()).isTrue();
 
-        report(withoutMajority(Samples.primaryView(1)), 1);
+        report(withClusterStateFail(Samples.primaryView(1)), 1);
         assertThat(loop.overview(NOW).ready()).isFalse();
         assertThat(loop.overview(NOW).text()).contains("rejects clients (cluster_state:fail) until it can reach a majority of the primaries.");
         assertThat(loop.overview(NOW).shards())
@@ -62,7 +62,7 @@ class OverviewTest {
                 NOW);
     }
 
-    private static ReportedNodeState withoutMajority(ReportedNodeState view) {
+    private static ReportedNodeState withClusterStateFail(ReportedNodeState view) {
         return new ReportedNodeState(
                 view.id(),
                 view.runId(),

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 class UnknownPromotionTest {
 
     @Test
-    void promotionThatNobodyKnewOfIsAdopted() {
+    void aPromotionThatIsNotInTheLogIsAdopted() {
         ControlLoop loop = new ControlLoop(ControlOptions.of(new ClusterSettings(2, 1)));
         loop.step(new ControlEvent.LeadershipGained(1, Samples.formed(), "c-1"), at(0));
         loop.step(report(1, 1, Samples.replicaView(1, 2)), at(1));

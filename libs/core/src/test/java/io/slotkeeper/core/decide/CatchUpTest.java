@@ -12,50 +12,50 @@ class CatchUpTest {
     private final CatchUp catchUp = new CatchUp(Long.MAX_VALUE, 0);
 
     @Test
-    void aLinkThatIsDownHoldsNothing() {
+    void completesImmediatelyWhenTheLinkIsDown() {
         assertThat(catchUp.checkCaughtUp(false, 7, 300 * MILLIS)).isTrue();
     }
 
     @Test
-    void aReplicaThatKeepsUpIsAskedTwice() {
-        assertThat(answersUntilOver(catchUp, CatchUp.PROMPT_NANOS, answer -> 7)).isEqualTo(2);
+    void aResponsiveReplicaIsPolledTwice() {
+        assertThat(repliesUntilDone(catchUp, CatchUp.PROMPT_NANOS, reply -> 7)).isEqualTo(2);
     }
 
     @Test
-    void oneThatWasBusyIsWatchedForLonger() {
-        assertThat(answersUntilOver(catchUp, CatchUp.PROMPT_NANOS + 1, answer -> 7))
+    void aBusyReplicaIsPolledForLonger() {
+        assertThat(repliesUntilDone(catchUp, CatchUp.PROMPT_NANOS + 1, reply -> 7))
                 .isEqualTo(1 + CatchUp.STABLE_REPLIES);
     }
 
     @Test
-    void soIsOneThatHasRefusedAQuestion() {
+    void aReplicaThatRefusedAPollIsPolledForLonger() {
         assertThat(catchUp.checkCaughtUp(true, 7, 0)).isFalse();
         assertThat(catchUp.checkTimedOutAfterRefusal(MILLIS)).isFalse();
 
-        assertThat(answersUntilOver(catchUp, 2 * MILLIS, answer -> 7)).isEqualTo(1 + CatchUp.STABLE_REPLIES);
+        assertThat(repliesUntilDone(catchUp, 2 * MILLIS, reply -> 7)).isEqualTo(1 + CatchUp.STABLE_REPLIES);
     }
 
     @Test
-    void oneThatRefusesForASecondIsGivenUp() {
+    void timesOutAfterOneSecondOfRefusals() {
         assertThat(catchUp.checkTimedOutAfterRefusal(CatchUp.MAX_WAIT_NANOS - 1)).isFalse();
         assertThat(catchUp.checkTimedOutAfterRefusal(CatchUp.MAX_WAIT_NANOS)).isTrue();
     }
 
     @Test
-    void aGapInTheStreamIsNotItsEnd() {
-        IntToLongFunction withAGap = answer -> answer < 15 ? Math.min(answer, 2) : 3;
+    void aGapInTheStreamDoesNotEndTheWait() {
+        IntToLongFunction withAGap = reply -> reply < 15 ? Math.min(reply, 2) : 3;
 
-        assertThat(answersUntilOver(catchUp, 0, withAGap)).isEqualTo(15 + CatchUp.STABLE_REPLIES);
+        assertThat(repliesUntilDone(catchUp, 0, withAGap)).isEqualTo(15 + CatchUp.STABLE_REPLIES);
     }
 
     @Test
-    void anEndlessStreamIsReadForASecondFromTheFirstAnswer() {
-        assertThat(answersUntilOver(catchUp, 3000 * MILLIS, answer -> answer)).isEqualTo(1001);
+    void anEndlessStreamIsAwaitedForOneSecondFromTheFirstReply() {
+        assertThat(repliesUntilDone(catchUp, 3000 * MILLIS, reply -> reply)).isEqualTo(1001);
     }
 
     @Test
-    void itEndsBeforeTheOrderExpires() {
-        assertThat(answersUntilOver(new CatchUp(100 * MILLIS, 0), 0, answer -> answer))
+    void completesBeforeTheCommandExpires() {
+        assertThat(repliesUntilDone(new CatchUp(100 * MILLIS, 0), 0, reply -> reply))
                 .isEqualTo(51);
     }
 
@@ -63,10 +63,10 @@ class CatchUpTest {
      * Returns the number of replies until the catch-up completes. One reply arrives every millisecond with the link up,
      * and replies are numbered from 1.
      */
-    private static int answersUntilOver(CatchUp catchUp, long firstNanos, IntToLongFunction offset) {
+    private static int repliesUntilDone(CatchUp catchUp, long firstNanos, IntToLongFunction offset) {
         return IntStream.range(1, 10_000)
-                .filter(answer ->
-                        catchUp.checkCaughtUp(true, offset.applyAsLong(answer), firstNanos + (answer - 1) * MILLIS))
+                .filter(reply ->
+                        catchUp.checkCaughtUp(true, offset.applyAsLong(reply), firstNanos + (reply - 1) * MILLIS))
                 .findFirst()
                 .orElseThrow();
     }

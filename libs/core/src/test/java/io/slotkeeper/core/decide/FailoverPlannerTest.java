@@ -1,8 +1,8 @@
 package io.slotkeeper.core.decide;
 
 import static io.slotkeeper.core.analysis.Views.following;
-import static io.slotkeeper.core.analysis.Views.gone;
-import static io.slotkeeper.core.analysis.Views.seeing;
+import static io.slotkeeper.core.analysis.Views.down;
+import static io.slotkeeper.core.analysis.Views.probedPrimary;
 import static io.slotkeeper.core.analysis.Views.shard;
 import static io.slotkeeper.core.analysis.Views.observed;
 import static io.slotkeeper.core.analysis.Views.silent;
@@ -30,17 +30,17 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
 class FailoverPlannerTest {
-    private static final GuardContext CALM = guards(OptionalLong.empty(), Set.of());
+    private static final GuardContext NO_OBSTACLES = guards(OptionalLong.empty(), Set.of());
     private final FailoverPlanner planner = new FailoverPlanner(new FailoverSettings(1000, 100, 0.5, 250, false));
 
     @Test
-    void nothingWrongMeansStay() {
-        assertThat(decide(shard(up(1), up(2)), CALM)).isInstanceOf(Decision.NoAction.class);
+    void aHealthyShardNeedsNoAction() {
+        assertThat(decide(shard(up(1), up(2)), NO_OBSTACLES)).isInstanceOf(Decision.NoAction.class);
     }
 
     @Test
     void crashedPrimaryIsReplacedByTheReplicaFurthestAhead() {
-        Decision.Promote promote = (Decision.Promote) decide(shard(gone(1), at(2, 980), at(3, 990)), CALM);
+        Decision.Promote promote = (Decision.Promote) decide(shard(down(1), at(2, 980), at(3, 990)), NO_OBSTACLES);
 
         assertThat(promote.candidate().id()).isEqualTo(Samples.id(3));
         assertThat(promote.estimatedLossBytes()).isEqualTo(10);
@@ -49,11 +49,11 @@ class FailoverPlannerTest {
 
     /** The replica may be out of memory because it received the latest writes. */
     @Test
-    void aReplicaThatRefusesWritesGivesWayOnlyWhereNothingIsLostByThat() {
-        ObservedNode full = Views.hindered(at(2, 990), WriteObstacle.MEMORY_FULL);
-        assertThat(ranking(shard(gone(1), full, at(3, 980)), Map.of()).eligible())
+    void aReplicaThatRejectsWritesRanksLastOnlyIfThatLosesNoData() {
+        ObservedNode full = Views.withWriteObstacle(at(2, 990), WriteObstacle.MEMORY_FULL);
+        assertThat(ranking(shard(down(1), full, at(3, 980)), Map.of()).eligible())
                 .startsWith(full);
-        assertThat(ranking(shard(gone(1), full, at(3, 990)), Map.of()).eligible())
+        assertThat(ranking(shard(down(1), full, at(3, 990)), Map.of()).eligible())
                 .hasSize(2)
                 .endsWith(full);
         assertThat(ranking(shard(up(1), full, at(3, 980)), Map.of()).eligible())
@@ -66,41 +66,41 @@ class FailoverPlannerTest {
      * primary's disk may still hold all data.
      */
     @Test
-    void aLeaderThatNeverHeardThePrimaryPromotesNoEmptiedReplica() {
-        ObservedNode unheard =
+    void aLeaderWithoutAHeartbeatFromThePrimaryPromotesNoFlushedReplica() {
+        ObservedNode withoutHeartbeat =
                 new ObservedNode(Samples.node(1), Optional.empty(), false, true, Optional.of(false), Optional.empty());
         ObservedNode emptied = observed(2, ProcessState.UP, with(view(2), "history", 0, 1));
         ObservedNode neverWrittenTo = observed(2, ProcessState.UP, with(view(2), "history", 0, 0));
 
-        assertThat(ranking(shard(unheard, emptied), Map.of()).exclusion(emptied))
+        assertThat(ranking(shard(withoutHeartbeat, emptied), Map.of()).exclusion(emptied))
                 .contains(Exclusion.NOT_SYNCED);
-        assertThat(ranking(shard(unheard, neverWrittenTo), Map.of()).exclusion(neverWrittenTo))
+        assertThat(ranking(shard(withoutHeartbeat, neverWrittenTo), Map.of()).exclusion(neverWrittenTo))
                 .isEmpty();
     }
 
     @Test
-    void aNewLeaderHearsAllReplicasUnlessOneHasEverything() {
-        ObservedNode unheard =
+    void aNewLeaderWaitsForAllReplicasUnlessOneHasAllData() {
+        ObservedNode withoutHeartbeat =
                 new ObservedNode(Samples.node(3), Optional.empty(), false, false, Optional.empty(), Optional.empty());
 
-        assertThat(skip(shard(gone(1), at(2, 990), unheard), CALM)).isEqualTo(SkipReason.REPLICA_AWAITED);
-        assertThat(decide(shard(gone(1), at(2, 1000), unheard), CALM)).isInstanceOf(Decision.Promote.class);
-        assertThat(decide(shard(gone(1), at(2, 990), silent(3, false)), CALM)).isInstanceOf(Decision.Promote.class);
-        assertThat(decide(shard(gone(1), at(2, 990), gone(3)), CALM)).isInstanceOf(Decision.Promote.class);
+        assertThat(skip(shard(down(1), at(2, 990), withoutHeartbeat), NO_OBSTACLES)).isEqualTo(SkipReason.REPLICA_AWAITED);
+        assertThat(decide(shard(down(1), at(2, 1000), withoutHeartbeat), NO_OBSTACLES)).isInstanceOf(Decision.Promote.class);
+        assertThat(decide(shard(down(1), at(2, 990), silent(3, false)), NO_OBSTACLES)).isInstanceOf(Decision.Promote.class);
+        assertThat(decide(shard(down(1), at(2, 990), down(3)), NO_OBSTACLES)).isInstanceOf(Decision.Promote.class);
     }
 
     @Test
     void equalOffsetsAreDecidedByZoneThenId() {
-        ShardView view = shard(gone(1), at(2, 990), at(3, 990));
+        ShardView view = shard(down(1), at(2, 990), at(3, 990));
 
         assertThat(ranking(view, Map.of("z0", 1)).eligible().get(0).id()).isEqualTo(Samples.id(3));
         assertThat(ranking(view, Map.of()).eligible().get(0).id()).isEqualTo(Samples.id(2));
     }
 
     @Test
-    void guardsOfTheShard() {
-        assertThat(skip(shard(ShardState.FAILING_OVER, gone(1), up(2)), CALM)).isEqualTo(SkipReason.ELECTION_OPEN);
-        ShardView crashed = shard(gone(1), up(2));
+    void shardGuardsBlockAFailover() {
+        assertThat(skip(shard(ShardState.FAILING_OVER, down(1), up(2)), NO_OBSTACLES)).isEqualTo(SkipReason.ELECTION_OPEN);
+        ShardView crashed = shard(down(1), up(2));
         assertThat(skip(crashed, guards(OptionalLong.of(999), Set.of()))).isEqualTo(SkipReason.MIN_INTERVAL);
         assertThat(decide(crashed, guards(OptionalLong.of(1000), Set.of()))).isInstanceOf(Decision.Promote.class);
         assertThat(decide(crashed, leader(1, 9999, false, 9999)))
@@ -109,7 +109,7 @@ class FailoverPlannerTest {
     }
 
     @Test
-    void guardsOfSilence() {
+    void silenceGuardsBlockAFailover() {
         ShardView silence = shard(silent(1, false), observed(2, ProcessState.UP, following(2, 1, false, true)));
 
         assertThat(skip(silence, leader(0, 0, false, 0))).isEqualTo(SkipReason.LEADER_ISOLATED);
@@ -122,40 +122,40 @@ class FailoverPlannerTest {
 
     @Test
     void partitionedPrimaryIsReplacedOnlyWhenThePolicySaysSo() {
-        ShardView partition = shard(silent(1, false), seeing(2, true));
-        assertThat(skip(partition, CALM)).isEqualTo(SkipReason.PARTITION_POLICY);
+        ShardView partition = shard(silent(1, false), probedPrimary(2, true));
+        assertThat(skip(partition, NO_OBSTACLES)).isEqualTo(SkipReason.PARTITION_POLICY);
 
-        FailoverPlanner bold = new FailoverPlanner(planner.settings().withPromotePartitioned(true));
-        assertThat(bold.decide(partition, ShardAnalyzer.analyze(partition), CALM))
+        FailoverPlanner permissive = new FailoverPlanner(planner.settings().withPromotePartitioned(true));
+        assertThat(permissive.decide(partition, ShardAnalyzer.analyze(partition), NO_OBSTACLES))
                 .isInstanceOf(Decision.Promote.class);
         Decision.Skip waiting =
-                (Decision.Skip) bold.decide(partition, ShardAnalyzer.analyze(partition), leader(0, 0, true, 1));
+                (Decision.Skip) permissive.decide(partition, ShardAnalyzer.analyze(partition), leader(0, 0, true, 1));
         assertThat(waiting.reason()).isEqualTo(SkipReason.LEASE_NOT_OVER);
     }
 
     @Test
     void hungPrimaryIsKilledFirstOrLeftAlone() {
         ObservedNode hung = observed(1, ProcessState.HUNG, view(1));
-        Decision.Promote promote = (Decision.Promote) decide(shard(hung, up(2)), CALM);
+        Decision.Promote promote = (Decision.Promote) decide(shard(hung, up(2)), NO_OBSTACLES);
         assertThat(promote.fenceFirst()).isTrue();
 
-        assertThat(skip(shard(unkillable(hung), up(2)), CALM)).isEqualTo(SkipReason.CANNOT_FENCE);
-        assertThat(decide(shard(observed(1, ProcessState.BUSY, view(1)), up(2)), CALM))
+        assertThat(skip(shard(unkillable(hung), up(2)), NO_OBSTACLES)).isEqualTo(SkipReason.CANNOT_FENCE);
+        assertThat(decide(shard(observed(1, ProcessState.BUSY, view(1)), up(2)), NO_OBSTACLES))
                 .isInstanceOf(Decision.NoAction.class);
     }
 
     @Test
-    void noReplicaMayTakeOver() {
-        assertThat(skip(shard(gone(1)), CALM)).isEqualTo(SkipReason.NO_ELIGIBLE_REPLICA);
-        assertThat(skip(shard(gone(1), gone(2)), CALM)).isEqualTo(SkipReason.NO_ELIGIBLE_REPLICA);
-        assertThat(skip(shard(gone(1), at(2, 899)), CALM)).isEqualTo(SkipReason.REPLICAS_LAG);
-        assertThat(decide(shard(gone(1), at(2, 900)), CALM)).isInstanceOf(Decision.Promote.class);
+    void skipsWhenNoReplicaIsEligible() {
+        assertThat(skip(shard(down(1)), NO_OBSTACLES)).isEqualTo(SkipReason.NO_ELIGIBLE_REPLICA);
+        assertThat(skip(shard(down(1), down(2)), NO_OBSTACLES)).isEqualTo(SkipReason.NO_ELIGIBLE_REPLICA);
+        assertThat(skip(shard(down(1), at(2, 899)), NO_OBSTACLES)).isEqualTo(SkipReason.REPLICAS_LAG);
+        assertThat(decide(shard(down(1), at(2, 900)), NO_OBSTACLES)).isInstanceOf(Decision.Promote.class);
     }
 
     @Test
-    void everyExclusion() {
+    void reportsEveryExclusionReason() {
         assertThat(exclusion(silent(2, true))).isEqualTo(Exclusion.AGENT_SILENT);
-        assertThat(exclusion(gone(2))).isEqualTo(Exclusion.NOT_UP);
+        assertThat(exclusion(down(2))).isEqualTo(Exclusion.NOT_UP);
         assertThat(exclusion(observed(2, ProcessState.UP, Samples.primaryView(2)))).isEqualTo(Exclusion.NOT_A_REPLICA);
         assertThat(exclusion(observed(2, ProcessState.UP, following(2, 9, true, true))))
                 .isEqualTo(Exclusion.FOLLOWS_ANOTHER);
@@ -165,7 +165,7 @@ class FailoverPlannerTest {
                 .as("flushed for a full sync that did not complete")
                 .isEqualTo(Exclusion.NOT_SYNCED);
         assertThat(exclusion(at(2, 899))).isEqualTo(Exclusion.LAGGING);
-        ShardView view = shard(gone(1), up(3));
+        ShardView view = shard(down(1), up(3));
         assertThat(new ReplicaRanking(view, 100, Map.of(), Map.of(Samples.id(3), Exclusion.DRAINED), false)
                         .exclusion(up(3)))
                 .contains(Exclusion.DRAINED);
@@ -173,11 +173,11 @@ class FailoverPlannerTest {
     }
 
     @Test
-    void pauseForbidsEveryPromotionButOneThatSavesTheData() {
+    void aPauseBlocksEveryPromotionExceptOneThatSavesTheData() {
         GuardContext paused = new GuardContext(
                 OptionalLong.empty(), new GuardContext.Leader(0, 0, true), 0, Map.of(), Map.of(), true);
-        assertThat(skip(shard(gone(1), up(2)), paused)).isEqualTo(SkipReason.MAINTENANCE_PAUSE);
-        assertThat(((Decision.Skip) decide(shard(gone(1), up(2)), paused)).text())
+        assertThat(skip(shard(down(1), up(2)), paused)).isEqualTo(SkipReason.MAINTENANCE_PAUSE);
+        assertThat(((Decision.Skip) decide(shard(down(1), up(2)), paused)).text())
                 .contains("`slotkeeper failover s1`", "`slotkeeper resume`", "`slotkeeper resume --shard s1`");
         assertThat(decide(shard(up(1), up(2)), paused)).isInstanceOf(Decision.NoAction.class);
         ObservedNode emptied = observed(1, ProcessState.UP, with(view(1), "another history", 0, 0));
@@ -189,7 +189,7 @@ class FailoverPlannerTest {
     }
 
     private static Exclusion exclusion(ObservedNode replica) {
-        return ranking(shard(gone(1), replica), Map.of()).exclusion(replica).orElseThrow();
+        return ranking(shard(down(1), replica), Map.of()).exclusion(replica).orElseThrow();
     }
 
     private static ReplicaRanking ranking(ShardView view, Map<String, Integer> zones) {
@@ -207,9 +207,9 @@ class FailoverPlannerTest {
     }
 
     private static GuardContext guards(OptionalLong since, Set<NodeId> failed) {
-        Map<NodeId, Exclusion> barred =
+        Map<NodeId, Exclusion> excluded =
                 failed.stream().collect(Collectors.toMap(Function.identity(), node -> Exclusion.FAILED_RECENTLY));
-        return new GuardContext(since, new GuardContext.Leader(0.1, 0, true), 0, Map.of(), barred, false);
+        return new GuardContext(since, new GuardContext.Leader(0.1, 0, true), 0, Map.of(), excluded, false);
     }
 
     private static GuardContext leader(double silentHosts, long lag, boolean confirmed, long leaseLeft) {

@@ -17,7 +17,7 @@ class AclRulesTest {
                 "on +@all -config|set +json.get -vadd; on +@all -vadd -config|set +json.get",
                 "on -@all (~x -@all +set) (~y) -@all +get); on -@all (~y) alldbs -@all +get) (~x alldbs -@all +set)"
             })
-    void spellingDoesNotMatter(String one, String other) {
+    void equivalentRulesAreEqual(String one, String other) {
         assertThat(AclRules.ordered(one)).isEqualTo(AclRules.ordered(other));
         assertThat(canonical(one)).isEqualTo(canonical(other));
     }
@@ -38,7 +38,7 @@ class AclRulesTest {
                 "on &* -@all; on resetchannels -@all",
                 "on ~a -@all +get (~b -@all +set); on ~b -@all +get (~a -@all +set)"
             })
-    void rightsMatter(String one, String other) {
+    void differentPermissionsAreNotEqual(String one, String other) {
         assertThat(AclRules.ordered(one)).isNotEqualTo(AclRules.ordered(other));
         assertThat(canonical(one)).isNotEqualTo(canonical(other));
     }
@@ -74,7 +74,7 @@ class AclRulesTest {
     }
 
     @Test
-    void errorsLoseTheirHashes() {
+    void passwordHashesAreRedactedFromErrors() {
         assertThat(AclRules.redact("modifier '!" + "aB".repeat(32) + "': no")).isEqualTo("modifier '!…': no");
     }
 

@@ -10,7 +10,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class MemoryRulesTest {
     @ParameterizedTest
     @CsvSource({"4000, 4000", "10b, 10", "2k, 2000", "2KB, 2048", "3m, 3000000", "3Mb, 3145728", "1g, 1000000000"})
-    void sizesAreReadAsServersReadThem(String value, long bytes) {
+    void sizesAreParsedAsRedisParsesThem(String value, long bytes) {
         assertThat(MemoryRules.bytes(value)).hasValue(bytes);
     }
 
@@ -40,7 +40,7 @@ class MemoryRulesTest {
         "maxmemory-policy, allkeys-lru, ?, ?, noeviction, is unknown",
         "maxmemory-samples, 1, 50mb, 40mb, noeviction,"
     })
-    void aChangeIsRefusedIfItCostsKeysOrWrites(
+    void aChangeIsRefusedIfItWouldEvictKeysOrRejectWrites(
             String name, String value, String used, String limit, String policy, String refusal) {
         OptionalLong usedBytes = MemoryRules.bytes(used);
         Optional<String> risk = MemoryRules.risk(

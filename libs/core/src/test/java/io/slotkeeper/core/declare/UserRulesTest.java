@@ -27,8 +27,8 @@ class UserRulesTest {
         "on ~* +@all #1, reset on #1 +get, false, on #1 +get",
         "'', off sanitize-payload #1 #2 alldbs -@all, false, off #1 #2 -@all",
     })
-    void whatIsNotSaidAnewStays(String present, String given, boolean keepPasswords, String merged) {
-        assertThat(UserRules.merge(present, given, keepPasswords)).isEqualTo(merged);
+    void mergeKeepsWhatTheNewRulesDoNotMention(String current, String given, boolean keepPasswords, String merged) {
+        assertThat(UserRules.merge(current, given, keepPasswords)).isEqualTo(merged);
     }
 
     @ParameterizedTest
@@ -39,9 +39,9 @@ class UserRulesTest {
         "on (>clear +get), cleartext password",
         "on +get !12, does not have",
     })
-    void whatCannotBeMeantIsRefused(String rules, String complaint) {
+    void invalidRulesAreRefused(String rules, String error) {
         assertThat(UserRules.validationError(rules))
-                .hasValueSatisfying(text -> assertThat(text).contains(complaint));
+                .hasValueSatisfying(text -> assertThat(text).contains(error));
         assertThat(UserRules.validationError("on ~* +@all " + HASH)).isEmpty();
         assertThat(UserRules.validationError("on (+get ~a) " + HASH)).isEmpty();
     }

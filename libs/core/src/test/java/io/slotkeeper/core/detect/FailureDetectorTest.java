@@ -11,8 +11,8 @@ class FailureDetectorTest {
     private final FailureDetector detector = new FailureDetector(new DetectionSettings(1000, 10_000));
 
     @Test
-    void agentIsAliveUntilItWasSilentForLongerThanSilenceAfter() {
-        hear("i1", 1, 0);
+    void agentIsAliveUntilTheSilenceTimeoutExpires() {
+        receive("i1", 1, 0);
 
         assertThat(detector.isAlive("a1", at(1000))).isTrue();
         assertThat(detector.isLost("a1", 0, at(1000))).isFalse();
@@ -21,54 +21,54 @@ class FailureDetectorTest {
     }
 
     @Test
-    void agentThatWasNeverHeardIsLostAfterTheGraceOnly() {
+    void agentWithoutAnyHeartbeatIsLostOnlyAfterTheGracePeriod() {
         assertThat(detector.isAlive("a1", at(0))).isFalse();
         assertThat(detector.isLost("a1", at(500).nanos(), at(10_500))).isFalse();
         assertThat(detector.isLost("a1", at(500).nanos(), at(10_501))).isTrue();
     }
 
     @Test
-    void departedAgentIsLostAtOnceAndItsNextReportRevokesThat() {
-        hear("i1", 1, 0);
+    void departedAgentIsLostUntilItsNextHeartbeat() {
+        receive("i1", 1, 0);
         detector.onDeparted("a1");
         assertThat(detector.isLost("a1", 0, at(1))).isTrue();
 
-        assertThat(hear("i1", 2, 2)).isEqualTo(Verdict.ACCEPTED);
+        assertThat(receive("i1", 2, 2)).isEqualTo(Verdict.ACCEPTED);
         assertThat(detector.isAlive("a1", at(3))).isTrue();
     }
 
     @Test
     void olderReportsAreIgnored() {
-        hear("i1", 5, 0);
+        receive("i1", 5, 0);
 
-        assertThat(hear("i1", 5, 10)).isEqualTo(Verdict.IGNORED);
-        assertThat(hear("i1", 4, 10)).isEqualTo(Verdict.IGNORED);
+        assertThat(receive("i1", 5, 10)).isEqualTo(Verdict.IGNORED);
+        assertThat(receive("i1", 4, 10)).isEqualTo(Verdict.IGNORED);
         assertThat(detector.session("a1").orElseThrow().receivedNanos()).isZero();
     }
 
     @Test
-    void secondProcessIsAnImpostorOnceTheFirstHasGoneOnSpeaking() {
-        hear("i1", 1, 0);
-        assertThat(hear("i2", 1, 50)).isEqualTo(Verdict.IGNORED);
+    void secondProcessIsAnImpostorIfTheFirstKeepsSendingHeartbeats() {
+        receive("i1", 1, 0);
+        assertThat(receive("i2", 1, 50)).isEqualTo(Verdict.IGNORED);
         for (int millis = 100; millis <= 1000; millis += 100) {
-            hear("i1", 1 + millis, millis);
-            assertThat(hear("i2", millis, millis)).isEqualTo(Verdict.IGNORED);
+            receive("i1", 1 + millis, millis);
+            assertThat(receive("i2", millis, millis)).isEqualTo(Verdict.IGNORED);
         }
-        hear("i1", 1101, 1100);
+        receive("i1", 1101, 1100);
 
-        assertThat(hear("i2", 2000, 1100)).isEqualTo(Verdict.IMPOSTOR);
+        assertThat(receive("i2", 2000, 1100)).isEqualTo(Verdict.IMPOSTOR);
         assertThat(detector.session("a1").orElseThrow().report().identity().instance())
                 .isEqualTo("i1");
     }
 
     @Test
-    void lateReportOfTheFormerProcessDoesNotSendTheNewOneAway() {
-        hear("i1", 1, 0);
-        assertThat(hear("i2", 1, 50)).isEqualTo(Verdict.IGNORED);
-        hear("i1", 45, 480);
+    void lateReportOfTheFormerProcessDoesNotDismissTheNewProcess() {
+        receive("i1", 1, 0);
+        assertThat(receive("i2", 1, 50)).isEqualTo(Verdict.IGNORED);
+        receive("i1", 45, 480);
 
-        assertThat(hear("i2", 2, 500)).isEqualTo(Verdict.IGNORED);
-        assertThat(hear("i2", 3, 1181)).isEqualTo(Verdict.ACCEPTED);
+        assertThat(receive("i2", 2, 500)).isEqualTo(Verdict.IGNORED);
+        assertThat(receive("i2", 3, 1181)).isEqualTo(Verdict.ACCEPTED);
     }
 
     /**
@@ -76,46 +76,46 @@ class FailureDetectorTest {
      * node.
      */
     @Test
-    void theNodeCountsAsUnguardedWhileAnotherProcessSpeaksInTheAgentsName() {
-        hear("i1", 1, 0);
-        assertThat(isGuarded()).isTrue();
-        hear("i2", 1, 50);
-        assertThat(isGuarded()).isFalse();
-        hear("i1", 100, 100);
-        assertThat(isGuarded()).isTrue();
+    void leaseCountsAsUnenforcedWhileAnotherProcessUsesTheAgentsName() {
+        receive("i1", 1, 0);
+        assertThat(isLeaseEnforced()).isTrue();
+        receive("i2", 1, 50);
+        assertThat(isLeaseEnforced()).isFalse();
+        receive("i1", 100, 100);
+        assertThat(isLeaseEnforced()).isTrue();
     }
 
-    private boolean isGuarded() {
+    private boolean isLeaseEnforced() {
         return detector.session("a1").orElseThrow().report().guardStatus().enforcesLease();
     }
 
     @Test
     void restartedAgentTakesItsNameOverAfterTheSilence() {
-        hear("i1", 100, 0);
+        receive("i1", 100, 0);
 
-        assertThat(hear("i2", 1, 700)).isEqualTo(Verdict.IGNORED);
-        assertThat(hear("i2", 2, 701)).isEqualTo(Verdict.ACCEPTED);
-        assertThat(hear("i2", 3, 710)).isEqualTo(Verdict.ACCEPTED);
+        assertThat(receive("i2", 1, 700)).isEqualTo(Verdict.IGNORED);
+        assertThat(receive("i2", 2, 701)).isEqualTo(Verdict.ACCEPTED);
+        assertThat(receive("i2", 3, 710)).isEqualTo(Verdict.ACCEPTED);
     }
 
     @Test
     void restartedAgentTakesItsNameOverAtOnceWhenTheFormerDeparted() {
-        hear("i1", 100, 0);
+        receive("i1", 100, 0);
         detector.onDeparted("a1");
 
-        assertThat(hear("i2", 1, 1)).isEqualTo(Verdict.ACCEPTED);
+        assertThat(receive("i2", 1, 1)).isEqualTo(Verdict.ACCEPTED);
     }
 
     @Test
-    void forgottenAgentIsAsIfNeverHeard() {
-        hear("i1", 1, 0);
+    void forgottenAgentHasNoSession() {
+        receive("i1", 1, 0);
         detector.forget("a1");
 
         assertThat(detector.session("a1")).isEmpty();
-        assertThat(hear("i2", 1, 1)).isEqualTo(Verdict.ACCEPTED);
+        assertThat(receive("i2", 1, 1)).isEqualTo(Verdict.ACCEPTED);
     }
 
-    private Verdict hear(String instance, long sequence, long millis) {
+    private Verdict receive(String instance, long sequence, long millis) {
         return detector.onReport(
                 Samples.report(1, instance, sequence, ProcessState.UP, Samples.primaryView(1)), at(millis));
     }

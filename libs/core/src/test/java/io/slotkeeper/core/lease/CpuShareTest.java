@@ -14,12 +14,12 @@ class CpuShareTest {
     @ParameterizedTest
     @CsvSource({"4, 0", "4.5, 100", "8.5, 50", "16.5, 25", "500, 25"})
     void aLongerRunQueueMeansASmallerShare(double runnablePerCore, long millis) {
-        assertThat(threeTimes(runnablePerCore, 0)).isEqualTo(millis);
+        assertThat(sampleThreeTimes(runnablePerCore, 0)).isEqualTo(millis);
     }
 
     @Test
-    void aBurstDoesNotCountButIsLookedAtAgain() {
-        threeTimes(1, 0);
+    void aBurstIsIgnoredButTriggersAnotherSample() {
+        sampleThreeTimes(1, 0);
 
         assertThat(share.sample(40, SECOND)).isZero();
         assertThat(share.isUnsettled()).isTrue();
@@ -29,13 +29,13 @@ class CpuShareTest {
 
     @Test
     void contentionIsRememberedForHalfAMinute() {
-        threeTimes(9, 0);
+        sampleThreeTimes(9, 0);
 
-        assertThat(threeTimes(1, 29 * SECOND)).isEqualTo(50);
-        assertThat(threeTimes(1, 30 * SECOND)).isZero();
+        assertThat(sampleThreeTimes(1, 29 * SECOND)).isEqualTo(50);
+        assertThat(sampleThreeTimes(1, 30 * SECOND)).isZero();
     }
 
-    private long threeTimes(double runnablePerCore, long now) {
+    private long sampleThreeTimes(double runnablePerCore, long now) {
         share.sample(runnablePerCore, now);
         share.sample(runnablePerCore, now);
         return share.sample(runnablePerCore, now);

@@ -12,10 +12,10 @@ import org.junit.jupiter.api.Test;
  * Tests how a node is fenced, by its lease keeper or by a command, and how it is killed when it does not confirm the
  * fence.
  */
-class FencingTest extends KeptNode {
+class FencingTest extends LeaseKeeperFixture {
     @Test
-    void pauseThatRunsOutEndsInAFenceThatOnlyALeaderLifts() {
-        primary("x", 0);
+    void anExpiredPauseEndsInAFenceThatOnlyALeaderLifts() {
+        probePrimary("x", 0);
         grant(1, "x", 0, 10);
         assertThat(step(new LeaseEvent.WritesPaused(300_000_000), 50)).contains(new LeaseEffect.WakeAt(300_000_000));
         assertThat(tick(299)).noneMatch(LeaseEffect.Fence.class::isInstance);
@@ -29,8 +29,8 @@ class FencingTest extends KeptNode {
     }
 
     @Test
-    void orderThatWasSentBeforeTheFenceDoesNotLiftIt() {
-        primary("x", 0);
+    void aCommandSentBeforeTheFenceDoesNotLiftIt() {
+        probePrimary("x", 0);
         grant(1, "x", 0, 10);
         step(new LeaseEvent.FenceCommanded(2), 100);
 
@@ -42,8 +42,8 @@ class FencingTest extends KeptNode {
      * Writes may be queued ahead of the fence. If the leader receives no reply, it relies on the expiry of the lease.
      */
     @Test
-    void primaryThatHangsBeforeTheLeadersFenceIsKilledWhenItsLeaseIsOver() {
-        primary("x", 0);
+    void aPrimaryThatHangsBeforeTheLeadersFenceIsKilledWhenItsLeaseExpires() {
+        probePrimary("x", 0);
         grant(1, "x", 0, 10);
         assertThat(step(new LeaseEvent.FenceCommanded(2), 100)).contains(new LeaseEffect.WakeAt(1_000_000_000L));
         tick(1000);
@@ -52,8 +52,8 @@ class FencingTest extends KeptNode {
     }
 
     @Test
-    void primaryThatHangsWhenItsPauseRunsOutIsKilled() {
-        primary("x", 0);
+    void aPrimaryThatHangsWhenItsPauseExpiresIsKilled() {
+        probePrimary("x", 0);
         grant(1, "x", 0, 10);
         step(new LeaseEvent.WritesPaused(300_000_000), 50);
         tick(300);
@@ -62,14 +62,14 @@ class FencingTest extends KeptNode {
     }
 
     @Test
-    void primaryWithoutReplicasIsKilledOnlyWhenTheGraceOfItsPauseIsOver() {
+    void aPausedPrimaryWithoutReplicasIsKilledOnlyAfterTheGracePeriod() {
         pauseWithoutReplicas();
         run(300, 30_300);
         assertThat(tick(30_300)).contains(new LeaseEffect.Kill("x", KillReason.PAUSE_OVER));
     }
 
     @Test
-    void fenceEndsTheGraceOfAPause() {
+    void aConfirmedFenceEndsTheGracePeriodOfAPause() {
         pauseWithoutReplicas();
         run(300, 5000);
         assertThat(step(new LeaseEvent.FenceCompleted(false), 5000)).doesNotContain(new LeaseEffect.Unpause());
@@ -78,20 +78,20 @@ class FencingTest extends KeptNode {
     }
 
     private void pauseWithoutReplicas() {
-        primary("x", 0);
+        probePrimary("x", 0);
         step(new LeaseEvent.Granted(new LeaseGrant(1, "s1", 0, "x", TIMING, List.of())), 10);
         step(new LeaseEvent.WritesPaused(300_000_000, keeper.pauseGraceNanos()), 50);
     }
 
     /** The restarted server has lost its write pause, and another node may own its slots or lead its shard by now. */
     @Test
-    void processThatRestartsWhileItsWritesWaitIsFenced() {
-        primary("x", 0);
+    void aProcessThatRestartsDuringAWritePauseIsFenced() {
+        probePrimary("x", 0);
         grant(1, "x", 0, 10);
         step(new LeaseEvent.WritesPaused(300_000_000), 50);
         step(new LeaseEvent.NodeDown(), 60);
 
-        assertThat(primary("y", 100)).contains(new LeaseEffect.Fence());
+        assertThat(probePrimary("y", 100)).contains(new LeaseEffect.Fence());
         step(new LeaseEvent.FenceCompleted(true), 101);
         assertThat(grant(1, "y", 100, 110)).noneMatch(LeaseEffect.Unfence.class::isInstance);
         assertThat(keeper.mayUnfence(3, 120_000_000L)).isTrue();
@@ -99,13 +99,13 @@ class FencingTest extends KeptNode {
 
     @Test
     void fenceForAPauseOutlastsEveryRestart() {
-        primary("x", 0);
+        probePrimary("x", 0);
         grant(1, "x", 0, 10);
         step(new LeaseEvent.WritesPaused(300_000_000), 50);
-        primary("y", 100);
+        probePrimary("y", 100);
         step(new LeaseEvent.FenceCompleted(true), 101);
 
-        assertThat(primary("z", 200)).contains(new LeaseEffect.Fence());
+        assertThat(probePrimary("z", 200)).contains(new LeaseEffect.Fence());
         step(new LeaseEvent.FenceCompleted(true), 201);
         assertThat(grant(1, "z", 200, 210)).noneMatch(LeaseEffect.Unfence.class::isInstance);
     }
@@ -118,25 +118,25 @@ class FencingTest extends KeptNode {
         step(new LeaseEvent.WritesPaused(500_000_000), 310);
         tick(500);
 
-        assertThat(primary("y", 600)).contains(new LeaseEffect.Fence());
+        assertThat(probePrimary("y", 600)).contains(new LeaseEffect.Fence());
     }
 
     @Test
-    void pauseThatWasEndedWhileTheProcessWasAwayLeavesNothingBehind() {
-        primary("x", 0);
+    void aPauseThatEndsWhileTheProcessIsDownLeavesNoFence() {
+        probePrimary("x", 0);
         grant(1, "x", 0, 10);
         step(new LeaseEvent.WritesPaused(300_000_000), 50);
         step(new LeaseEvent.NodeDown(), 60);
         step(new LeaseEvent.WritesResumed(), 70);
-        primary("y", 100);
+        probePrimary("y", 100);
 
         assertThat(grant(1, "y", 100, 110)).contains(new LeaseEffect.Unfence());
         assertThat(keeper.isFenced()).isFalse();
     }
 
     @Test
-    void pauseThatWasEndedInTimeLeavesNothingBehind() {
-        primary("x", 0);
+    void aPauseThatEndsInTimeLeavesNoFence() {
+        probePrimary("x", 0);
         grant(1, "x", 0, 10);
         step(new LeaseEvent.WritesPaused(300_000_000), 50);
         step(new LeaseEvent.WritesResumed(), 60);
@@ -146,7 +146,7 @@ class FencingTest extends KeptNode {
 
     @Test
     void fencedPrimaryIsKilledUnlessTheFenceIsConfirmedInTime() {
-        primary("x", 0);
+        probePrimary("x", 0);
         grant(1, "x", 0, 10);
         tick(1000);
         assertThat(tick(1124)).noneMatch(LeaseEffect.Kill.class::isInstance);
@@ -156,12 +156,12 @@ class FencingTest extends KeptNode {
 
     /** A process without CPU time cannot read the fence command, but it cannot accept writes either. */
     @Test
-    void processThatWaitsForAProcessorIsNotKilled() {
-        primary("x", 0);
+    void aProcessThatWaitsForCpuIsNotKilled() {
+        probePrimary("x", 0);
         grant(1, "x", 0, 10);
         tick(1000);
         for (long now = 1060; now < 20_000; now += 60) {
-            waitedMillis += 60;
+            cpuWaitMillis += 60;
             assertThat(tick(now)).noneMatch(LeaseEffect.Kill.class::isInstance);
         }
         assertThat(tick(20_080)).noneMatch(LeaseEffect.Kill.class::isInstance);
@@ -170,16 +170,16 @@ class FencingTest extends KeptNode {
 
     /** The node's reply may have arrived without being read yet. */
     @Test
-    void timeInWhichTheKeeperWasNotRunDoesNotCountAgainstTheNode() {
-        primary("x", 0);
+    void anAgentStallDoesNotCountAgainstTheNode() {
+        probePrimary("x", 0);
         grant(1, "x", 0, 10);
         tick(1000);
         assertThat(tick(9000)).noneMatch(LeaseEffect.Kill.class::isInstance);
     }
 
     @Test
-    void keeperThatWasNotRunInTimeGivesTheNodeASecondToConfirmItsFence() {
-        primary("x", 0);
+    void aStalledAgentGivesTheNodeASecondToConfirmItsFence() {
+        probePrimary("x", 0);
         grant(1, "x", 0, 10);
         tick(900);
         tick(9000);
@@ -193,10 +193,10 @@ class FencingTest extends KeptNode {
 
     @Test
     void processThatHasJustRestartedGetsASecondToConfirmItsFence() {
-        primary("x", 0);
+        probePrimary("x", 0);
         grant(1, "x", 0, 10);
         step(new LeaseEvent.NodeDown(), 500);
-        assertThat(primary("y", 600)).contains(new LeaseEffect.Fence());
+        assertThat(probePrimary("y", 600)).contains(new LeaseEffect.Fence());
         run(600, 1599);
 
         assertThat(tick(1599)).noneMatch(LeaseEffect.Kill.class::isInstance);
@@ -204,8 +204,8 @@ class FencingTest extends KeptNode {
     }
 
     @Test
-    void confirmedFenceKillsNobody() {
-        primary("x", 0);
+    void aNodeThatConfirmsItsFenceIsNotKilled() {
+        probePrimary("x", 0);
         grant(1, "x", 0, 10);
         tick(1000);
         step(new LeaseEvent.FenceCompleted(true), 1003);
@@ -215,7 +215,7 @@ class FencingTest extends KeptNode {
 
     @Test
     void fenceOfTheLeaderIsNotLiftedByALease() {
-        primary("x", 0);
+        probePrimary("x", 0);
         grant(1, "x", 0, 10);
         step(new LeaseEvent.FenceCommanded(2), 100);
         step(new LeaseEvent.NodeProbed(Samples.id(1), "x", true, true, false), 101);
@@ -229,16 +229,16 @@ class FencingTest extends KeptNode {
 
     /** The agent has just started too and holds no lease. */
     @Test
-    void processAfterOneThatWasFencedByOrderNeedsALease() {
-        primary("x", 0);
+    void aProcessThatRestartsAfterAFenceCommandNeedsALease() {
+        probePrimary("x", 0);
         step(new LeaseEvent.FenceCommanded(2), 10);
 
-        assertThat(primary("y", 20)).contains(new LeaseEffect.Fence());
+        assertThat(probePrimary("y", 20)).contains(new LeaseEffect.Fence());
     }
 
     @Test
-    void orderToUnfenceNeedsALease() {
-        primary("x", 0);
+    void anUnfenceCommandNeedsALease() {
+        probePrimary("x", 0);
         grant(1, "x", 0, 10);
 
         assertThat(keeper.mayUnfence(3, 999_999_999L)).isTrue();
@@ -246,8 +246,8 @@ class FencingTest extends KeptNode {
     }
 
     @Test
-    void orderToUnfenceAPrimaryIsNotTrustedBeforeTheFirstLease() {
-        primary("x", 0);
+    void aPrimaryIsNotUnfencedBeforeItsFirstLease() {
+        probePrimary("x", 0);
         assertThat(keeper.mayUnfence(3, 1)).isFalse();
         step(new LeaseEvent.NodeProbed(Samples.id(1), "x", false, true, false), 2);
         assertThat(keeper.mayUnfence(3, 3))

@@ -9,8 +9,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class LastWriteTest {
     private static final String HISTORY = "aaaaaaaaaaaa0123";
-    private static final ReplicationHistory NOTED = ReplicationHistory.NONE.advancedTo(HISTORY, 900, 1);
-    private static final long END_OF_NOTE = 900 + HistoryMarker.bytes(NOTED);
+    private static final ReplicationHistory MARKED = ReplicationHistory.NONE.advancedTo(HISTORY, 900, 1);
+    private static final long END_OF_MARKER = 900 + HistoryMarker.bytes(MARKED);
 
     private final LastWrite last = new LastWrite();
 
@@ -25,18 +25,18 @@ class LastWriteTest {
         "a write followed by pings,           0 31 45,      false",
         "first seen too late to be sure,      42,           false",
     })
-    void tellsSignsOfLifeFromWrites(String what, String bytesBehindTheNote, boolean isNote) {
-        for (String bytes : bytesBehindTheNote.split(" ", -1)) {
-            last.onOffset(HISTORY, END_OF_NOTE + Long.parseLong(bytes));
+    void distinguishesReplicationPingsFromWrites(String description, String bytesAfterMarker, boolean isMarker) {
+        for (String bytes : bytesAfterMarker.split(" ", -1)) {
+            last.onOffset(HISTORY, END_OF_MARKER + Long.parseLong(bytes));
         }
-        assertThat(last.isMarkerOf(NOTED)).isEqualTo(isNote);
+        assertThat(last.isMarkerOf(MARKED)).isEqualTo(isMarker);
     }
 
     @Test
-    void offsetsOfAnotherHistorySayNothing() {
-        last.onOffset(HISTORY, END_OF_NOTE);
-        last.onOffset("bbbbbbbbbbbb0123", END_OF_NOTE);
-        assertThat(last.isMarkerOf(NOTED)).isFalse();
+    void offsetsOfAnotherHistoryProveNothing() {
+        last.onOffset(HISTORY, END_OF_MARKER);
+        last.onOffset("bbbbbbbbbbbb0123", END_OF_MARKER);
+        assertThat(last.isMarkerOf(MARKED)).isFalse();
         assertThat(last.isMarkerOf(ReplicationHistory.NONE)).isFalse();
     }
 }

@@ -15,15 +15,15 @@ import org.junit.jupiter.api.Test;
  * heartbeat.
  */
 class LeaseGrantsTest {
-    private static final long OVER_MILLIS = 1276;
+    private static final long EXPIRED_MILLIS = 1276;
 
-    private static final LeaseTiming USUAL = LeaseTiming.defaults();
+    private static final LeaseTiming DEFAULT_TIMING = LeaseTiming.defaults();
 
-    private LeaseGrants grants = new LeaseGrants(USUAL, at(0));
+    private LeaseGrants grants = new LeaseGrants(DEFAULT_TIMING, at(0));
     private long number;
 
     @Test
-    void onlyWhatArrivedBeforeTheRoundIsCovered() {
+    void aRoundCoversOnlyHeartbeatsThatArrivedBeforeIt() {
         long round = grants.begin(++number, List.of(session(1, 10)), at(20));
 
         assertThat(grants.onConfirmed(round)).containsExactly(session(1, 10));
@@ -43,24 +43,24 @@ class LeaseGrantsTest {
     @Test
     void confirmationOfAnEarlierLeadershipCoversNothing() {
         long round = grants.begin(++number, List.of(session(1, 10)), at(20));
-        grants = new LeaseGrants(USUAL, at(30));
+        grants = new LeaseGrants(DEFAULT_TIMING, at(30));
         grants.begin(++number, List.of(session(1, 10)), at(40));
 
         assertThat(grants.onConfirmed(round)).isEmpty();
     }
 
     @Test
-    void onlyProcessesHeardBeforeAConfirmationAreKnown() {
-        AgentSession heard = session(1, 10);
-        long round = grants.begin(++number, List.of(heard), at(20));
-        assertThat(grants.isConfirmedFor(heard)).isFalse();
+    void aConfirmationAppliesOnlyToAgentProcessesSeenBeforeIt() {
+        AgentSession original = session(1, 10);
+        long round = grants.begin(++number, List.of(original), at(20));
+        assertThat(grants.isConfirmedFor(original)).isFalse();
         grants.onConfirmed(round);
-        assertThat(grants.isConfirmedFor(heard)).isTrue();
+        assertThat(grants.isConfirmedFor(original)).isTrue();
         AgentSession restarted = new AgentSession(
                 Samples.report(1, "i2", 1, ProcessState.UP, Samples.primaryView(1)), at(30).nanos(), 0, false);
         assertThat(grants.isConfirmedFor(restarted)).isFalse();
-        grants = new LeaseGrants(USUAL, at(40));
-        assertThat(grants.isConfirmedFor(heard)).as("by the next leadership").isFalse();
+        grants = new LeaseGrants(DEFAULT_TIMING, at(40));
+        assertThat(grants.isConfirmedFor(original)).as("by the next leadership").isFalse();
     }
 
     @Test
@@ -74,52 +74,52 @@ class LeaseGrantsTest {
     }
 
     @Test
-    void newLeaderTakesEveryLeaseForValid() {
-        grants = new LeaseGrants(USUAL, at(5000));
+    void aNewLeaderAssumesThatEveryLeaseIsValid() {
+        grants = new LeaseGrants(DEFAULT_TIMING, at(5000));
 
-        assertThat(grants.isExpired("a1", at(5000 + OVER_MILLIS - 1))).isFalse();
-        assertThat(grants.isExpired("a1", at(5000 + OVER_MILLIS))).isTrue();
+        assertThat(grants.isExpired("a1", at(5000 + EXPIRED_MILLIS - 1))).isFalse();
+        assertThat(grants.isExpired("a1", at(5000 + EXPIRED_MILLIS))).isTrue();
     }
 
     @Test
-    void leaseIsOverLongEnoughAfterItsHeartbeatWasHeard() {
-        grants.onGranted(session(1, 9000), USUAL);
-        grants.onGranted(session(1, 8000), USUAL);
+    void aLeaseExpiresRelativeToItsLatestHeartbeat() {
+        grants.onGranted(session(1, 9000), DEFAULT_TIMING);
+        grants.onGranted(session(1, 8000), DEFAULT_TIMING);
 
-        assertThat(grants.isExpired("a1", at(9000 + OVER_MILLIS - 1))).isFalse();
-        assertThat(grants.remainingMillis("a1", at(9000 + OVER_MILLIS - 1))).isEqualTo(1);
-        assertThat(grants.isExpired("a1", at(9000 + OVER_MILLIS))).isTrue();
+        assertThat(grants.isExpired("a1", at(9000 + EXPIRED_MILLIS - 1))).isFalse();
+        assertThat(grants.remainingMillis("a1", at(9000 + EXPIRED_MILLIS - 1))).isEqualTo(1);
+        assertThat(grants.isExpired("a1", at(9000 + EXPIRED_MILLIS))).isTrue();
         assertThat(grants.isExpired("a2", at(9000))).as("an agent that never had a lease").isTrue();
     }
 
     /** A lease of 4 s has expired after 4 s, plus 1 s for the fence, plus the allowed clock drift. */
     @Test
-    void everyLeaseIsWaitedForAsLongAsItLasts() {
-        grants.onGranted(session(1, 9000), USUAL.atLeast(4000));
-        grants.onGranted(session(1, 9100), USUAL);
+    void theLeaderWaitsForTheLongestGrantedLease() {
+        grants.onGranted(session(1, 9000), DEFAULT_TIMING.atLeast(4000));
+        grants.onGranted(session(1, 9100), DEFAULT_TIMING);
         assertThat(grants.isExpired("a1", at(9000 + 5100))).isFalse();
         assertThat(grants.isExpired("a1", at(9000 + 5102))).isTrue();
 
-        grants = new LeaseGrants(USUAL.atLeast(4000), at(20_000));
+        grants = new LeaseGrants(DEFAULT_TIMING.atLeast(4000), at(20_000));
         assertThat(grants.isExpired("a1", at(20_000 + 5100))).isFalse();
         assertThat(grants.isExpired("a1", at(20_000 + 5102))).isTrue();
     }
 
     @Test
     void promotedPrimaryServesWithoutALeaseAtFirst() {
-        grants.recordLease("a2", at(7000).nanos(), USUAL);
+        grants.recordLease("a2", at(7000).nanos(), DEFAULT_TIMING);
 
-        assertThat(grants.isExpired("a2", at(7000 + OVER_MILLIS - 1))).isFalse();
+        assertThat(grants.isExpired("a2", at(7000 + EXPIRED_MILLIS - 1))).isFalse();
     }
 
     private static Moment at(long millis) {
         return new Moment(millis * 1_000_000, 0);
     }
 
-    private static AgentSession session(int number, long heardMillis) {
+    private static AgentSession session(int number, long receivedMillis) {
         return new AgentSession(
                 Samples.report(number, "i1", 1, ProcessState.UP, Samples.primaryView(number)),
-                heardMillis * 1_000_000,
+                receivedMillis * 1_000_000,
                 0,
                 false);
     }

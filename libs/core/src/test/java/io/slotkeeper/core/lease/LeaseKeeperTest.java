@@ -11,10 +11,10 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Tests how long a node is allowed to accept writes. */
-class LeaseKeeperTest extends KeptNode {
+class LeaseKeeperTest extends LeaseKeeperFixture {
     @Test
     void leaseCountsFromTheHeartbeatNotFromItsAcknowledgement() {
-        primary("x", 0);
+        probePrimary("x", 0);
         grant(1, "x", 0, 900);
 
         assertThat(tick(999)).noneMatch(LeaseEffect.Fence.class::isInstance);
@@ -22,8 +22,8 @@ class LeaseKeeperTest extends KeptNode {
     }
 
     @Test
-    void leaseThatComesTooLateIsWorthNothing() {
-        primary("x", 0);
+    void aGrantThatArrivesAfterItsExpiryIsIgnored() {
+        probePrimary("x", 0);
         grant(1, "x", 0, 10);
         tick(1000);
 
@@ -32,8 +32,8 @@ class LeaseKeeperTest extends KeptNode {
     }
 
     @Test
-    void renewedLeaseNeitherAsksNorFences() {
-        primary("x", 0);
+    void aRenewedLeaseNeedsNoPeerLeaseAndNoFence() {
+        probePrimary("x", 0);
         for (long now = 0; now < 20_000; now += 100) {
             List<LeaseEffect> effects = grant(1, "x", now, now + 10);
             assertThat(effects).allMatch(LeaseEffect.WakeAt.class::isInstance);
@@ -41,94 +41,94 @@ class LeaseKeeperTest extends KeptNode {
     }
 
     @Test
-    void allEndorsementsCarryOnFromTheQuestion() {
-        primary("x", 0);
+    void peerLeasesFromAllReplicasExtendTheLeaseFromTheRequest() {
+        probePrimary("x", 0);
         grant(1, "x", 0, 10);
-        LeaseEffect.RequestPeerLease ask = ask(tick(600));
-        assertThat(ask.peers()).containsExactly(R2, R3);
+        LeaseEffect.RequestPeerLease request = peerLeaseRequest(tick(600));
+        assertThat(request.peers()).containsExactly(R2, R3);
 
-        answer(ask.round(), R2, true, 650);
-        answer(ask.round(), R3, true, 900);
+        peerReply(request.round(), R2, true, 650);
+        peerReply(request.round(), R3, true, 900);
 
         assertThat(tick(1599)).noneMatch(LeaseEffect.Fence.class::isInstance);
         assertThat(tick(1600)).contains(new LeaseEffect.Fence());
     }
 
     @Test
-    void replicaWhoseAgentANewLeaderHasNotHeardIsAskedWhereItWas() {
-        primary("x", 0);
+    void aPeerThatANewLeaderDoesNotKnowIsAskedAtItsLastAddress() {
+        probePrimary("x", 0);
         grant(1, "x", 0, 10);
-        LeasePeer unheard = new LeasePeer(R3.node(), "", 0);
-        step(new LeaseEvent.Granted(new LeaseGrant(2, "s1", 200_000_000, "x", TIMING, List.of(R2, unheard))), 210);
+        LeasePeer withoutAddress = new LeasePeer(R3.node(), "", 0);
+        step(new LeaseEvent.Granted(new LeaseGrant(2, "s1", 200_000_000, "x", TIMING, List.of(R2, withoutAddress))), 210);
 
-        assertThat(ask(tick(800)).peers()).containsExactly(R2, R3);
+        assertThat(peerLeaseRequest(tick(800)).peers()).containsExactly(R2, R3);
     }
 
     @Test
-    void oneMissingEndorsementIsOneTooFew() {
-        primary("x", 0);
+    void oneRefusedPeerLeaseCausesAFence() {
+        probePrimary("x", 0);
         grant(1, "x", 0, 10);
-        LeaseEffect.RequestPeerLease ask = ask(tick(600));
-        answer(ask.round(), R2, true, 650);
-        answer(ask.round(), R3, false, 650);
+        LeaseEffect.RequestPeerLease request = peerLeaseRequest(tick(600));
+        peerReply(request.round(), R2, true, 650);
+        peerReply(request.round(), R3, false, 650);
 
         assertThat(tick(1000)).contains(new LeaseEffect.Fence());
     }
 
     @Test
-    void answersOfDifferentRoundsAreNotPutTogether() {
-        primary("x", 0);
+    void repliesOfDifferentRoundsAreNotCombined() {
+        probePrimary("x", 0);
         grant(1, "x", 0, 10);
-        LeaseEffect.RequestPeerLease first = ask(tick(600));
-        answer(first.round(), R2, true, 610);
-        LeaseEffect.RequestPeerLease second = ask(tick(800));
-        answer(second.round(), R3, true, 820);
+        LeaseEffect.RequestPeerLease first = peerLeaseRequest(tick(600));
+        peerReply(first.round(), R2, true, 610);
+        LeaseEffect.RequestPeerLease second = peerLeaseRequest(tick(800));
+        peerReply(second.round(), R3, true, 820);
 
         assertThat(tick(1000)).contains(new LeaseEffect.Fence());
     }
 
     @Test
-    void answersThatComeAfterTheNextQuestionCountFromTheirOwn() {
-        primary("x", 0);
+    void lateRepliesCountFromTheirOwnRequest() {
+        probePrimary("x", 0);
         grant(1, "x", 0, 10);
-        LeaseEffect.RequestPeerLease first = ask(tick(600));
-        ask(tick(800));
-        answer(first.round(), R2, true, 900);
-        answer(first.round(), R3, true, 910);
+        LeaseEffect.RequestPeerLease first = peerLeaseRequest(tick(600));
+        peerLeaseRequest(tick(800));
+        peerReply(first.round(), R2, true, 900);
+        peerReply(first.round(), R3, true, 910);
 
         assertThat(tick(1599)).noneMatch(LeaseEffect.Fence.class::isInstance);
         assertThat(tick(1600)).contains(new LeaseEffect.Fence());
     }
 
     @Test
-    void endorsementsLastAsLongAsTheyWereAskedFor() {
-        primary("x", 0);
+    void peerLeasesLastAsLongAsRequested() {
+        probePrimary("x", 0);
         grant(1, "x", 0, 10);
-        LeaseEffect.RequestPeerLease ask = ask(tick(600));
+        LeaseEffect.RequestPeerLease request = peerLeaseRequest(tick(600));
         LeaseTiming longer = TIMING.atLeast(8000);
         step(new LeaseEvent.Granted(new LeaseGrant(1, "s1", -7_000_000_000L, "x", longer, List.of(R2, R3))), 610);
-        answer(ask.round(), R2, true, 700);
-        answer(ask.round(), R3, true, 700);
+        peerReply(request.round(), R2, true, 700);
+        peerReply(request.round(), R3, true, 700);
 
         assertThat(keeper.mayServe(1_599_000_000L)).isTrue();
         assertThat(keeper.mayServe(1_600_000_000L)).isFalse();
     }
 
     @Test
-    void keeperThatWasNotRunInTimeAsksBeforeItFences() {
-        primary("x", 0);
+    void aStalledAgentRequestsPeerLeasesBeforeItFences() {
+        probePrimary("x", 0);
         grant(1, "x", 0, 10);
         List<LeaseEffect> effects = tick(1250);
-        LeaseEffect.RequestPeerLease ask = ask(effects);
+        LeaseEffect.RequestPeerLease request = peerLeaseRequest(effects);
         assertThat(effects).noneMatch(LeaseEffect.Fence.class::isInstance);
-        answer(ask.round(), R2, true, 1260);
-        answer(ask.round(), R3, true, 1260);
+        peerReply(request.round(), R2, true, 1260);
+        peerReply(request.round(), R3, true, 1260);
         assertThat(tick(1350)).noneMatch(LeaseEffect.Fence.class::isInstance);
     }
 
     @Test
-    void keeperThatWasNotRunInTimeFencesWithoutAnswers() {
-        primary("x", 0);
+    void aStalledAgentFencesWhenNoPeerReplies() {
+        probePrimary("x", 0);
         grant(1, "x", 0, 10);
         tick(1250);
         run(1250, 1749);
@@ -138,10 +138,10 @@ class LeaseKeeperTest extends KeptNode {
 
     @Test
     void restartedProcessInheritsNothingAndIsFencedAtOnce() {
-        primary("x", 0);
+        probePrimary("x", 0);
         grant(1, "x", 0, 10);
 
-        assertThat(primary("y", 200)).contains(new LeaseEffect.Fence());
+        assertThat(probePrimary("y", 200)).contains(new LeaseEffect.Fence());
         assertThat(grant(1, "x", 190, 210))
                 .as("the lease belongs to the previous process")
                 .noneMatch(LeaseEffect.Unfence.class::isInstance);
@@ -150,7 +150,7 @@ class LeaseKeeperTest extends KeptNode {
 
     @Test
     void grantOfAnOldTermIsRefused() {
-        primary("x", 0);
+        probePrimary("x", 0);
         grant(7, "x", 0, 10);
         grant(6, "x", 500, 510);
 
@@ -158,10 +158,10 @@ class LeaseKeeperTest extends KeptNode {
     }
 
     @Test
-    void promotionOrderedIsALeaseOfItsOwn() {
+    void aPromoteCommandGrantsALease() {
         step(new LeaseEvent.NodeProbed(Samples.id(1), "x", false, false, false), 0);
         step(promotion(100, 2000), 100);
-        primary("x", 105);
+        probePrimary("x", 105);
 
         assertThat(tick(1099)).noneMatch(LeaseEffect.Fence.class::isInstance);
         assertThat(tick(1100)).contains(new LeaseEffect.Fence());
@@ -169,23 +169,23 @@ class LeaseKeeperTest extends KeptNode {
 
     @Test
     void aFormerPrimaryLosesItsOwnFenceBeforeItTakesOver() {
-        followFenced();
+        fenceAndDemote();
 
         assertThat(step(promotion(1100, 3000), 1100)).containsExactly(new LeaseEffect.Unfence());
-        primary("x", 1105);
+        probePrimary("x", 1105);
         assertThat(tick(2100)).as("when the promotion's lease expires").contains(new LeaseEffect.Fence());
     }
 
     @Test
-    void butNotThatOfALeader() {
-        followFenced();
+    void aPromotionDoesNotLiftTheLeadersFence() {
+        fenceAndDemote();
         step(new LeaseEvent.FenceCommanded(1), 1060);
 
         assertThat(step(promotion(1100, 3000), 1100)).isEmpty();
     }
 
-    private void followFenced() {
-        primary("x", 0);
+    private void fenceAndDemote() {
+        probePrimary("x", 0);
         grant(1, "x", 0, 10);
         assertThat(tick(1000)).contains(new LeaseEffect.Fence());
         step(new LeaseEvent.FenceCompleted(true), 1005);
@@ -194,10 +194,10 @@ class LeaseKeeperTest extends KeptNode {
 
     /** The leader received a reply to the latest Promote command and counts the lease from that command. */
     @Test
-    void aPromotionThatComesOnceMoreProlongsNothing() {
+    void aRepeatedPromoteCommandDoesNotExtendTheLease() {
         step(new LeaseEvent.NodeProbed(Samples.id(1), "x", false, false, false), 0);
         step(promotion(100, 2000), 100);
-        primary("x", 105);
+        probePrimary("x", 105);
         step(promotion(700, 2000), 700);
         step(promotion(800, 1900), 800);
         assertThat(tick(1100)).contains(new LeaseEffect.Fence());
@@ -213,7 +213,7 @@ class LeaseKeeperTest extends KeptNode {
 
     @Test
     void shardWithoutReplicasIsNeverFenced() {
-        primary("x", 0);
+        probePrimary("x", 0);
         step(new LeaseEvent.Granted(new LeaseGrant(1, "s1", 0, "x", TIMING, List.of())), 10);
 
         assertThat(tick(60_000)).isEmpty();
@@ -221,14 +221,14 @@ class LeaseKeeperTest extends KeptNode {
     }
 
     @Test
-    void nodeThatNoLeaderEverSpokeOfIsLeftAlone() {
-        assertThat(primary("x", 0)).isEmpty();
+    void aNodeThatNeverHadALeaseIsNotFenced() {
+        assertThat(probePrimary("x", 0)).isEmpty();
         assertThat(tick(60_000)).isEmpty();
     }
 
     @Test
     void primaryThatRestartedWithoutItsDataWaitsForALeader() {
-        primary("x", 0);
+        probePrimary("x", 0);
         grant(1, "x", 0, 10);
         step(new LeaseEvent.NodeDown(), 500);
         step(new LeaseEvent.NodeProbed(Samples.id(1), "y", true, false, true), 600);
@@ -237,13 +237,13 @@ class LeaseKeeperTest extends KeptNode {
         assertThat(keeper.isFenced()).isTrue();
 
         grant(2, "y", 1000, 1010);
-        assertThat(ask(tick(1600)).peers()).containsExactly(R2, R3);
+        assertThat(peerLeaseRequest(tick(1600)).peers()).containsExactly(R2, R3);
     }
 
     /** The third process has all data of the second, as happens when a container restarts repeatedly. */
     @Test
-    void anotherRestartDoesNotMakeOldDataCount() {
-        primary("x", 0);
+    void aSecondRestartDoesNotMakeStaleDataValid() {
+        probePrimary("x", 0);
         grant(1, "x", 0, 10);
         step(new LeaseEvent.NodeProbed(Samples.id(1), "y", true, false, true), 600);
 
@@ -254,8 +254,8 @@ class LeaseKeeperTest extends KeptNode {
     }
 
     @Test
-    void oldDataThatALeaderHasLetCountIsGuardedLikeAnyOther() {
-        primary("x", 0);
+    void staleDataThatALeaderAcceptedIsProtectedAtTheNextRestart() {
+        probePrimary("x", 0);
         grant(1, "x", 0, 10);
         step(new LeaseEvent.NodeProbed(Samples.id(1), "y", true, false, true), 100);
         grant(1, "y", 200, 210);
@@ -267,8 +267,8 @@ class LeaseKeeperTest extends KeptNode {
     }
 
     @Test
-    void demotedNodeIsNobodysBusiness() {
-        primary("x", 0);
+    void aDemotedNodeIsNotFenced() {
+        probePrimary("x", 0);
         grant(1, "x", 0, 10);
         step(new LeaseEvent.NodeProbed(Samples.id(1), "x", false, false, false), 500);
 
@@ -276,8 +276,8 @@ class LeaseKeeperTest extends KeptNode {
     }
 
     @Test
-    void goneProcessIsNotFenced() {
-        primary("x", 0);
+    void aProcessThatIsDownIsNotFenced() {
+        probePrimary("x", 0);
         grant(1, "x", 0, 10);
         step(new LeaseEvent.NodeDown(), 500);
 

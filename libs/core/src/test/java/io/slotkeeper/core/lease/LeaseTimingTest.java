@@ -12,19 +12,19 @@ import org.junit.jupiter.api.Test;
 class LeaseTimingTest {
     @Test
     void everyRuleIsChecked() {
-        refused(499, 150, 75, 10, "lease");
-        refused(60_001, 400, 250, 10, "lease");
-        refused(1000, 400, 49, 10, "fence-within");
-        refused(1000, 400, 1001, 10, "fence-within");
-        refused(1000, 100, 250, 10, "ask-before");
-        refused(1000, 701, 250, 10, "ask-before");
-        refused(1000, 400, 250, 101, "clock-drift");
-        refused(1000, 400, 250, -1, "clock-drift");
+        assertRefused(499, 150, 75, 10, "lease");
+        assertRefused(60_001, 400, 250, 10, "lease");
+        assertRefused(1000, 400, 49, 10, "fence-within");
+        assertRefused(1000, 400, 1001, 10, "fence-within");
+        assertRefused(1000, 100, 250, 10, "ask-before");
+        assertRefused(1000, 701, 250, 10, "ask-before");
+        assertRefused(1000, 400, 250, 101, "clock-drift");
+        assertRefused(1000, 400, 250, -1, "clock-drift");
         assertThat(new LeaseTiming(1000, 700, 1000, 0).expiredAfterNanos()).isEqualTo(1_000_000_000);
     }
 
     @Test
-    void leaseTooShortForItsPartsNamesTheRemedy() {
+    void theErrorForATooShortLeaseNamesTheFlag() {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> LeaseTiming.ofLease(400))
                 .withMessageContaining("--lease");
@@ -54,7 +54,7 @@ class LeaseTimingTest {
         return 1 + permille / 1000.0;
     }
 
-    private static void refused(long lease, long ask, long fence, int drift, String rule) {
+    private static void assertRefused(long lease, long ask, long fence, int drift, String rule) {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> new LeaseTiming(lease, ask, fence, drift))
                 .withMessageStartingWith(rule);

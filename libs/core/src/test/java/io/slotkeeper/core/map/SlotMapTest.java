@@ -54,7 +54,7 @@ class SlotMapTest {
     }
 
     @Test
-    void applyingADeltaIsTheSameAsBuildingTheMapAnew() {
+    void applyingADeltaEqualsRebuildingTheMap() {
         Property.check(200, input -> {
             int boundary = input.draw("boundary", ints(0, 16383));
             Shard first = withSlots(s1(), SlotSet.all().minus(from(boundary)));
@@ -74,7 +74,7 @@ class SlotMapTest {
     }
 
     @Test
-    void shardIdsAreOrderedAsPeopleCount() {
+    void shardIdsAreSortedNumerically() {
         assertThat(Stream.of("s10", "s2", "s1").sorted(ShardIdOrder.INSTANCE)).containsExactly("s1", "s2", "s10");
     }
 

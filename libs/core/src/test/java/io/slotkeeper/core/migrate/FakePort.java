@@ -45,11 +45,11 @@ final class FakePort extends FakeSlotNodes implements MigrationPort {
     final Set<NodeId> silent = new HashSet<>();
 
     /** Whether each primary has a replica that keeps up with it. */
-    boolean replicaInTime = true;
+    boolean replicaKeepsUp = true;
     /** Whether a server may delete the keys of slots that it does not own when it is promoted. */
     boolean trimming;
     /** The shards whose primary has just started, so that its data is unverified. */
-    final Set<String> unproven = new HashSet<>();
+    final Set<String> unverified = new HashSet<>();
 
     /** The number of restarts of each node. */
     final Map<NodeId, Integer> restarts = new HashMap<>();
@@ -71,22 +71,22 @@ final class FakePort extends FakeSlotNodes implements MigrationPort {
 
     final List<String> trace = new ArrayList<>();
     /** Proposals whose outcome the migrator does not know. They are committed before the next proposal. */
-    private final Deque<SlotMapRecord> late = new ArrayDeque<>();
+    private final Deque<SlotMapRecord> uncertain = new ArrayDeque<>();
 
     private final Set<String> subjects = new HashSet<>();
 
     /**
      * A command or proposal that has not been executed yet.
      *
-     * @param happen executes the action, and returns the callback that notifies the migrator
+     * @param action executes the action, and returns the callback that notifies the migrator
      * @param lose notifies the migrator that the outcome is unknown
      */
-    record Pending(String what, Step happen, Runnable lose) {}
+    record Pending(String description, Step action, Runnable lose) {}
 
     /** Executes a pending action. */
     interface Step {
         /** Executes the action, and returns the callback that notifies the migrator. */
-        Runnable take();
+        Runnable execute();
     }
 
     FakePort(ClusterState state) {
@@ -122,8 +122,8 @@ final class FakePort extends FakeSlotNodes implements MigrationPort {
                 .toList();
     }
 
-    private static Stream<OpenSlotGroup> open(OpenSlotGroup.Direction direction, Map<Integer, NodeId> marks) {
-        return marks.entrySet().stream()
+    private static Stream<OpenSlotGroup> open(OpenSlotGroup.Direction direction, Map<Integer, NodeId> slotStates) {
+        return slotStates.entrySet().stream()
                 .map(open -> new OpenSlotGroup(direction, open.getValue(), SlotSet.of(SlotRange.of(open.getKey()))));
     }
 
@@ -154,7 +154,7 @@ final class FakePort extends FakeSlotNodes implements MigrationPort {
 
     @Override
     public boolean hasReplicaKeepingUp(Node node) {
-        return replicaInTime;
+        return replicaKeepsUp;
     }
 
     @Override
@@ -164,7 +164,7 @@ final class FakePort extends FakeSlotNodes implements MigrationPort {
 
     @Override
     public boolean isUnverified(Shard shard) {
-        return unproven.contains(shard.id());
+        return unverified.contains(shard.id());
     }
 
     @Override
@@ -225,7 +225,7 @@ final class FakePort extends FakeSlotNodes implements MigrationPort {
                 () -> {
                     Result result = command instanceof AgentCommand.Report && busy.containsKey(node.id())
                             ? new Result(true, "", Map.of(AgentCommand.Report.OUTDATED, 1L))
-                            : carryOut(node.id(), command);
+                            : execute(node.id(), command);
                     return () -> callback.accept(result);
                 },
                 () -> callback.accept(new Result(false, "the agent did not answer in time", Map.of()))));
@@ -245,19 +245,19 @@ final class FakePort extends FakeSlotNodes implements MigrationPort {
                 },
                 () -> {
                     subjects.remove(subject);
-                    late.add(record);
+                    uncertain.add(record);
                 }));
         return true;
     }
 
     void apply(SlotMapRecord record) {
-        while (!late.isEmpty()) {
-            enter(late.remove());
+        while (!uncertain.isEmpty()) {
+            commit(uncertain.remove());
         }
-        enter(record);
+        commit(record);
     }
 
-    private void enter(SlotMapRecord record) {
+    private void commit(SlotMapRecord record) {
         ApplyOutcome outcome = record.applyTo(state);
         state = outcome.state();
         trace.add(
@@ -270,8 +270,8 @@ final class FakePort extends FakeSlotNodes implements MigrationPort {
     }
 
     @Override
-    public boolean isProposing(long operation, int window) {
-        return subjects.contains(ProposalSubject.batch(operation, window));
+    public boolean isProposing(long operation, int batch) {
+        return subjects.contains(ProposalSubject.batch(operation, batch));
     }
 
     @Override
@@ -280,40 +280,40 @@ final class FakePort extends FakeSlotNodes implements MigrationPort {
     }
 
     /** Executes or loses one pending action. */
-    void step(Random random, double losing) {
-        if (!underway.isEmpty() && random.nextInt(4) == 0) {
-            endOne();
+    void step(Random random, double lossProbability) {
+        if (!atomicMigrations.isEmpty() && random.nextInt(4) == 0) {
+            completeAtomicMigration();
         }
         if (pending.isEmpty()) {
             nanos += 150_000_000;
             return;
         }
         Pending next = pending.remove(random.nextInt(pending.size()));
-        trace.add(next.what());
-        if (random.nextDouble() < losing) {
+        trace.add(next.description());
+        if (random.nextDouble() < lossProbability) {
             if (random.nextBoolean()) {
                 // Only the reply is lost.
-                next.happen().take();
+                next.action().execute();
             }
             next.lose().run();
         } else {
-            next.happen().take().run();
+            next.action().execute().run();
         }
     }
 
     /** Simulates a leader change. Some pending actions are still executed, but their results are never delivered. */
     void loseLeader(Random random) {
         // The next leader starts only after it knows which records of the previous leader were committed.
-        while (!late.isEmpty()) {
-            enter(late.remove());
+        while (!uncertain.isEmpty()) {
+            commit(uncertain.remove());
         }
-        pending.stream().filter(p -> random.nextBoolean()).forEach(p -> p.happen()
-                .take());
+        pending.stream().filter(p -> random.nextBoolean()).forEach(p -> p.action()
+                .execute());
         pending.clear();
         subjects.clear();
     }
 
-    boolean hasWindow(SlotBatch.State wanted) {
+    boolean hasBatch(SlotBatch.State wanted) {
         return state.operations().batches().anyMatch(w -> w.state() == wanted);
     }
 }

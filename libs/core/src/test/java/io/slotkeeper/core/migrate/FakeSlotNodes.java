@@ -43,12 +43,12 @@ class FakeSlotNodes {
     /** Whether the target drives an atomic migration. The source then only replies that the target must be asked. */
     boolean byTarget;
     /** The atomic migrations in progress. Each can complete at any time, whether or not it is polled. */
-    final Map<SlotSet, SlotCommand.MigrateSlots> underway = new LinkedHashMap<>();
+    final Map<SlotSet, SlotCommand.MigrateSlots> atomicMigrations = new LinkedHashMap<>();
     /** The free memory of every node, in bytes. */
     Optional<Long> memoryLeft = Optional.empty();
 
     /** Whether the operator has started to migrate the slots manually. */
-    boolean begunByHand;
+    boolean startedManually;
     /** The replication position of every target when it has received all keys. */
     static final ReplicationPosition COPIED = new ReplicationPosition(7, 4711);
 
@@ -91,14 +91,14 @@ class FakeSlotNodes {
                 1 + nodes.values().stream().mapToLong(n -> n.configEpoch).max().orElse(0);
     }
 
-    Result carryOut(NodeId id, AgentCommand command) {
+    Result execute(NodeId id, AgentCommand command) {
         if (down.contains(id)) {
             return new Result(false, "the node does not answer", Map.of());
         }
         if (command instanceof SlotCommand.SetSlots set) {
-            for (SlotStateChange mark : set.slotStates()) {
-                for (int slot : mark.slots().stream().toArray()) {
-                    Optional<String> refused = setSlot(id, slot, mark);
+            for (SlotStateChange slotState : set.slotStates()) {
+                for (int slot : slotState.slots().stream().toArray()) {
+                    Optional<String> refused = setSlot(id, slot, slotState);
                     if (refused.isPresent()) {
                         return new Result(false, refused.get(), Map.of());
                     }
@@ -124,13 +124,13 @@ class FakeSlotNodes {
             long keys = count.slots().stream()
                     .mapToLong(slot -> nodes.get(id).held(slot))
                     .sum();
-            Map<String, Long> figures = new TreeMap<>();
-            figures.put(SlotCommand.CountKeys.KEYS, begunByHand ? 1 : keys);
-            figures.put(SlotCommand.CountKeys.ATOMIC, atomic ? 1L : 0L);
-            Optional.ofNullable(traits.get(id)).ifPresent(own -> figures.putAll(own.toMap()));
-            fork.ifPresent(last -> figures.putAll(last.toMap()));
-            memoryLeft.ifPresent(bytes -> figures.put(SlotCommand.CountKeys.MEMORY_LEFT, bytes));
-            return new Result(true, "", figures);
+            Map<String, Long> stats = new TreeMap<>();
+            stats.put(SlotCommand.CountKeys.KEYS, startedManually ? 1 : keys);
+            stats.put(SlotCommand.CountKeys.ATOMIC, atomic ? 1L : 0L);
+            Optional.ofNullable(traits.get(id)).ifPresent(own -> stats.putAll(own.toMap()));
+            fork.ifPresent(last -> stats.putAll(last.toMap()));
+            memoryLeft.ifPresent(bytes -> stats.put(SlotCommand.CountKeys.MEMORY_LEFT, bytes));
+            return new Result(true, "", stats);
         }
         if (command instanceof SlotCommand.CopySlots copy) {
             return copySlots(nodes.get(id), copy);
@@ -156,7 +156,7 @@ class FakeSlotNodes {
         }
         if (command instanceof SlotCommand.SettleSlots settle) {
             if (id.equals(settle.source()) || id.equals(settle.target())) {
-                underway.remove(settle.slots());
+                atomicMigrations.remove(settle.slots());
             }
             if (id.equals(settle.target()) && !nodes.get(id).ownsAll(settle.slots(), id)) {
                 // A server starts no atomic import while one of its slots is in the IMPORTING state.
@@ -195,16 +195,16 @@ class FakeSlotNodes {
             return new Result(false, "Slots are being manually imported", Map.of());
         }
         if (!taken) {
-            underway.put(command.slots(), command);
+            atomicMigrations.put(command.slots(), command);
         }
         return new Result(
                 true, "", new MoveStats(KEYS_PER_SLOT * command.slots().size(), 0, taken ? 0 : 1, 0).toMap());
     }
 
     /** Completes one atomic migration. All nodes learn the new owner, but the slot map does not change. */
-    void endOne() {
+    void completeAtomicMigration() {
         SlotCommand.MigrateSlots done =
-                underway.remove(underway.keySet().iterator().next());
+                atomicMigrations.remove(atomicMigrations.keySet().iterator().next());
         NodeId to = done.target().id();
         done.slots().stream().forEach(slot -> {
             FakeSlots from = nodes.get(nodes.get(to).owners.get(slot));
@@ -215,9 +215,9 @@ class FakeSlotNodes {
     }
 
     /** Crashes a primary, which also cancels its atomic migrations. */
-    void die(NodeId id) {
+    void crash(NodeId id) {
         down.add(id);
-        underway.values()
+        atomicMigrations.values()
                 .removeIf(command -> command.target().id().equals(id)
                         || command.slots().stream()
                                 .anyMatch(slot -> id.equals(nodes.get(id).owners.get(slot))));
@@ -227,7 +227,7 @@ class FakeSlotNodes {
      * Simulates a manual migration of a slot with its keys. All nodes learn the new owner, but the slot map does not
      * change.
      */
-    void moveByHand(int slot, NodeId from, NodeId to) {
+    void moveManually(int slot, NodeId from, NodeId to) {
         nodes.get(to).copies.remove(slot);
         nodes.get(to).keys.put(slot, nodes.get(from).keys.remove(slot));
         nodes.values().forEach(node -> {
@@ -261,12 +261,12 @@ class FakeSlotNodes {
             to.copies.put(slot, from.keys.getOrDefault(slot, 0L));
             to.writes.put(slot, from.writes.getOrDefault(slot, 0L));
         }
-        Map<String, Long> figures = new TreeMap<>(new MoveStats(moved, moved * 100, 0, 0).toMap());
+        Map<String, Long> stats = new TreeMap<>(new MoveStats(moved, moved * 100, 0, 0).toMap());
         if (command.step() == CopyStep.FINISH) {
             from.finished = from.finished.union(command.slots());
-            figures.putAll(COPIED.toMap());
+            stats.putAll(COPIED.toMap());
         }
-        return new Result(true, "", figures);
+        return new Result(true, "", stats);
     }
 
     /**
@@ -292,43 +292,43 @@ class FakeSlotNodes {
     }
 
     /** Simulates {@code CLUSTER SETSLOT}. */
-    Optional<String> setSlot(NodeId id, int slot, SlotStateChange mark) {
+    Optional<String> setSlot(NodeId id, int slot, SlotStateChange slotState) {
         FakeSlots self = nodes.get(id);
         boolean keys = self.keys.getOrDefault(slot, 0L) > 0;
         boolean own = id.equals(self.owners.get(slot));
-        switch (mark.kind()) {
+        switch (slotState.kind()) {
             case IMPORTING -> {
                 if (own) {
                     return Optional.of("I'm already the owner of hash slot " + slot);
                 }
-                self.owners.put(slot, mark.node());
-                self.importing.put(slot, mark.node());
+                self.owners.put(slot, slotState.node());
+                self.importing.put(slot, slotState.node());
                 raiseEpoch(id);
             }
             case MIGRATING -> {
                 if (!own) {
                     return Optional.of("I'm not the owner of hash slot " + slot);
                 }
-                self.migrating.put(slot, mark.node());
+                self.migrating.put(slot, slotState.node());
             }
             case NODE -> {
-                if (mark.node().equals(id) && self.copies.containsKey(slot)) {
+                if (slotState.node().equals(id) && self.copies.containsKey(slot)) {
                     takeOver(id, SlotSet.ofSlots(IntStream.of(slot)));
                     return Optional.empty();
                 }
-                if (own && !mark.node().equals(id) && keys) {
+                if (own && !slotState.node().equals(id) && keys) {
                     return Optional.of(KeysLeft.message(slot));
                 }
                 if (!keys) {
                     self.migrating.remove(slot);
                 }
-                if (mark.node().equals(id)) {
+                if (slotState.node().equals(id)) {
                     self.importing.remove(slot);
                 }
-                self.owners.put(slot, mark.node());
+                self.owners.put(slot, slotState.node());
             }
             case STABLE -> {
-                if (!mark.node().equals(id) && keys) {
+                if (!slotState.node().equals(id) && keys) {
                     return Optional.of(KeysLeft.message(slot));
                 }
                 self.importing.remove(slot);
@@ -360,7 +360,7 @@ class FakeSlotNodes {
     }
 
     /** Promotes a replica. It gets the slot states of the Promote command and the keys of the former primary. */
-    void failOver(String shard, Node heir, NodeId former) {
+    void failOver(String shard, Node successor, NodeId former) {
         // The replica is promoted only after it has learned who owns the slots that were cut over. The new owner has
         // been announced by then.
         state.operations()
@@ -371,10 +371,10 @@ class FakeSlotNodes {
                         state.map().shard(w.move().to()).orElseThrow().primary().id(),
                         w.move().slots()));
         FakeSlots old = nodes.get(former);
-        FakeSlots fresh = nodes.get(heir.id());
+        FakeSlots fresh = nodes.get(successor.id());
         fresh.owners.putAll(old.owners);
         SlotSet owned = state.map().shard(shard).orElseThrow().slots();
-        fresh.owners.put(owned.intersect(old.owners.of(former)), heir.id());
+        fresh.owners.put(owned.intersect(old.owners.of(former)), successor.id());
         fresh.keys.clear();
         fresh.keys.putAll(old.keys);
         fresh.writes.clear();
@@ -386,13 +386,13 @@ class FakeSlotNodes {
         old.finished = SlotSet.empty();
         old.importing.clear();
         old.migrating.clear();
-        for (SlotStateChange mark : OpenSlots.slotStatesOf(state, shard, heir.id())) {
-            mark.slots().stream().forEach(slot -> setSlot(heir.id(), slot, mark));
+        for (SlotStateChange slotState : OpenSlots.slotStatesOf(state, shard, successor.id())) {
+            slotState.slots().stream().forEach(slot -> setSlot(successor.id(), slot, slotState));
         }
-        SlotSet claimed = owned.intersect(fresh.owners.of(heir.id()));
+        SlotSet claimed = owned.intersect(fresh.owners.of(successor.id()));
         for (FakeSlots node : nodes.values()) {
             SlotSet imported = SlotSet.ofSlots(node.importing.keySet().stream().mapToInt(Integer::intValue));
-            node.owners.put(claimed.minus(imported), heir.id());
+            node.owners.put(claimed.minus(imported), successor.id());
         }
     }
 

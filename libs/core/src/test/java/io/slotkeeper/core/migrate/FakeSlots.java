@@ -56,12 +56,12 @@ final class FakeSlots {
     Result restore(FakeSlots owner, SlotCommand.RestoreKeys command) {
         boolean deleted = command.copyEnd().equals(Optional.of(FakeSlotNodes.COPIED))
                 && command.slots().stream().anyMatch(owner.keys::containsKey);
-        int[] lacking = command.slots().stream()
+        int[] missing = command.slots().stream()
                 .filter(slot -> !deleted && copies.containsKey(slot) && !owner.keys.containsKey(slot))
                 .toArray();
-        if (lacking.length > 0) {
-            owner.keys.put(lacking[0], copies.get(lacking[0]));
+        if (missing.length > 0) {
+            owner.keys.put(missing[0], copies.get(missing[0]));
         }
-        return new Result(true, "", new MoveStats(0, 0, lacking.length, 0).toMap());
+        return new Result(true, "", new MoveStats(0, 0, missing.length, 0).toMap());
     }
 }

@@ -25,13 +25,13 @@ import java.util.Random;
 import org.junit.jupiter.api.Test;
 
 /** Checks that no key is lost when primaries, leaders or commands fail during a slot migration. */
-class MigratorFaultsTest extends MovedSlots {
+class MigratorFaultsTest extends MigrationFixture {
     /** A node drops its IMPORTING states when it forgets the source. */
     @Test
-    void aTargetThatHasDroppedItsMarksGetsThemAgain() {
-        port.begunByHand = true;
+    void aTargetThatDroppedItsImportingStatesGetsThemAgain() {
+        port.startedManually = true;
         Random random = new Random(1);
-        while (port.pending.stream().noneMatch(order -> order.what().contains("MoveKeys"))) {
+        while (port.pending.stream().noneMatch(command -> command.description().contains("MoveKeys"))) {
             migrator.reconcile();
             port.step(random, 0);
         }
@@ -44,10 +44,10 @@ class MigratorFaultsTest extends MovedSlots {
 
     /** The target may already own the slots, so the source's replica must not claim them. */
     @Test
-    void noPrimaryIsReplacedBeforeTheNodesHaveSaidWhoOwnsTheSlots() {
+    void noFailoverStartsBeforeTheSlotOwnerIsKnown() {
         port.atomic = true;
         Random random = new Random(4);
-        while (!port.hasWindow(SlotBatch.State.ATOMIC)) {
+        while (!port.hasBatch(SlotBatch.State.ATOMIC)) {
             migrator.reconcile();
             port.step(random, 0);
         }
@@ -65,8 +65,8 @@ class MigratorFaultsTest extends MovedSlots {
                 source.epoch(),
                 "Because.");
         assertThat(election.applyTo(port.state).rejection()).isPresent();
-        port.die(id(1));
-        while (port.hasWindow(SlotBatch.State.ATOMIC)) {
+        port.crash(id(1));
+        while (port.hasBatch(SlotBatch.State.ATOMIC)) {
             migrator.reconcile();
             port.step(random, 0);
         }
@@ -75,10 +75,10 @@ class MigratorFaultsTest extends MovedSlots {
 
     /** The primaries may continue the migration without their replicas learning of it. */
     @Test
-    void whenBothPrimariesAreCutOffNobodyGuessesWhoOwnsTheSlots() {
+    void theSlotOwnerIsNotGuessedWhileBothPrimariesAreUnreachable() {
         port.atomic = true;
         Random random = new Random(4);
-        while (!port.hasWindow(SlotBatch.State.ATOMIC)) {
+        while (!port.hasBatch(SlotBatch.State.ATOMIC)) {
             migrator.reconcile();
             port.step(random, 0);
         }
@@ -88,7 +88,7 @@ class MigratorFaultsTest extends MovedSlots {
             migrator.reconcile();
             port.step(random, 0);
         }
-        assertThat(port.hasWindow(SlotBatch.State.ATOMIC)).isTrue();
+        assertThat(port.hasBatch(SlotBatch.State.ATOMIC)).isTrue();
         assertThat(migrator.waitReason())
                 .hasValueSatisfying(text -> assertThat(text).contains("abort the operation"));
         int wakeUps = port.wakeUps;
@@ -100,24 +100,24 @@ class MigratorFaultsTest extends MovedSlots {
 
         port.apply(new OperationChanged(
                 1, OperationState.RUNNING, new OperationStatus(OperationState.ABORTING, "ABORT_REQUESTED", ""), AT));
-        for (int i = 0; i < 500 && port.hasWindow(SlotBatch.State.ATOMIC); i++) {
+        for (int i = 0; i < 500 && port.hasBatch(SlotBatch.State.ATOMIC); i++) {
             migrator.reconcile();
             port.step(random, 0);
         }
-        assertThat(port.hasWindow(SlotBatch.State.ATOMIC)).isFalse();
+        assertThat(port.hasBatch(SlotBatch.State.ATOMIC)).isFalse();
     }
 
     /** The source's shard cannot fail over while the owner of the slots is unknown. */
     @Test
-    void slotsThatALostTargetHadTakenAreDecided() {
+    void anAtomicMigrationIsResolvedWhenItsTargetIsLost() {
         port.atomic = true;
         Random random = new Random(4);
-        while (port.underway.isEmpty()) {
+        while (port.atomicMigrations.isEmpty()) {
             migrator.reconcile();
             port.step(random, 0);
         }
-        port.endOne();
-        lose("s2", "s1");
+        port.completeAtomicMigration();
+        loseShard("s2", "s1");
         for (int i = 0; i < 500; i++) {
             migrator.reconcile();
             port.step(random, 0);
@@ -128,13 +128,13 @@ class MigratorFaultsTest extends MovedSlots {
 
     /** An election that was aborted in the meantime has resumed writes, and the copy does not contain those writes. */
     @Test
-    void slotsAreNotGivenAwayAfterAnElection() {
+    void theCopyRestartsAfterAnAbortedElection() {
         Random random = new Random(2);
-        while (ordered("step=FINISH").isEmpty()) {
+        while (pendingMatching("step=FINISH").isEmpty()) {
             migrator.reconcile();
             port.step(random, 0);
         }
-        FakePort.Pending finish = ordered("step=FINISH").get(0);
+        FakePort.Pending finish = pendingMatching("step=FINISH").get(0);
         assertThat(migrator.isInCutover("s1")).isTrue();
         Shard source = port.state.map().shard("s1").orElseThrow();
         long epoch = port.state.nextElectionEpoch(source);
@@ -153,17 +153,17 @@ class MigratorFaultsTest extends MovedSlots {
         port.apply(new ElectionAborted("s1", epoch, "HISTORY_CHANGED", "Because.", AT));
 
         port.pending.clear();
-        finish.happen().take().run();
+        finish.action().execute().run();
         migrator.reconcile();
-        assertThat(ordered("BatchHandedOver")).isEmpty();
-        assertThat(ordered("BatchCopyStarted")).isNotEmpty();
+        assertThat(pendingMatching("BatchHandedOver")).isEmpty();
+        assertThat(pendingMatching("BatchCopyStarted")).isNotEmpty();
     }
 
     /** Otherwise the source's writes to all other slots would stay paused for as long as the target is down. */
     @Test
-    void aSourceGivesSlotsAwayWithoutTheTarget() {
+    void theSourceReleasesItsSlotsWhileTheTargetIsDown() {
         Random random = new Random(7);
-        while (!port.hasWindow(SlotBatch.State.SWITCHED)) {
+        while (!port.hasBatch(SlotBatch.State.SWITCHED)) {
             migrator.reconcile();
             port.step(random, 0);
         }
@@ -173,7 +173,7 @@ class MigratorFaultsTest extends MovedSlots {
                 .orElseThrow()
                 .move()
                 .slots();
-        port.pending.removeIf(p -> p.what().contains("CutOverSlots"));
+        port.pending.removeIf(p -> p.description().contains("CutOverSlots"));
         port.down.add(id(4));
         for (int i = 0; i < 200; i++) {
             migrator.reconcile();
@@ -195,16 +195,16 @@ class MigratorFaultsTest extends MovedSlots {
      * over.
      */
     @Test
-    void aSourceThatHasForgottenItsPauseWaitsAnewBeforeTheTargetServes() {
+    void aRestartedSourceIsPausedAgainBeforeTheTargetServes() {
         Random random = new Random(7);
-        while (ordered("CutOverSlots").isEmpty()) {
+        while (pendingMatching("CutOverSlots").isEmpty()) {
             migrator.reconcile();
             port.step(random, 0);
             migrator.reconcile();
         }
         int slot = port.node(1).finished.first();
         port.node(1).finished = SlotSet.empty();
-        FakePort.Pending change = ordered("CutOverSlots").get(0);
+        FakePort.Pending change = pendingMatching("CutOverSlots").get(0);
         port.pending.remove(change);
         change.lose().run();
 
@@ -215,34 +215,34 @@ class MigratorFaultsTest extends MovedSlots {
             port.step(random, 0);
         }
         assertThat(port.node(4).owners.get(slot)).isEqualTo(id(4));
-        assertThat(waited).as(tail()).isTrue();
+        assertThat(waited).as(traceTail()).isTrue();
     }
 
     @Test
-    void lostOrdersAndAnswersDelayOnly() {
+    void lostCommandsAndRepliesOnlyDelayTheMigration() {
         checkProperty(100, input -> {
             long seed = input.draw("seed", longs());
-            boolean begunByHand = input.draw("startedManually", booleans());
+            boolean startedManually = input.draw("startedManually", booleans());
             boolean atomic = input.draw("atomic", booleans());
             boolean byTarget = input.draw("byTarget", booleans());
             port.atomic = atomic;
             port.byTarget = byTarget;
-            port.begunByHand = begunByHand;
+            port.startedManually = startedManually;
             run(seed, 0.3);
             checkMoved();
         });
     }
 
     @Test
-    void anotherLeaderGoesOnAtAnyStep() {
+    void aNewLeaderResumesAtAnyStep() {
         checkProperty(100, input -> {
             long seed = input.draw("seed", longs());
-            boolean begunByHand = input.draw("startedManually", booleans());
+            boolean startedManually = input.draw("startedManually", booleans());
             boolean atomic = input.draw("atomic", booleans());
             boolean byTarget = input.draw("byTarget", booleans());
             port.atomic = atomic;
             port.byTarget = byTarget;
-            port.begunByHand = begunByHand;
+            port.startedManually = startedManually;
             Random random = new Random(seed);
             for (int i = 0; i < 5000 && operation().isLive(); i++) {
                 migrator.reconcile();
@@ -251,7 +251,7 @@ class MigratorFaultsTest extends MovedSlots {
                     port.loseLeader(random);
                     migrator = new Migrator(port, OPTIONS);
                 }
-                checkAlways();
+                checkInvariants();
             }
             checkMoved();
         });
@@ -261,18 +261,18 @@ class MigratorFaultsTest extends MovedSlots {
     void failoversOfBothShardsAreSurvived() {
         checkProperty(100, input -> {
             long seed = input.draw("seed", longs());
-            boolean begunByHand = input.draw("startedManually", booleans());
+            boolean startedManually = input.draw("startedManually", booleans());
             boolean atomic = input.draw("atomic", booleans());
             boolean byTarget = input.draw("byTarget", booleans());
             port.atomic = atomic;
             port.byTarget = byTarget;
-            port.begunByHand = begunByHand;
+            port.startedManually = startedManually;
             Random random = new Random(seed);
             int left = 3;
             for (int i = 0; i < 5000 && operation().isLive(); i++) {
                 migrator.reconcile();
                 port.step(random, 0.1);
-                checkAlways();
+                checkInvariants();
                 if (left > 0 && random.nextInt(12) == 0) {
                     left--;
                     failOver(random.nextBoolean() ? "s1" : "s2", random);
@@ -303,7 +303,7 @@ class MigratorFaultsTest extends MovedSlots {
             checkMoved();
             var target = port.node(4);
             assertThat(target.writes.values().stream().mapToLong(w -> w).sum())
-                    .as(tail())
+                    .as(traceTail())
                     .isEqualTo(written);
         });
     }
@@ -311,9 +311,9 @@ class MigratorFaultsTest extends MovedSlots {
     /** Commits an election, runs a few migration steps, and then promotes the replica. */
     private void failOver(String shardId, Random random) {
         Shard before = port.state.map().shard(shardId).orElseThrow();
-        var heir = before.replicas().get(0);
+        var successor = before.replicas().get(0);
         long epoch = port.state.nextElectionEpoch(before);
-        port.die(before.primary().id());
+        port.crash(before.primary().id());
         while (port.state.election(shardId).isEmpty()) {
             migrator.reconcile();
             port.step(random, 0);
@@ -322,7 +322,7 @@ class MigratorFaultsTest extends MovedSlots {
                             shardId,
                             epoch,
                             ElectionKind.FAILOVER,
-                            heir.id(),
+                            successor.id(),
                             before.primary().id(),
                             "PRIMARY_CRASHED",
                             0,
@@ -332,21 +332,21 @@ class MigratorFaultsTest extends MovedSlots {
         }
         // The commands that were sent to the crashed primary are lost.
         List<FakePort.Pending> lost = port.pending.stream()
-                .filter(p -> p.what().startsWith(before.primary().agent() + " "))
+                .filter(p -> p.description().startsWith(before.primary().agent() + " "))
                 .toList();
         port.pending.removeAll(lost);
         for (int i = 0; i < 3; i++) {
             migrator.reconcile();
             port.step(random, 0);
         }
-        port.failOver(shardId, heir, before.primary().id());
+        port.failOver(shardId, successor, before.primary().id());
         port.apply(new PrimaryActivated(shardId, epoch, Map.of(), AT));
         port.down.clear();
         lost.forEach(p -> p.lose().run());
     }
 
     @Test
-    void newPrimariesGetTheMarksOfOpenSlotsOnly() {
+    void newPrimariesGetSlotStatesOnlyForOpenSlots() {
         var state = Samples.migrating();
         assertThat(OpenSlots.slotStatesOf(state, "s1", id(2)).stream().map(m -> m.kind() + " " + m.slots() + " " + m.node()))
                 .containsExactly("NODE 0-63 " + id(4), "MIGRATING 64-127 " + id(4));

@@ -28,9 +28,9 @@ import java.util.Random;
 import org.junit.jupiter.api.Test;
 
 /** Tests slot migration in batches, including pauses, throttling and big keys. */
-class MigratorTest extends MovedSlots {
+class MigratorTest extends MigrationFixture {
     @Test
-    void movesAllSlotsInWindows() {
+    void migratesAllSlotsInBatches() {
         run(1, 0);
         checkMoved();
         assertThat(operation().journal().progress().keys()).isEqualTo(10 * FakePort.KEYS_PER_SLOT);
@@ -38,7 +38,7 @@ class MigratorTest extends MovedSlots {
     }
 
     @Test
-    void serversThatCanMoveSlotsByThemselves() {
+    void usesAtomicMigrationWhereSupported() {
         port.atomic = true;
         run(1, 0);
         checkMoved();
@@ -48,7 +48,7 @@ class MigratorTest extends MovedSlots {
 
     /** Redis 8.4 works this way. */
     @Test
-    void serversThatTakeSlotsByThemselves() {
+    void usesAtomicMigrationThatTheTargetDrives() {
         port.atomic = true;
         port.byTarget = true;
         run(1, 0);
@@ -63,22 +63,22 @@ class MigratorTest extends MovedSlots {
      * immediately.
      */
     @Test
-    void aServerThatRefusesIsLeftAloneForAWhile() {
+    void aRefusedAtomicMigrationFallsBackToCopying() {
         port.atomic = true;
         port.refusal = Optional.of("Slots are not served by this node.");
         Random random = new Random(1);
-        while (!port.hasWindow(SlotBatch.State.COPYING)) {
+        while (!port.hasBatch(SlotBatch.State.COPYING)) {
             migrator.reconcile();
             port.step(random, 0);
         }
         port.refusal = Optional.empty();
-        int asked = entrusted();
+        int attempts = atomicMigrationCount();
         run(2, 0);
         checkMoved();
-        assertThat(entrusted()).isEqualTo(asked);
+        assertThat(atomicMigrationCount()).isEqualTo(attempts);
     }
 
-    private int entrusted() {
+    private int atomicMigrationCount() {
         return (int) port.trace.stream()
                 .filter(line -> line.startsWith("AtomicMigrationStarted"))
                 .count();
@@ -89,34 +89,34 @@ class MigratorTest extends MovedSlots {
      * copy.
      */
     @Test
-    void aCopyThatBeginsAgainWaitsForWhatWasOrderedBefore() {
+    void aRestartedCopyWaitsForPendingCommands() {
         Random random = new Random(2);
-        while (ordered("PurgeSlots").isEmpty()) {
+        while (pendingMatching("PurgeSlots").isEmpty()) {
             migrator.reconcile();
             port.step(random, 0);
         }
-        FakePort.Pending purge = ordered("PurgeSlots").get(0);
+        FakePort.Pending purge = pendingMatching("PurgeSlots").get(0);
         SlotBatch copying = operation().journal().batches().stream()
-                .filter(w -> purge.what().contains("slots=" + w.move().slots() + ","))
+                .filter(w -> purge.description().contains("slots=" + w.move().slots() + ","))
                 .findFirst()
                 .orElseThrow();
         String copy = "CopySlots[slots=" + copying.move().slots() + ",";
         port.apply(new BatchCopyStarted(1, copying.number()));
 
         migrator.reconcile();
-        assertThat(ordered(copy)).isEmpty();
+        assertThat(pendingMatching(copy)).isEmpty();
 
         port.pending.remove(purge);
-        purge.happen().take().run();
+        purge.action().execute().run();
         migrator.reconcile();
-        assertThat(ordered(copy)).hasSize(1);
+        assertThat(pendingMatching(copy)).hasSize(1);
     }
 
     /** Otherwise writes would be paused for the same copy repeatedly, and the operator would not see why. */
     @Test
-    void aProblemDuringAPauseIsToldAndNotMetAgain() {
+    void aProblemDuringAPauseIsReportedAndNotRetried() {
         Random random = new Random(3);
-        while (!port.hasWindow(SlotBatch.State.COPYING)) {
+        while (!port.hasBatch(SlotBatch.State.COPYING)) {
             migrator.reconcile();
             port.step(random, 0);
         }
@@ -134,37 +134,37 @@ class MigratorTest extends MovedSlots {
     void aThrottledOperationPausesAtOnce() {
         port.apply(new OperationThrottled(1, 1, AT));
         Random random = new Random(3);
-        while (!port.hasWindow(SlotBatch.State.COPYING)) {
+        while (!port.hasBatch(SlotBatch.State.COPYING)) {
             migrator.reconcile();
             port.step(random, 0);
         }
         change(OperationState.RUNNING, OperationState.PAUSED, "PAUSE_REQUESTED");
-        long begun = port.nanos;
+        long startNanos = port.nanos;
         while (!operation().journal().batches().isEmpty()) {
             migrator.reconcile();
             port.step(random, 0);
         }
-        assertThat(port.nanos - begun).isLessThan(2_000_000_000L);
+        assertThat(port.nanos - startNanos).isLessThan(2_000_000_000L);
         assertThat(operation().journal().pendingSlotCount()).isEqualTo(10);
     }
 
     @Test
-    void allWindowsThatWaitForTheThrottleAreWokenOnce() {
+    void throttledBatchesShareOneWakeUp() {
         port.apply(new OperationThrottled(1, 10, AT));
-        MigrationLimiter budget = new MigrationLimiter(port, OPTIONS);
-        budget.applySettings(operation());
+        MigrationLimiter limiter = new MigrationLimiter(port, OPTIONS);
+        limiter.applySettings(operation());
         for (int i = 0; i < 5; i++) {
-            assertThat(budget.tryAcquire(0)).isEmpty();
+            assertThat(limiter.tryAcquire(0)).isEmpty();
         }
         assertThat(port.wakeUps).isEqualTo(1);
         port.nanos += 1_000_000_000;
-        assertThat(budget.tryAcquire(0)).isPresent();
-        assertThat(budget.tryAcquire(0)).isEmpty();
+        assertThat(limiter.tryAcquire(0)).isPresent();
+        assertThat(limiter.tryAcquire(0)).isEmpty();
         assertThat(port.wakeUps).isEqualTo(2);
     }
 
     @Test
-    void aProblemPausesAndAResumeGoesOn() {
+    void aProblemPausesTheOperationUntilItIsResumed() {
         port.refusal = Optional.of(MoveProblem.TARGET_OUT_OF_MEMORY.message("target 10.0.0.4:6379 is full"));
         Random random = new Random(3);
         for (int i = 0; i < 300; i++) {
@@ -187,9 +187,9 @@ class MigratorTest extends MovedSlots {
     }
 
     @Test
-    void aPauseFinishesWhatIsOpen() {
+    void aPauseCompletesTheOpenBatches() {
         Random random = new Random(5);
-        while (!port.hasWindow(SlotBatch.State.OPEN)) {
+        while (!port.hasBatch(SlotBatch.State.OPEN)) {
             migrator.reconcile();
             port.step(random, 0);
         }
@@ -210,19 +210,19 @@ class MigratorTest extends MovedSlots {
      * that the batch is too large.
      */
     @Test
-    void aLookThatFailsAtOnceMakesNoWindowSmaller() {
+    void aScanThatFailsImmediatelyDoesNotShrinkTheBatch() {
         Random random = new Random(11);
         for (int i = 0; i < 5; i++) {
             migrator.reconcile();
-            FakePort.Pending look = port.pending.stream()
-                    .filter(p -> p.what().contains("ScanSlots"))
+            FakePort.Pending scan = port.pending.stream()
+                    .filter(p -> p.description().contains("ScanSlots"))
                     .findFirst()
                     .orElseThrow();
-            port.pending.remove(look);
-            look.lose().run();
+            port.pending.remove(scan);
+            scan.lose().run();
             port.nanos += 300_000_000;
         }
-        while (!port.hasWindow(SlotBatch.State.OPEN)) {
+        while (!port.hasBatch(SlotBatch.State.OPEN)) {
             migrator.reconcile();
             port.step(random, 0);
         }
@@ -244,7 +244,7 @@ class MigratorTest extends MovedSlots {
     }
 
     @Test
-    void slotsWithBigKeysCanStay() {
+    void slotsWithBigKeysCanBeSkipped() {
         port.bigSlots = SlotSet.parse("1,6");
         port.apply(new OperationChanged(
                 1, OperationState.RUNNING, new OperationStatus(OperationState.ABORTING, "TEST", ""), AT));
@@ -265,7 +265,7 @@ class MigratorTest extends MovedSlots {
     }
 
     @Test
-    void anOperationThatWaitedIsPlannedForWhatItFinds() {
+    void aQueuedOperationIsReplannedWhenItStarts() {
         OperationPlan removal = MovePlans.spread(port.state.map(), OperationKind.REMOVE_SHARD, "s2", Spread.EVEN);
         OperationPlan late = MovePlans.move(port.state.map(), SlotSet.parse("100-109"), "s2");
         port.apply(new OperationStarted(2, removal, MoveSettings.DEFAULTS, AT));
@@ -279,7 +279,7 @@ class MigratorTest extends MovedSlots {
             port.step(random, 0);
         }
         assertThat(port.state.operations().find(2).orElseThrow().state())
-                .as("the ten slots that arrived while the removal was queued are migrated too: %s", tail())
+                .as("the ten slots that arrived while the removal was queued are migrated too: %s", traceTail())
                 .isEqualTo(OperationState.DONE);
         assertThat(port.state.map().shards()).extracting(Shard::id).containsExactly("s1");
         assertThat(port.state.map().shard("s1").orElseThrow().slots()).isEqualTo(SlotSet.all());
@@ -290,7 +290,7 @@ class MigratorTest extends MovedSlots {
     }
 
     @Test
-    void aShardThatKeepsSlotsIsNotSaidToBeRemoved() {
+    void aShardThatKeepsSlotsIsNotReportedAsRemoved() {
         port.bigSlots = SlotSet.parse("16000");
         OperationPlan removal = MovePlans.spread(port.state.map(), OperationKind.REMOVE_SHARD, "s2", Spread.EVEN);
         port.apply(new OperationStarted(2, removal, new MoveSettings(0, 1024, BigKeyPolicy.SKIP), AT));

@@ -25,15 +25,15 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks that known obstacles pause a migration before it causes harm, and that a dry run reports them. */
-class MoveObstaclesTest extends MovedSlots {
+class MoveObstaclesTest extends MigrationFixture {
     private static final int SOURCE = 1;
     private static final int TARGET = 4;
 
     @ParameterizedTest
     @ValueSource(strings = {"copy", "atomic", "key by key"})
-    void aMovePausesUntilTheTargetHasTheSearchIndexes(String way) {
-        port.atomic = way.equals("atomic");
-        port.begunByHand = way.equals("key by key");
+    void aMovePausesUntilTheTargetHasTheSearchIndexes(String method) {
+        port.atomic = method.equals("atomic");
+        port.startedManually = method.equals("key by key");
         indexes(SOURCE, "books", "films", "users");
         indexes(TARGET, "films");
         run(1, 0);
@@ -61,7 +61,7 @@ class MoveObstaclesTest extends MovedSlots {
 
     @ParameterizedTest
     @CsvSource({"1, DUMP, SOURCE_REFUSES", "4, CLUSTER ADDSLOTS, TARGET_REFUSES"})
-    void noCopyBeginsWithoutACommandThatItNeeds(int node, String command, String code) {
+    void noCopyStartsIfARequiredCommandIsUnavailable(int node, String command, String code) {
         port.traits.put(Samples.id(node), new MigrationTraits(Set.of(), false, false, Set.of(command)));
         assertThat(dryRun(false)).singleElement().extracting(MoveObstacle::code).isEqualTo(code);
         run(1, 0);
@@ -73,7 +73,7 @@ class MoveObstaclesTest extends MovedSlots {
     @ParameterizedTest
     @ValueSource(strings = {"ERR unknown command 'MIGRATE'", "NOPERM this user has no permissions to run 'migrate'"})
     void aRefusedCommandPausesInsteadOfBeingRetriedForever(String error) {
-        port.begunByHand = true;
+        port.startedManually = true;
         port.refusal = Optional.of("the node refused: " + error);
         run(1, 0);
         assertThat(operation().state()).isEqualTo(OperationState.PAUSED);
@@ -97,8 +97,8 @@ class MoveObstaclesTest extends MovedSlots {
     @Test
     void skippedSlotsAreNamedInTheResult() {
         OperationPlan plan = operation().plan();
-        MoveSettings usual = MoveSettings.DEFAULTS;
-        MoveSettings skip = new MoveSettings(usual.keysPerSecond(), usual.bigKeyBytes(), BigKeyPolicy.SKIP);
+        MoveSettings defaults = MoveSettings.DEFAULTS;
+        MoveSettings skip = new MoveSettings(defaults.keysPerSecond(), defaults.bigKeyBytes(), BigKeyPolicy.SKIP);
         port = new FakePort(Samples.after(Samples.formed(), new OperationStarted(1, plan, skip, Samples.AT)));
         migrator = new Migrator(port, OPTIONS);
         port.bigSlots = SlotSet.parse("3");
@@ -123,7 +123,7 @@ class MoveObstaclesTest extends MovedSlots {
                         found -> results.add(new OperationResult.Planned(
                                 plan, found.slotStats(), found.memoryLeft(), found.obstacles())));
         while (!port.pending.isEmpty()) {
-            port.pending.remove(0).happen().take().run();
+            port.pending.remove(0).action().execute().run();
         }
         OperationResult received = OperationCodec.decodeResult(OperationCodec.encode(results.get(0)));
         assertThat(results).containsExactly(received);

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 class FailureReportTest {
 
     @Test
-    void eachZoneAndHostIsLostOnPaper() {
+    void reportsTheEffectOfLosingEachZoneAndHost() {
         SlotMap map = SlotMap.of(
                 1,
                 List.of(
@@ -48,7 +48,7 @@ class FailureReportTest {
     }
 
     @Test
-    void nodesThatAreDownSaveNothing() {
+    void nodesThatAreDownDoNotCountAsSurvivors() {
         SlotMap map = SlotMap.of(
                 1,
                 List.of(
@@ -66,7 +66,7 @@ class FailureReportTest {
     }
 
     @Test
-    void noShardsNoLosses() {
+    void anEmptyMapHasNoLosses() {
         assertThat(FailureReport.of(SlotMap.empty(), Set.of()).losses()).isEmpty();
     }
 

@@ -66,7 +66,7 @@ class FormationPlacementTest {
     }
 
     @Test
-    void tooFewNodesAreRefusedAndOfTooManyThoseAreChosenThatStandApart() {
+    void rejectsTooFewNodesAndPrefersSeparateHostsAmongTooMany() {
         assertThatThrownBy(() -> FormationPlacement.plan(new ClusterSettings(2, 1), nodes(3, 3)))
                 .hasMessageContaining("4 nodes are needed, but only 3 are available");
 
@@ -107,14 +107,14 @@ class FormationPlacementTest {
             long seed = input.draw("seed", longs());
             List<Node> spares = shuffled(nodesOfHosts, seed);
             input.assume(spares.size() > replicas);
-            List<Shard> present = List.of(Samples.s1(), Samples.s2());
+            List<Shard> existing = List.of(Samples.s1(), Samples.s2());
 
-            List<Node> shard = FormationPlacement.planAdditionalShard(replicas, spares, present);
+            List<Node> shard = FormationPlacement.planAdditionalShard(replicas, spares, existing);
 
             assertThat(shard).hasSize(1 + replicas).doesNotHaveDuplicates();
             assertThat(distinct(shard, Node::host)).isEqualTo(Math.min(1 + replicas, distinct(spares, Node::host)));
             assertThat(distinct(shard, Node::zone)).isEqualTo(Math.min(1 + replicas, distinct(spares, Node::zone)));
-            assertThat(FormationPlacement.planAdditionalShard(replicas, shuffled(nodesOfHosts, seed + 1), present))
+            assertThat(FormationPlacement.planAdditionalShard(replicas, shuffled(nodesOfHosts, seed + 1), existing))
                     .isEqualTo(shard);
         });
     }
@@ -136,7 +136,7 @@ class FormationPlacementTest {
     }
 
     @Test
-    void namesAreOrderedAsPeopleCount() {
+    void namesAreSortedInNaturalOrder() {
         assertThat(Stream.of("a10", "a2", "b1", "a1", "a").sorted(NaturalOrder.INSTANCE))
                 .containsExactly("a", "a1", "a2", "a10", "b1");
     }

@@ -65,8 +65,8 @@ class NamedGroupsTest {
         "0-0a 0-1a 0-2a 1-0a,           ''",
         "0-0a 0-1a 2-0a 2-1a,           ''"
     })
-    void namesThatBindAreFollowedOrWaitedFor(String there, String formed) {
-        for (String each : there.split(" ", -1)) {
+    void groupingByNameWaitsUntilAllNamedNodesExist(String registered, String formed) {
+        for (String each : registered.split(" ", -1)) {
             node("demo-shard-" + each.substring(0, 3), each.substring(3));
         }
 
@@ -91,7 +91,7 @@ class NamedGroupsTest {
     }
 
     @Test
-    void aNameWithoutANumberEndsTheMatter() {
+    void aNameWithoutANumberDisablesGrouping() {
         node("x-0", "");
         node("other", "");
 

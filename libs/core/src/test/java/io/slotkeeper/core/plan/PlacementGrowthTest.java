@@ -27,14 +27,14 @@ class PlacementGrowthTest {
     private static final List<Integer> SHOWN = List.of(4, 5, 6, 8, 12, 16, 24, 32);
 
     @Test
-    void growthMovesAboutOneNthWithBoth() throws IOException {
+    void addingTheNthShardMovesAboutOneNthOfTheSlots() throws IOException {
         List<String> table = new ArrayList<>();
-        Ownership balanced = Placement.BALANCED.place(nothing(FIRST), equal(FIRST));
-        Ownership ring = Placement.RING.place(nothing(FIRST), equal(FIRST));
+        Ownership balanced = Placement.BALANCED.place(allOnFirstShard(FIRST), equalWeights(FIRST));
+        Ownership ring = Placement.RING.place(allOnFirstShard(FIRST), equalWeights(FIRST));
         for (int shards = FIRST + 1; shards <= LAST; shards++) {
             double part = (double) KeySlot.SLOTS / shards;
-            Ownership nextBalanced = Placement.BALANCED.place(with(balanced, shards), equal(shards));
-            Ownership nextRing = Placement.RING.place(with(ring, shards), equal(shards));
+            Ownership nextBalanced = Placement.BALANCED.place(withEmptyShard(balanced, shards), equalWeights(shards));
+            Ownership nextRing = Placement.RING.place(withEmptyShard(ring, shards), equalWeights(shards));
             int balancedMoves = MovePlan.between(balanced, nextBalanced).slots();
             int ringMoves = MovePlan.between(ring, nextRing).slots();
 
@@ -51,16 +51,16 @@ class PlacementGrowthTest {
     }
 
     @Test
-    void theRingComesBackToWhereItWas() {
-        Ownership four = Placement.RING.place(nothing(4), equal(4));
+    void theRingIsRestoredWhenARemovedShardReturns() {
+        Ownership four = Placement.RING.place(allOnFirstShard(4), equalWeights(4));
         for (int lost = 0; lost < 4; lost++) {
-            Map<String, Double> without = new HashMap<>(equal(4).weights());
+            Map<String, Double> without = new HashMap<>(equalWeights(4).weights());
             without.put("s" + (lost + 1), 0.0);
             Ownership three =
                     Placement.RING.place(four, ShardWeights.of(four.shards().keySet(), without));
 
             assertThat(MovePlan.between(four, three).slots()).isLessThan((int) (1.5 * KeySlot.SLOTS / 4));
-            assertThat(Placement.RING.place(three, equal(4))).isEqualTo(four);
+            assertThat(Placement.RING.place(three, equalWeights(4))).isEqualTo(four);
         }
     }
 
@@ -77,20 +77,20 @@ class PlacementGrowthTest {
                 Ownerships.fragments(after));
     }
 
-    private static Ownership nothing(int shards) {
+    private static Ownership allOnFirstShard(int shards) {
         Map<String, SlotSet> slots = new TreeMap<>();
         IntStream.rangeClosed(1, shards).forEach(i -> slots.put("s" + i, SlotSet.empty()));
         slots.put("s1", SlotSet.all());
         return Ownership.of(slots);
     }
 
-    private static Ownership with(Ownership ownership, int shard) {
+    private static Ownership withEmptyShard(Ownership ownership, int shard) {
         Map<String, SlotSet> slots = new TreeMap<>(ownership.shards());
         slots.put("s" + shard, SlotSet.empty());
         return Ownership.of(slots);
     }
 
-    private static ShardWeights equal(int shards) {
-        return ShardWeights.of(nothing(shards).shards().keySet(), Map.of());
+    private static ShardWeights equalWeights(int shards) {
+        return ShardWeights.of(allOnFirstShard(shards).shards().keySet(), Map.of());
     }
 }

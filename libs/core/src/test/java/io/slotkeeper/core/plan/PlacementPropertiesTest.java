@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 class PlacementPropertiesTest {
 
     @Test
-    void nothingIsLostOrInventedAndPlansRepeat() {
+    void plansPreserveAllSlotsAndAreDeterministic() {
         Property.check(200, input -> {
             int[] owners = drawOwners(input, "owners");
             List<Double> weights = drawWeights(input);
@@ -68,7 +68,7 @@ class PlacementPropertiesTest {
 
     /** Tries all equally balanced ownerships, and checks that none of them needs fewer moves. */
     @Test
-    void movesAreFewest() {
+    void balancedPlacementMovesTheFewestSlots() {
         Property.check(300, input -> {
             List<Integer> owners = input.draw("owners", lists(ints(0, 2), 0, 7));
             List<Integer> weights = input.draw("weights", lists(ints(0, 3), 3, 3));
@@ -119,7 +119,7 @@ class PlacementPropertiesTest {
     }
 
     @Test
-    void theRingForgetsWhatWasBefore() {
+    void theRingDoesNotDependOnThePreviousOwnership() {
         Property.check(100, input -> {
             int[] owners = drawOwners(input, "owners");
             int[] others = drawOwners(input, "others");

@@ -16,7 +16,7 @@ class ReplicaPlacementTest {
     private final SlotMap map = SlotMap.of(1, List.of(shard("s1", node(1, "A")), shard("s2", node(2, "B"))), List.of());
 
     @Test
-    void ofEquallyNeedyShardsThatIsServedWhichTheSparesSuitBest() {
+    void aTieGoesToTheShardThatTheSparesSuitBest() {
         assertThat(ReplicaPlacement.shardWithFewestReplicas(map, List.of(node(3, "A"))))
                 .map(Shard::id)
                 .contains("s2");

@@ -24,7 +24,7 @@ class SlotPlannerTest {
     private static final SlotMap GROWN = map(active("s1", "0-8191"), active("s2", "8192-16383"), active("s3", ""));
 
     @Test
-    void aNewShardGetsItsPartAndNothingElseMoves() {
+    void aNewShardGetsItsShareAndNothingElseMoves() {
         assertThat(SlotPlanner.rebalance(GROWN, Placement.BALANCED, Map.of()).moves())
                 .containsExactly(
                         new SlotMove(SlotSet.parse("5462-8191"), "s1", "s3"),
@@ -39,7 +39,7 @@ class SlotPlannerTest {
     }
 
     @Test
-    void drainedSlotsGoWhereTheFewestAre() {
+    void drainedSlotsGoToTheShardsWithTheFewestSlots() {
         SlotMap map = map(active("s1", "0-99"), active("s2", "100-8191"), active("s3", "8192-16383"));
 
         assertThat(SlotPlanner.drain(map, "s3", Placement.BALANCED, Map.of()).moves())
@@ -49,7 +49,7 @@ class SlotPlannerTest {
     }
 
     @Test
-    void namedSlotsMoveAndThoseThatAreThereStay() {
+    void requestedSlotsMoveUnlessTheTargetAlreadyOwnsThem() {
         assertThat(SlotPlanner.move(TWO, SlotSet.parse("8190-8193"), Optional.empty(), "s2")
                         .moves())
                 .containsExactly(new SlotMove(SlotSet.parse("8190-8191"), "s1", "s2"));

@@ -53,7 +53,7 @@ class CommandGuardTest {
      * come back, keep growing.
      */
     @Test
-    void obeysAGroupThatTookOverAndNotTheOneBefore() {
+    void acceptsANewGenerationAndRefusesThePreviousOne() {
         assertThat(check(400, "s1", 90, NEVER, 0)).isEmpty();
         assertThat(check(FencingToken.of(7, 1), "s1", FencingToken.of(7, 1), NEVER, 0)).isEmpty();
         assertThat(check(FencingToken.of(7, 2), "s1", FencingToken.of(7, 2), NEVER, 0)).isEmpty();
@@ -63,11 +63,11 @@ class CommandGuardTest {
     }
 
     @Test
-    void whoeverWantsToTakeOverMayAsk() {
-        AgentCommand.CheckMembers survey = new AgentCommand.CheckMembers(List.of());
+    void checkMembersIsAcceptedWithAnyTerm() {
+        AgentCommand.CheckMembers checkMembers = new AgentCommand.CheckMembers(List.of());
         assertThat(check(3, "", 0, NEVER, 0)).isEmpty();
-        assertThat(check(survey, new Guard(1, "", 0, NEVER), 0)).isEmpty();
-        assertThat(check(survey, new Guard(9, "", 0, NEVER), 0)).isEmpty();
+        assertThat(check(checkMembers, new Guard(1, "", 0, NEVER), 0)).isEmpty();
+        assertThat(check(checkMembers, new Guard(9, "", 0, NEVER), 0)).isEmpty();
         assertThat(check(3, "", 0, NEVER, 0)).isEmpty();
     }
 
@@ -80,7 +80,7 @@ class CommandGuardTest {
     }
 
     @Test
-    void anOrderToGiveUpSlotsThatAPromotionOvertookIsRefused() {
+    void aCommandToReleaseSlotsIsRefusedAfterAPromotionOvertookIt() {
         AgentCommand promote = new AgentCommand.Promote(SlotSet.all(), 0, "", LeaseTiming.defaults());
         Guard before = new Guard(1, "s1", 4, NEVER);
         assertThat(check(new AgentCommand.Yield(), before, 0)).isEmpty();
@@ -95,7 +95,7 @@ class CommandGuardTest {
     }
 
     @Test
-    void aCommandIsNewOnceInItsTerm() {
+    void duplicateCommandsAreDetectedPerTerm() {
         GuardedCommand first = new GuardedCommand(7, new Guard(1, "s1", 1, NEVER), new AgentCommand.Fence());
         assertThat(guard.tryRemember(first)).isTrue();
         assertThat(guard.check(first, 0)).isEmpty();
@@ -109,7 +109,7 @@ class CommandGuardTest {
     }
 
     @Test
-    void neverObeysALowerTermOrEpochThanItObeyedBefore() {
+    void neverAcceptsALowerTermOrEpochThanBefore() {
         Property.check(1000, input -> {
             List<Integer> numbers = input.draw("numbers", lists(ints(0, 5), 0, MAX_SIZE));
             CommandGuard fresh = new CommandGuard();

@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 
 class DataReportTest {
     @Test
-    void readsWhatItWrote() {
+    void roundTrips() {
         ReplicationHistory history = ReplicationHistory.NONE.advancedTo("0123456789abcdef", 7, 2);
         DataReport full =
                 new DataReport("a1", "run", "history", Optional.of(history), 60, 3, 500, "größer", true, false);

@@ -56,7 +56,7 @@ class HeartbeatTest {
     }
 
     @Test
-    void changesAloneAreRefused() {
+    void aDeltaWithoutACompleteHeartbeatIsRefused() {
         assertThatThrownBy(() -> reader.read(full("i1", 2, 60).encodeAfter(FIRST)))
                 .isInstanceOf(MalformedEncodingException.class);
     }

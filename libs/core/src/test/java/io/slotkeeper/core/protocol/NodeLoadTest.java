@@ -7,8 +7,8 @@ import org.junit.jupiter.api.Test;
 
 class NodeLoadTest {
     @Test
-    void whatIsToldArrivesAlsoWhatOnlyALaterReleaseKnows() {
-        NodeLoad told = new NodeLoad("a1", Map.of(NodeLoad.MEMORY_BYTES, 4711L, "moonPhase", 3L));
-        assertThat(NodeLoad.decode(told.encode())).isEqualTo(told);
+    void roundTripsIncludingMetricsOfALaterRelease() {
+        NodeLoad sent = new NodeLoad("a1", Map.of(NodeLoad.MEMORY_BYTES, 4711L, "moonPhase", 3L));
+        assertThat(NodeLoad.decode(sent.encode())).isEqualTo(sent);
     }
 }

@@ -23,18 +23,18 @@ class ReportReaderTest {
         return Samples.report(2, "i1", sequence, ProcessState.UP, VIEW.withProgress(1000 * sequence, sequence));
     }
 
-    private static byte[] briefly(long sequence) {
+    private static byte[] briefReport(long sequence) {
         return BriefReport.of(later(sequence), later(sequence - 1))
                 .orElseThrow()
                 .encode();
     }
 
     @Test
-    void progressIsToldInAFewBytesAndNoneOfThemHasToArrive() {
+    void briefReportsAreSmallAndMayBeLost() {
         assertThat(reader.read(FIRST.encode())).isEqualTo(FIRST);
-        assertThat(reader.read(briefly(10))).isEqualTo(later(10));
-        assertThat(reader.read(briefly(12))).isEqualTo(later(12));
-        assertThat(briefly(12)).hasSize(41).hasSizeLessThan(FIRST.encode().length / 8);
+        assertThat(reader.read(briefReport(10))).isEqualTo(later(10));
+        assertThat(reader.read(briefReport(12))).isEqualTo(later(12));
+        assertThat(briefReport(12)).hasSize(41).hasSizeLessThan(FIRST.encode().length / 8);
     }
 
     /**
@@ -47,7 +47,7 @@ class ReportReaderTest {
 
     @ParameterizedTest
     @MethodSource("changed")
-    void nothingThatHasChangedIsLeftOut(AgentReport report) {
+    void everyChangeIsTransmitted(AgentReport report) {
         reader.read(FIRST.encode());
         byte[] message = BriefReport.of(report, FIRST).map(BriefReport::encode).orElseGet(report::encode);
 
@@ -61,6 +61,6 @@ class ReportReaderTest {
         assertThatThrownBy(() -> reader.read(Arrays.copyOf(whole, whole.length - 1)))
                 .isInstanceOf(MalformedEncodingException.class);
 
-        assertThatThrownBy(() -> reader.read(briefly(10))).hasMessage("received a brief report without a preceding full report");
+        assertThatThrownBy(() -> reader.read(briefReport(10))).hasMessage("received a brief report without a preceding full report");
     }
 }

@@ -174,9 +174,9 @@ class GoldenFilesTest {
     }
 
     static List<AgentCommand> commands() {
-        SlotStateChange mark = new SlotStateChange(SlotStateChange.Kind.IMPORTING, SlotSet.parse("0-63"), id(2));
+        SlotStateChange slotState = new SlotStateChange(SlotStateChange.Kind.IMPORTING, SlotSet.parse("0-63"), id(2));
         return List.of(
-                new SlotCommand.SetSlots(List.of(mark)),
+                new SlotCommand.SetSlots(List.of(slotState)),
                 new SlotCommand.ScanSlots(SlotSet.parse("0-63"), 1 << 24),
                 new SlotCommand.MoveKeys(
                         SlotSet.parse("0-63"), Endpoint.of(node(2)), new MoveLimits(1000, 250, 20, 1 << 24)),
@@ -204,7 +204,7 @@ class GoldenFilesTest {
                         "history1",
                         "run1",
                         LeaseTiming.defaults(),
-                        List.of(mark),
+                        List.of(slotState),
                         List.of(new FormerPrimary(id(4), 6))),
                 new AgentCommand.BumpEpoch(6),
                 new AgentCommand.PauseWrites(2000),
@@ -303,7 +303,7 @@ class GoldenFilesTest {
 
     @ParameterizedTest
     @MethodSource("all")
-    void oldEncodingsAreReadAndWrittenTheSame(Golden golden) throws IOException {
+    void releasedEncodingsAreUnchanged(Golden golden) throws IOException {
         String name = golden.file() + SUFFIX;
         try (InputStream in = GoldenFilesTest.class.getResourceAsStream("/golden/" + name)) {
             if (in == null) {
@@ -368,7 +368,7 @@ class GoldenFilesTest {
 
     @ParameterizedTest
     @MethodSource("positional")
-    void truncatedAndProlongedBytesAreRefused(Golden golden) {
+    void truncatedAndExtendedBytesAreRefused(Golden golden) {
         byte[] whole = golden.encode().apply(golden.value());
         for (int length = 0; length < whole.length; length++) {
             assertRefusedOrRead(golden, Arrays.copyOf(whole, length), true);
@@ -378,7 +378,7 @@ class GoldenFilesTest {
 
     @ParameterizedTest
     @MethodSource("all")
-    void damagedBytesGiveNoOtherException(Golden golden) {
+    void corruptBytesCauseOnlyMalformedEncodingExceptions(Golden golden) {
         Random random = new Random(42);
         byte[] whole = golden.encode().apply(golden.value());
         for (int i = 0; i < 2000; i++) {
@@ -389,7 +389,7 @@ class GoldenFilesTest {
     }
 
     @Test
-    void everyKindOfRecordAndOrderHasASample() {
+    void everyRecordAndCommandTypeHasASample() {
         assertThat(records().stream().map(SlotMapRecord::type).collect(Collectors.toSet()))
                 .containsExactlyInAnyOrder(RecordType.values());
         assertThat(commands().stream().map(AgentCommand::type).collect(Collectors.toSet()))

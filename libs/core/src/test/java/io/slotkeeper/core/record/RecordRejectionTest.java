@@ -61,10 +61,10 @@ class RecordRejectionTest {
     }
 
     @Test
-    void aPrimaryOutlivesTheElectionOfACandidateThatDiedWhenPromoted() {
+    void aPrimarySurvivesTheElectionOfACandidateThatCrashedAfterPromotion() {
         ElectionAborted cutOff = new ElectionAborted("s1", 2, AbortCode.CANDIDATE_CUT_OFF.name(), "x", AT);
-        ClusterState goesOn = Samples.after(electing(), cutOff);
-        assertThat(goesOn.survivedElection(goesOn.map().shard("s1").orElseThrow()))
+        ClusterState survived = Samples.after(electing(), cutOff);
+        assertThat(survived.survivedElection(survived.map().shard("s1").orElseThrow()))
                 .isEqualTo(2);
 
         ClusterState undone = Samples.after(electing(), new ElectionAborted("s1", 2, "X", "x", AT));

@@ -41,7 +41,7 @@ class SpareNodesTest {
     @Test
     void removedNodesAreNamedWhenAShardNeedsThem() {
         context.replaceState(afterRemoval());
-        answers(7, 8);
+        receiveHeartbeats(7, 8);
 
         assertThatThrownBy(() -> planner.plan(request(OperationKind.ADD_SHARD)))
                 .hasMessage(
@@ -57,16 +57,16 @@ class SpareNodesTest {
     }
 
     @Test
-    void whatIsMissingBesideRemovedNodesIsSaid() {
+    void theRefusalExplainsWhatIsMissingBesidesRemovedNodes() {
         context.replaceState(afterRemoval());
-        answers(7);
+        receiveHeartbeats(7);
         assertThatThrownBy(() -> planner.plan(request(OperationKind.ADD_SHARD)))
                 .hasMessageEndingWith(
                         "found 0, plus 1 (a7) removed from the cluster earlier; start more nodes with their agents");
         assertThatThrownBy(() -> planner.plan(request(OperationKind.ADD_SHARD, "a7")))
                 .hasMessage("a shard needs 2 nodes, but the request names only a7");
 
-        answers(6);
+        receiveHeartbeats(6);
         assertThatThrownBy(() -> planner.plan(request(OperationKind.ADD_SHARD)))
                 .hasMessageContaining("found 1 (a6), plus 1 (a7)")
                 .hasMessageEndingWith("--nodes a6,a7");
@@ -83,7 +83,7 @@ class SpareNodesTest {
         assertThat(state.maintenance().membership().departed()).containsExactly(Samples.id(7), Samples.id(8));
         assertThat(StateCodec.decode(StateCodec.encode(state))).isEqualTo(state);
         context.replaceState(state);
-        answers(7, 8);
+        receiveHeartbeats(7, 8);
 
         OperationPlan again = planner.plan(request(OperationKind.ADD_SHARD));
 
@@ -117,7 +117,7 @@ class SpareNodesTest {
         return new OperationChanged(1, from, new OperationStatus(to, "X", ""), AT);
     }
 
-    private void answers(int... numbers) {
+    private void receiveHeartbeats(int... numbers) {
         context.beginStep(new Moment(1_000_000, AT));
         for (int number : numbers) {
             context.detector()

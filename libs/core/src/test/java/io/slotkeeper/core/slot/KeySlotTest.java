@@ -29,7 +29,7 @@ class KeySlotTest {
         "x{y, x{y",
         "a}b{c}, c"
     })
-    void theTagStandsBetweenTheFirstBraceAndTheFirstOneAfterIt(String key, String hashed) {
+    void theHashTagIsBetweenTheFirstOpeningAndTheNextClosingBrace(String key, String hashed) {
         assertThat(KeySlot.of(key)).isEqualTo(reference(hashed.getBytes(UTF_8)));
     }
 

@@ -43,7 +43,7 @@ class SlotSetTest {
     }
 
     @Test
-    void rangesAreFewestAndTextIsReadBack() {
+    void rangesAreMinimalAndTextRoundTrips() {
         Property.check(300, input -> {
             Set<Integer> slots = input.draw("slots", sets(ints(0, 400), MAX_SIZE));
             SlotSet set = setOf(slots);
@@ -58,7 +58,7 @@ class SlotSetTest {
     }
 
     @Test
-    void allAndEmptyAreWhatTheySay() {
+    void allAndEmptyHaveTheExpectedSlots() {
         assertThat(SlotSet.all()).hasToString("0-16383");
         assertThat(SlotSet.all().size()).isEqualTo(16384);
         assertThat(SlotSet.empty().isEmpty()).isTrue();
@@ -75,7 +75,7 @@ class SlotSetTest {
         "1-2-3, is not a slot or slot range",
         "99999999999, is not a slot or slot range"
     })
-    void badTextIsNamed(String text, String message) {
+    void invalidTextIsRejectedWithAReason(String text, String message) {
         assertThatThrownBy(() -> SlotSet.parse(text))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining(message);

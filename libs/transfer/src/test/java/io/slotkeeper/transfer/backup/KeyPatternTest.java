@@ -26,7 +26,7 @@ class KeyPatternTest {
         "[, [, true",
         "**ü*, grün, true",
     })
-    void isReadAsServersDo(String pattern, String key, boolean matches) {
+    void matchesLikeTheServer(String pattern, String key, boolean matches) {
         assertThat(new KeyPattern(pattern).matches(key.getBytes(StandardCharsets.UTF_8)))
                 .isEqualTo(matches);
     }

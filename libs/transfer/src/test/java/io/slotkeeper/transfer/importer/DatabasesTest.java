@@ -18,14 +18,14 @@ class DatabasesTest {
     }
 
     @Test
-    void withoutARuleOnlyTheFirstIsTakenAndOthersAreNamed() throws IOException {
+    void withoutARuleOnlyDatabaseZeroIsImportedAndOthersAreAnError() throws IOException {
         Databases databases = Databases.parse(List.of());
         assertThat(databases.includes(0)).isTrue();
         assertThatThrownBy(() -> databases.includes(2)).hasMessageContaining("database 2", "--database");
     }
 
     @Test
-    void keysOfSeveralGetPrefixesAndAreFoundAgain() throws IOException {
+    void keysOfSeveralDatabasesGetReversiblePrefixes() throws IOException {
         Databases databases = Databases.parse(List.of("0", "3=three:"));
         assertThat(databases.includes(1)).isFalse();
         assertThat(databases.clusterName(key(0, "a"))).isEqualTo(bytes("a"));
@@ -42,7 +42,7 @@ class DatabasesTest {
     }
 
     @Test
-    void keysThatNoRuleMakesAreNobodys() {
+    void aKeyThatMatchesNoRuleHasNoSourceKey() {
         assertThat(Databases.parse(List.of("3=three:")).sourceKey(bytes("a"))).isEmpty();
     }
 }

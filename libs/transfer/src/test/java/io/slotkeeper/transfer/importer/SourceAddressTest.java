@@ -18,7 +18,7 @@ class SourceAddressTest {
         "10.0.0.1, redis://10.0.0.1:6379",
         "redis://[::1]:7000, redis://[::1]:7000"
     })
-    void readsAddressesAsPeopleWriteThem(String text, String address) {
+    void acceptsCommonAddressFormats(String text, String address) {
         assertThat(SourceAddress.parse(text)).hasToString(address);
     }
 
@@ -30,7 +30,7 @@ class SourceAddressTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"redis://:secret@old", "redis://user:secret@old:7000", "secret@old"})
-    void doesNotRepeatAPassword(String text) {
+    void neverPrintsAPassword(String text) {
         assertThatThrownBy(() -> SourceAddress.parse(text))
                 .hasMessageContaining("--source-password-file")
                 .hasMessageNotContaining("secret");
@@ -38,7 +38,7 @@ class SourceAddressTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"http://old", "redis://", "redis://old/x", "redis://old:port", ""})
-    void refusesWhatIsNone(String text) {
+    void rejectsInvalidAddresses(String text) {
         assertThatThrownBy(() -> SourceAddress.parse(text)).hasMessageContaining("redis://HOST:PORT");
     }
 }

@@ -48,7 +48,7 @@ class SourceFenceIT {
     }
 
     @AfterEach
-    void end() {
+    void tearDown() {
         fence.close();
         source.close();
         server.close();
@@ -56,7 +56,7 @@ class SourceFenceIT {
     }
 
     @Test
-    void itEndsByItselfAndCannotBeKeptThen() throws IOException {
+    void aFenceExpiresAndCannotBeMadePermanentAfterwards() throws IOException {
         fence.fenceFor(PAUSE.toNanos());
 
         await().atMost(SOON).ignoreExceptions().untilAsserted(() -> source.command("SET", "key", "v"));
@@ -83,7 +83,7 @@ class SourceFenceIT {
     }
 
     @Test
-    void oneThatIsKeptOutlastsItsTime() throws IOException {
+    void aPermanentFenceDoesNotExpire() throws IOException {
         // Holding the fence's lock keeps the fence from expiring between the two calls, however slow the machine is.
         SourceFence locked = fence;
         synchronized (locked) {

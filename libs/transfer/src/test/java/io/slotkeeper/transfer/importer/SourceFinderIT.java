@@ -43,7 +43,7 @@ class SourceFinderIT {
 
     /** Such a node would report that there is nothing to replicate and nothing to fence. */
     @Test
-    void aNodeThatHasLeftItsClusterIsNotBelieved() throws IOException {
+    void aNodeThatHasLeftItsClusterIsNotTrusted() throws IOException {
         try (NativeCluster cluster = NativeCluster.start(RedisBinary.find(), 1, 1, NODE_TIMEOUT);
                 RedisProbe replica = new RedisProbe(cluster.addresses().get(1))) {
             SourceFinder finder = finder(cluster.addresses().get(1));
@@ -59,7 +59,7 @@ class SourceFinderIT {
 
     /** If the node learns of the change in time, it reports that the slot has no owner. */
     @Test
-    void aNodeThatHasNotHeardOfAChangeIsNotBelieved() throws IOException {
+    void aNodeWithAnOutdatedSlotMapIsNotTrusted() throws IOException {
         try (NativeCluster cluster = NativeCluster.start(RedisBinary.find(), 2, 0, NODE_TIMEOUT);
                 RedisProbe last = new RedisProbe(cluster.addresses().get(1))) {
             SourceFinder finder = finder(cluster.addresses().get(0));
@@ -72,7 +72,7 @@ class SourceFinderIT {
     }
 
     @Test
-    void keysInAnotherDatabaseOfAClusterAreNotLeftBehindUnasked() {
+    void keysInAnotherDatabaseOfAClusterAreNotSkippedSilently() {
         Optional<RedisBinary> valkey = RedisBinary.find(binary -> binary.isValkey() && binary.major() >= 9);
         assumeTrue(valkey.isPresent(), "no Valkey 9 here; name one in " + RedisBinary.EXTRA_SERVERS_VARIABLE);
         try (NativeCluster cluster = NativeCluster.start(
@@ -97,6 +97,6 @@ class SourceFinderIT {
                 Optional.empty(),
                 new ImportOptions.Managed(false, false),
                 spool,
-                news -> {}));
+                message -> {}));
     }
 }

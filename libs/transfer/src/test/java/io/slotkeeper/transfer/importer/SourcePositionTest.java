@@ -26,7 +26,7 @@ class SourcePositionTest {
     })
     void continuation(
             String name,
-            String run,
+            String runId,
             String role,
             String id,
             long offset,
@@ -36,7 +36,7 @@ class SourcePositionTest {
         String info = "role:" + role + "\r\nmaster_replid:" + id + "\r\nmaster_replid2:" + previous
                 + "\r\nmaster_repl_offset:" + offset + "\r\nsecond_repl_offset:" + switched + "\r\n";
 
-        assertThat(IMPORTED.isContinuedBy(run, ServerReply.scalar('$', info.getBytes(StandardCharsets.US_ASCII))))
+        assertThat(IMPORTED.isContinuedBy(runId, ServerReply.scalar('$', info.getBytes(StandardCharsets.US_ASCII))))
                 .as(name)
                 .isEqualTo(expected);
     }

@@ -64,7 +64,7 @@ class SourceReaderIT {
     }
 
     @AfterEach
-    void end() {
+    void tearDown() {
         reader.close();
         script.close();
         source.close();
@@ -73,30 +73,30 @@ class SourceReaderIT {
     }
 
     @Test
-    void aDeletedKeyDoesNotPassForPresent() throws Exception {
+    void aDeletedKeyIsNotMistakenForPresent() throws Exception {
         List<SourceKey> keys = List.of(key("kept"), key("deleted"));
 
         assertThat(afterTheScript(() -> reader.absent(keys))).containsExactly(key("deleted"));
     }
 
     @Test
-    void aQuestionIsAskedAgain() throws Exception {
+    void aQueryIsRetried() throws Exception {
         assertThat(afterTheScript(() -> reader.ask("DBSIZE")).integer()).isOne();
     }
 
     /** Otherwise the import would consider itself up to date. */
     @Test
-    void whoCannotWaitGetsNoAnswer() {
+    void aSingleAttemptReturnsNoReply() {
         assertThat(reader.askOnce("INFO", "replication")).isEmpty();
     }
 
-    private <T> T afterTheScript(Callable<T> question) throws Exception {
-        FutureTask<T> answer = new FutureTask<>(question);
-        new Thread(answer).start();
-        assertThatThrownBy(() -> answer.get(BUSY.toMillis(), TimeUnit.MILLISECONDS))
+    private <T> T afterTheScript(Callable<T> query) throws Exception {
+        FutureTask<T> result = new FutureTask<>(query);
+        new Thread(result).start();
+        assertThatThrownBy(() -> result.get(BUSY.toMillis(), TimeUnit.MILLISECONDS))
                 .isInstanceOf(TimeoutException.class);
         script.close();
-        return answer.get(SOON.toSeconds(), TimeUnit.SECONDS);
+        return result.get(SOON.toSeconds(), TimeUnit.SECONDS);
     }
 
     private static SourceKey key(String name) {

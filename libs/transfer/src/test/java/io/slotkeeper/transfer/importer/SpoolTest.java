@@ -16,27 +16,27 @@ import org.junit.jupiter.api.io.TempDir;
 
 class SpoolTest {
     /** Large enough to need a second file. */
-    private static final int MUCH = 70 << 20;
+    private static final int LARGE_BYTES = 70 << 20;
 
     @TempDir
     Path directory;
 
     @Test
-    void givesEverythingInItsOrderAndLeavesNoFile() throws IOException {
+    void returnsAllBytesInOrderAndLeavesNoFile() throws IOException {
         byte[] chunk = new byte[1 << 20];
         new Random(1).nextBytes(chunk);
         try (Spool spool = new Spool(directory)) {
             OutputStream out = spool.output();
-            for (int i = 0; i < MUCH / chunk.length; i++) {
+            for (int i = 0; i < LARGE_BYTES / chunk.length; i++) {
                 out.write(chunk);
             }
-            assertThat(spool.unreadBytes()).isEqualTo(MUCH);
+            assertThat(spool.unreadBytes()).isEqualTo(LARGE_BYTES);
             try (Stream<Path> files = Files.list(directory)) {
                 assertThat(files).as("files that a killed process would leave").isEmpty();
             }
             CompletableFuture<Void> writer = CompletableFuture.runAsync(() -> spool.end(null));
             try (InputStream in = spool.input()) {
-                for (int i = 0; i < MUCH / chunk.length; i++) {
+                for (int i = 0; i < LARGE_BYTES / chunk.length; i++) {
                     assertThat(in.readNBytes(chunk.length)).isEqualTo(chunk);
                 }
                 assertThat(in.read()).isEqualTo(-1);
@@ -46,7 +46,7 @@ class SpoolTest {
     }
 
     @Test
-    void tellsAFailureBehindTheLastByte() throws IOException {
+    void reportsAFailureAfterTheLastByte() throws IOException {
         try (Spool spool = new Spool(directory)) {
             try (OutputStream out = spool.output()) {
                 out.write(7);
@@ -59,14 +59,14 @@ class SpoolTest {
     }
 
     @Test
-    void waitsNoLongerThanItIsTold() throws IOException {
+    void waitsNoLongerThanTheTimeout() throws IOException {
         try (Spool spool = new Spool(directory)) {
             assertThat(spool.take(new byte[9], 0, 9, 1)).isZero();
         }
     }
 
     @Test
-    void saysWhereThereIsNoRoom() throws IOException {
+    void namesTheDirectoryThatCannotBeWritten() throws IOException {
         try (Spool spool = new Spool(directory.resolve("missing"))) {
             assertThatThrownBy(() -> spool.output().write(7)).hasMessageContaining("missing", "--buffer");
         }

@@ -47,7 +47,7 @@ class NodeLinkIT {
      */
     @Test
     @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
-    void whatWasStillOnItsWayDoesNotArriveAfterTheLinkIsClosed() throws IOException {
+    void unsentDataIsDiscardedWhenTheLinkIsClosed() throws IOException {
         assumeTrue(OS.LINUX.isCurrentOs(), "depends on the sizes of Linux's socket buffers");
         try (LocalRedisGroup group = LocalRedisGroup.start(RedisBinary.find(), 1, options -> options);
                 RedisProbe probe = new RedisProbe(group.server(0).address())) {

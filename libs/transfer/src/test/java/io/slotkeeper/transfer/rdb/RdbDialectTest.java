@@ -158,7 +158,7 @@ class RdbDialectTest {
     }
 
     @Test
-    void whatIsNotUnderstoodStaysUnchanged() {
+    void unknownPayloadsStayUnchanged() {
         byte[] unknownType = payload(15, 31, "v");
         byte[] longerStream = payload(15, 27, stream(5, false, false), 1);
 

@@ -26,7 +26,7 @@ class ClusterIdentityTest {
     private Certificates coordinator;
 
     @BeforeAll
-    void make() {
+    void createCertificates() {
         plain = Certificates.in(directory);
         agent = Certificates.member(directory, "a1", "slotkeeper-agent");
         coordinator = Certificates.member(directory, "c1", "other+OU=Slotkeeper-Coordinator");
@@ -37,7 +37,7 @@ class ClusterIdentityTest {
     }
 
     @Test
-    void aCoordinatorMayDoWhatAnAgentMayAndNotTheOtherWayRound() {
+    void aCoordinatorCertificateIsValidForAnAgentButNotViceVersa() {
         assertThat(ClusterIdentity.read(files(agent), ClusterRole.AGENT).expiresAt()).isAfter(Instant.now());
         ClusterIdentity.read(files(coordinator), ClusterRole.AGENT);
         ClusterIdentity.read(files(coordinator), ClusterRole.COORDINATOR);
@@ -45,23 +45,23 @@ class ClusterIdentityTest {
     }
 
     @Test
-    void filesThatCannotBeMeantAreRefusedWithTheReason() throws IOException {
+    void invalidFilesAreRefusedWithTheReason() throws IOException {
         assertRefused(files(plain), ClusterRole.AGENT, "names no role");
-        Path authority = agent.authority();
+        Path ca = agent.authority();
         assertRefused(
-                new ClusterFiles(authority, agent.certificate(), coordinator.key()),
+                new ClusterFiles(ca, agent.certificate(), coordinator.key()),
                 ClusterRole.AGENT,
                 coordinator.key() + " is not the key of the certificate in " + agent.certificate());
         assertRefused(
-                new ClusterFiles(authority, agent.key(), agent.key()),
+                new ClusterFiles(ca, agent.key(), agent.key()),
                 ClusterRole.AGENT,
                 agent.key() + " holds no certificate");
         assertRefused(
-                new ClusterFiles(authority, agent.certificate(), agent.certificate()),
+                new ClusterFiles(ca, agent.certificate(), agent.certificate()),
                 ClusterRole.AGENT,
                 agent.certificate() + " contains no unencrypted private key");
         assertRefused(
-                new ClusterFiles(authority, directory.resolve("none.pem"), agent.key()),
+                new ClusterFiles(ca, directory.resolve("none.pem"), agent.key()),
                 ClusterRole.AGENT,
                 "none.pem cannot be read");
         Path other = Files.createDirectory(directory.resolve("other"));
@@ -72,7 +72,7 @@ class ClusterIdentityTest {
     }
 
     @Test
-    void aFileThatWasSavedWithAByteOrderMarkAndCarriageReturnsIsTheSame() throws IOException {
+    void acceptsFilesWithAByteOrderMarkAndCarriageReturns() throws IOException {
         Path windows = Files.createDirectory(directory.resolve("windows"));
         ClusterFiles saved = new ClusterFiles(
                 asOnWindows(agent.authority(), windows),
@@ -88,9 +88,9 @@ class ClusterIdentityTest {
     }
 
     @Test
-    void filesAreReadAgainWhenTheyFitEachOther() throws IOException {
-        Path place = Files.createDirectory(directory.resolve("renewed"));
-        ClusterFiles own = new ClusterFiles(agent.authority(), place.resolve("own.pem"), place.resolve("own.key"));
+    void filesAreReloadedOnceKeyAndCertificateMatch() throws IOException {
+        Path renewed = Files.createDirectory(directory.resolve("renewed"));
+        ClusterFiles own = new ClusterFiles(agent.authority(), renewed.resolve("own.pem"), renewed.resolve("own.key"));
         put(agent, own);
         ClusterIdentity identity = ClusterIdentity.read(own, ClusterRole.AGENT);
         try (identity) {

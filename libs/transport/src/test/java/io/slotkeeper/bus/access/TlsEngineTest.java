@@ -31,7 +31,7 @@ class TlsEngineTest {
     private final Vertx vertx = Vertx.vertx();
 
     @BeforeAll
-    static void make(@TempDir Path directory) {
+    static void createCertificates(@TempDir Path directory) {
         certificates = Certificates.in(directory);
     }
 
@@ -47,20 +47,20 @@ class TlsEngineTest {
         "TLSv1.3, TLS_AES_128_GCM_SHA256, TLS_AES_128_GCM_SHA256",
         "TLSv1.2, TLS_ECDHE_ECDSA_WITH_AES_256_GCM_SHA384, TLS_ECDHE_ECDSA_WITH_AES_256_GCM_SHA384"
     })
-    void chaChaIsChosenWhereTheOtherEndHasIt(String protocol, String onlySuite, String chosen) {
+    void chaChaIsPreferredIfThePeerSupportsIt(String protocol, String onlySuite, String chosen) {
         NetClientOptions other = client().setEnabledSecureTransportProtocols(Set.of(protocol))
                 .setTrustOptions(new PemTrustOptions()
                         .addCertPath(certificates.authority().toString()));
         if (onlySuite != null) {
             other.addEnabledCipherSuite(onlySuite);
         }
-        assertThat(suiteAgreedWith(other)).isEqualTo(chosen);
+        assertThat(negotiatedSuite(other)).isEqualTo(chosen);
     }
 
     @Test
     void certificatesAreNotCheckedOnAnEventLoop() {
         List<Boolean> onEventLoop = new CopyOnWriteArrayList<>();
-        X509TrustManager noting = new X509TrustManager() {
+        X509TrustManager recording = new X509TrustManager() {
             @Override
             public void checkClientTrusted(X509Certificate[] chain, String type) {}
 
@@ -74,7 +74,7 @@ class TlsEngineTest {
                 return new X509Certificate[0];
             }
         };
-        suiteAgreedWith(client().setSslEngineOptions(new TlsEngine()).setTrustOptions(TrustOptions.wrap(noting)));
+        negotiatedSuite(client().setSslEngineOptions(new TlsEngine()).setTrustOptions(TrustOptions.wrap(recording)));
         assertThat(onEventLoop).containsExactly(false);
     }
 
@@ -82,7 +82,7 @@ class TlsEngineTest {
         return new NetClientOptions().setSsl(true).setHostnameVerificationAlgorithm("");
     }
 
-    private String suiteAgreedWith(NetClientOptions options) {
+    private String negotiatedSuite(NetClientOptions options) {
         NetServerOptions server = new NetServerOptions()
                 .setSsl(true)
                 .setSslEngineOptions(new TlsEngine())

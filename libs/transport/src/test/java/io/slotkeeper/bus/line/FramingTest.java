@@ -20,11 +20,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests message framing over a real connection. */
 class FramingTest {
-    private static final int LONGEST = 200_000;
+    private static final int MAX_LENGTH = 200_000;
 
     private final Vertx vertx = Vertx.vertx();
     private final NetClient client = vertx.createNetClient();
-    private final List<byte[]> heard = new CopyOnWriteArrayList<>();
+    private final List<byte[]> received = new CopyOnWriteArrayList<>();
     private final Random random = new Random(1);
 
     @AfterEach
@@ -34,40 +34,40 @@ class FramingTest {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 3, 7, 1000})
-    void messagesArriveWholeHoweverTheyAreCut(int piece) {
-        List<byte[]> sent = IntStream.of(1, 2, 5, 60, 1, Math.min(LONGEST, 300 * piece), 9)
+    void messagesAreReassembledFromChunksOfAnySize(int chunkSize) {
+        List<byte[]> sent = IntStream.of(1, 2, 5, 60, 1, Math.min(MAX_LENGTH, 300 * chunkSize), 9)
                 .mapToObj(this::message)
                 .toList();
         Buffer all = Buffer.buffer();
         sent.forEach(message -> Framing.append(all, message));
 
-        NetSocket socket = connect(heard::add);
-        for (int at = 0; at < all.length(); at += piece) {
-            socket.write(all.getBuffer(at, Math.min(all.length(), at + piece))).await();
+        NetSocket socket = connect(received::add);
+        for (int at = 0; at < all.length(); at += chunkSize) {
+            socket.write(all.getBuffer(at, Math.min(all.length(), at + chunkSize))).await();
         }
 
-        Awaitility.await().until(() -> heard.size() >= sent.size());
-        assertThat(heard).containsExactlyElementsOf(sent);
+        Awaitility.await().until(() -> received.size() >= sent.size());
+        assertThat(received).containsExactlyElementsOf(sent);
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {-1, 0, LONGEST + 1})
-    void anImpossibleLengthEndsTheConnectionAfterWhatCameBefore(int length) {
+    @ValueSource(ints = {-1, 0, MAX_LENGTH + 1})
+    void anInvalidLengthClosesTheConnectionAfterEarlierMessages(int length) {
         byte[] good = message(3);
         AtomicBoolean closed = new AtomicBoolean();
-        NetSocket socket = connect(heard::add).closeHandler(v -> closed.set(true));
+        NetSocket socket = connect(received::add).closeHandler(v -> closed.set(true));
 
         socket.write(Framing.append(Framing.append(Buffer.buffer(), good).appendInt(length), message(3)));
 
         Awaitility.await().untilTrue(closed);
-        assertThat(heard).containsExactly(good);
+        assertThat(received).containsExactly(good);
     }
 
     @Test
-    void soDoesAMessageThatCannotBeTakenIn() {
+    void aFailingHandlerClosesTheConnection() {
         AtomicBoolean closed = new AtomicBoolean();
         NetSocket socket = connect(message -> {
-                    heard.add(message);
+                    received.add(message);
                     throw new IllegalStateException("broken");
                 })
                 .closeHandler(v -> closed.set(true));
@@ -75,7 +75,7 @@ class FramingTest {
         socket.write(Framing.append(Framing.append(Buffer.buffer(), message(3)), message(3)));
 
         Awaitility.await().untilTrue(closed);
-        assertThat(heard).hasSize(1);
+        assertThat(received).hasSize(1);
     }
 
     private byte[] message(int length) {
@@ -86,7 +86,7 @@ class FramingTest {
 
     private NetSocket connect(Handler<byte[]> handler) {
         int port = vertx.createNetServer()
-                .connectHandler(socket -> Framing.read(socket, LONGEST, handler))
+                .connectHandler(socket -> Framing.read(socket, MAX_LENGTH, handler))
                 .listen(0, "127.0.0.1")
                 .await()
                 .actualPort();

@@ -34,49 +34,49 @@ class SeriesTest {
     @AfterEach
     void close() {
         running.forEach(vertx -> vertx.close().await());
-        assertThat(listeners).allSatisfy(SeriesTest::assertBriefOnlyAfterWhole);
+        assertThat(listeners).allSatisfy(SeriesTest::assertDeltaOnlyAfterFullMessage);
     }
 
-    private static void assertBriefOnlyAfterWhole(List<String> heard) {
-        String whole = "";
-        for (String message : heard) {
+    private static void assertDeltaOnlyAfterFullMessage(List<String> received) {
+        String full = "";
+        for (String message : received) {
             if (message.startsWith("(")) {
-                assertThat(message).isEqualTo(brief(whole));
+                assertThat(message).isEqualTo(delta(full));
             } else {
-                whole = message;
+                full = message;
             }
         }
     }
 
     @Test
-    void twoOnOneLineHaveAListenerEach() {
+    void twoSeriesOnOneConnectionHaveSeparateListeners() {
         coordinator(0).transport().subscribeSeries(ADDRESS, this::listener);
         MessageTransport agent = agent();
         Map<String, Series> both = Map.of("one", agent.series(ADDRESS), "other", agent.series(ADDRESS));
 
-        both.forEach((word, series) -> repeatUntilHeardBriefly(series, word));
+        both.forEach((word, series) -> repeatUntilDeltaReceived(series, word));
         both.forEach((word, series) -> repeat(series, word));
         both.forEach((word, series) -> {
             series.send(bytes(word + " more"));
-            repeatUntilHeardBriefly(series, word + " more");
+            repeatUntilDeltaReceived(series, word + " more");
         });
 
-        assertThat(listeners).noneMatch(heard -> heard.contains("one") && heard.contains("other"));
+        assertThat(listeners).noneMatch(received -> received.contains("one") && received.contains("other"));
     }
 
     @Test
-    void whoHearsSingleMessagesGetsAllOfThemWhole() {
+    void aPlainSubscriberGetsOnlyFullMessages() {
         List<String> single = new CopyOnWriteArrayList<>();
         coordinator(0).transport().subscribe(ADDRESS, message -> single.add(new String(message, UTF_8)));
         coordinator(0).transport().subscribeSeries(ADDRESS, this::listener);
 
-        repeatUntil(agent().series(ADDRESS), "up", () -> single.size() > 3 && isHeard(brief("up")));
+        repeatUntil(agent().series(ADDRESS), "up", () -> single.size() > 3 && isReceived(delta("up")));
 
         assertThat(single).containsOnly("up");
     }
 
     @Test
-    void singleMessagesAreHeardToo() {
+    void aSeriesSubscriberAlsoGetsPlainMessages() {
         coordinator(0).transport().subscribeSeries(ADDRESS, this::listener);
         MessageTransport agent = agent();
 
@@ -87,26 +87,26 @@ class SeriesTest {
     }
 
     @Test
-    void aNewConnectionBeginsWithAWholeMessage() {
+    void aNewConnectionStartsWithAFullMessage() {
         ConnectionManager first = coordinator(0);
         first.transport().subscribeSeries(ADDRESS, this::listener);
         Series series = agent().series(ADDRESS);
-        repeatUntilHeardBriefly(series, "up");
+        repeatUntilDeltaReceived(series, "up");
 
         first.vertx().close().await();
         listeners.clear();
         coordinator(coordinators.iterator().next().port()).transport().subscribeSeries(ADDRESS, this::listener);
 
-        repeatUntilHeardBriefly(series, "up");
+        repeatUntilDeltaReceived(series, "up");
     }
 
     @Test
-    void aWholeMessageThatWasDroppedIsSentAgain() {
+    void aDroppedFullMessageIsSentAgain() {
         ConnectionManager slow = coordinator(0);
         slow.transport().subscribeSeries(ADDRESS, this::listener);
         MessageTransport agent = agent();
         Series series = agent.series(ADDRESS);
-        repeatUntilHeardBriefly(series, "up");
+        repeatUntilDeltaReceived(series, "up");
 
         CompletableFuture<Void> reading = new CompletableFuture<>();
         slow.transport().subscribe("ballast", message -> reading.join());
@@ -126,14 +126,14 @@ class SeriesTest {
             reading.complete(null);
         }
 
-        repeatUntilHeardBriefly(series, "down");
+        repeatUntilDeltaReceived(series, "down");
         assumeTrue(
-                listeners.stream().anyMatch(heard -> heard.contains("up") && heard.contains("down")),
+                listeners.stream().anyMatch(received -> received.contains("up") && received.contains("down")),
                 "the machine was so slow that the stalled connection was closed");
     }
 
-    private void repeatUntilHeardBriefly(Series series, String word) {
-        repeatUntil(series, word, () -> isHeard(brief(word)));
+    private void repeatUntilDeltaReceived(Series series, String word) {
+        repeatUntil(series, word, () -> isReceived(delta(word)));
     }
 
     private static void repeatUntil(Series series, String word, BooleanSupplier done) {
@@ -144,39 +144,39 @@ class SeriesTest {
     }
 
     private static void repeat(Series series, String word) {
-        series.sendDelta(bytes(brief(word)), () -> bytes(word));
+        series.sendDelta(bytes(delta(word)), () -> bytes(word));
     }
 
-    private boolean isHeard(String message) {
-        return listeners.stream().anyMatch(heard -> heard.contains(message));
+    private boolean isReceived(String message) {
+        return listeners.stream().anyMatch(received -> received.contains(message));
     }
 
     private Consumer<byte[]> listener() {
-        List<String> heard = new CopyOnWriteArrayList<>();
-        listeners.add(heard);
-        return message -> heard.add(new String(message, UTF_8));
+        List<String> received = new CopyOnWriteArrayList<>();
+        listeners.add(received);
+        return message -> received.add(new String(message, UTF_8));
     }
 
-    private ConnectionManager coordinator(int wish) {
-        ConnectionManager station = station();
-        int port = station.listen("127.0.0.1", wish).await();
+    private ConnectionManager coordinator(int requestedPort) {
+        ConnectionManager manager = manager();
+        int port = manager.listen("127.0.0.1", requestedPort).await();
         coordinators.add(SocketAddress.inetSocketAddress(port, "127.0.0.1"));
-        return station;
+        return manager;
     }
 
     private MessageTransport agent() {
-        ConnectionManager station = station();
-        station.dial(() -> coordinators);
-        return station.transport();
+        ConnectionManager manager = manager();
+        manager.dial(() -> coordinators);
+        return manager.transport();
     }
 
-    private ConnectionManager station() {
+    private ConnectionManager manager() {
         Vertx vertx = Vertx.vertx();
         running.add(vertx);
         return new ConnectionManager(vertx);
     }
 
-    private static String brief(String word) {
+    private static String delta(String word) {
         return "(" + word + ")";
     }
 

@@ -19,13 +19,13 @@ import redis.clients.jedis.HostAndPort;
 /** Tests the Node.js client program with a stub client that needs no cluster. */
 class ClientProgramTest {
     private static final HostAndPort NOWHERE = new HostAndPort("127.0.0.1", 1);
-    private static final Duration LIMIT = Duration.ofMinutes(1);
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
     @TempDir
     Path modules;
 
     @BeforeAll
-    static void needsNode() throws InterruptedException {
+    static void requireNodeJs() throws InterruptedException {
         boolean found;
         try {
             found = new ProcessBuilder("node", "--version").start().waitFor() == 0;
@@ -36,28 +36,28 @@ class ClientProgramTest {
     }
 
     @Test
-    void saysWhatBecomesOfEachOperation() throws IOException {
+    void reportsTheResultOfEachOperation() throws IOException {
         install("exports.Cluster = class {"
                 + " async set(key) { if (key === 'bench:2') throw new RangeError('no\\nmore'); }"
                 + " async get() {} };");
 
         try (Application application = start()) {
-            Polls.until(() -> missing(application), "the program", LIMIT);
+            Polls.until(() -> missing(application), "the program", TIMEOUT);
 
             assertThat(application.errors()).containsExactly("RangeError: no more");
-            ClientStats figures = new ClientStats();
-            application.report(figures);
-            assertThat(figures.errors()).isPositive();
-            assertThat(figures.writeGaps().get(0)).isGreaterThanOrEqualTo(Application.PAUSE.toNanos());
+            ClientStats stats = new ClientStats();
+            application.report(stats);
+            assertThat(stats.errors()).isPositive();
+            assertThat(stats.writeGaps().get(0)).isGreaterThanOrEqualTo(Application.PAUSE.toNanos());
         }
     }
 
     @Test
-    void oneThatEndsIsNamedWithWhatItSaid() throws IOException {
+    void aProgramThatExitsIsReportedWithItsOutput() throws IOException {
         install("exports.Cluster = class { constructor() { throw new Error('not for this version'); } };");
 
         try (Application application = start()) {
-            assertThatThrownBy(() -> Polls.until(() -> missing(application), "the program", LIMIT))
+            assertThatThrownBy(() -> Polls.until(() -> missing(application), "the program", TIMEOUT))
                     .isInstanceOf(BenchFailure.class)
                     .hasMessageContaining("ioredis has stopped")
                     .hasMessageContaining("not for this version");

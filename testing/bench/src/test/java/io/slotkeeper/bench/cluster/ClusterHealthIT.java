@@ -15,13 +15,13 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 
 class ClusterHealthIT {
-    private static final Duration LIMIT = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     /**
      * Benchmarks ask a primary for its replicas. A client that gets an empty list waits forever for the killed primary.
      */
     @Test
-    void aPairThatFormedWithinItsHandshakeIsWellOnlyOnceThePrimaryListsItsReplica() {
+    void aPairFormedDuringItsHandshakeIsHealthyOnlyOnceThePrimaryListsItsReplica() {
         try (LocalRedisGroup group = LocalRedisGroup.start(2);
                 RedisProbe primary = new RedisProbe(group.addresses().get(0));
                 RedisProbe replica = new RedisProbe(group.addresses().get(1))) {
@@ -41,7 +41,7 @@ class ClusterHealthIT {
             await(() ->
                     replica.clusterNodes().stream().anyMatch(node -> node.id().equals(id)));
             replica.command("CLUSTER", "REPLICATE", id);
-            Polls.until(new ClusterHealth(group.addresses(), 1)::findProblem, "the pair", LIMIT);
+            Polls.until(new ClusterHealth(group.addresses(), 1)::findProblem, "the pair", TIMEOUT);
 
             assertThat(primary.clusterNodes()).map(ListedNode::primaryId).contains(Optional.of(id));
         }
@@ -50,7 +50,7 @@ class ClusterHealthIT {
     /** Polls every millisecond, because the handshake completes within 100 ms. */
     private static void await(Callable<Boolean> condition) {
         Awaitility.await()
-                .atMost(LIMIT)
+                .atMost(TIMEOUT)
                 .pollInSameThread()
                 .pollInterval(Duration.ofMillis(1))
                 .until(condition);

@@ -34,17 +34,17 @@ class LauncherCpuLimitTest {
             4:cpu:/                  | cpu/cpu.cfs_quota_us      | -1          | false
             4:cpuset:/pods           | cpu/pods/cpu.cfs_quota_us | 5000        | false
             """)
-    void findsTheLimitOfItsGroupOrOfOneAbove(String membership, String file, String limit, boolean limited)
+    void findsTheLimitOfItsCgroupOrOfAParent(String membership, String file, String limit, boolean limited)
             throws IOException, InterruptedException {
         write("proc/self/cgroup", membership);
         write("sys/fs/cgroup/" + file, limit);
 
-        assertThat(answer()).isEqualTo(Boolean.toString(limited));
+        assertThat(runFunction()).isEqualTo(Boolean.toString(limited));
     }
 
     @Test
     void findsNoneWithoutControlGroups() throws IOException, InterruptedException {
-        assertThat(answer()).isEqualTo("false");
+        assertThat(runFunction()).isEqualTo("false");
     }
 
     private void write(String name, String line) throws IOException {
@@ -53,7 +53,7 @@ class LauncherCpuLimitTest {
         Files.writeString(file, line + "\n");
     }
 
-    private String answer() throws IOException, InterruptedException {
+    private String runFunction() throws IOException, InterruptedException {
         Matcher function = FUNCTION.matcher(Files.readString(Path.of("..", "..", "slotkeeper")));
         assertThat(function.find()).as("has_cpu_limit in the launcher").isTrue();
         String script = "set -euf\n"
@@ -63,8 +63,8 @@ class LauncherCpuLimitTest {
                 .directory(root.toFile())
                 .redirectErrorStream(true)
                 .start();
-        String said = String.join("\n", shell.inputReader().lines().toList());
-        assertThat(shell.waitFor()).as(said).isZero();
-        return said;
+        String output = String.join("\n", shell.inputReader().lines().toList());
+        assertThat(shell.waitFor()).as(output).isZero();
+        return output;
     }
 }

@@ -12,7 +12,7 @@ class SlotOwnerTest {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 3, 5, 64})
-    void loadComesToEveryShardInTurn(int shards) {
+    void slotsAreInterleavedAcrossShards(int shards) {
         List<Integer> slots = SlotOwner.interleaved(shards, PER_SHARD);
         assertThat(slots).hasSize(shards * PER_SHARD).doesNotHaveDuplicates();
         for (int i = 0; i < slots.size(); i++) {
@@ -22,7 +22,7 @@ class SlotOwnerTest {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 3, 5, 64})
-    void slotOfShardLiesInsideItsPart(int shards) {
+    void slotOfShardLiesInsideItsRange(int shards) {
         for (int shard = 0; shard < shards; shard++) {
             assertThat(SlotOwner.slotOfShard(shard, shards))
                     .isBetween(first(shard, shards) + 1, first(shard + 1, shards) - 2);

@@ -75,7 +75,7 @@ class FailoverReportTest {
     }
 
     @Test
-    void jsonHoldsTheSameFigures() {
+    void jsonHasTheSameResults() {
         Map<String, Object> json = report(outcome("slotkeeper", 10), Map.of(1000, outcome("native 1000 ms", 2400)))
                 .document();
         assertThat(json)

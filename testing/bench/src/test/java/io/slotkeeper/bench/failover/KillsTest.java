@@ -14,7 +14,7 @@ class KillsTest {
     }
 
     @Test
-    void aNumberGivenCountsForEachOfThem() {
+    void anExplicitCountAppliesToEveryNativeCluster() {
         assertThat(FailoverBench.Kills.of(20, List.of(1000, 15_000), 7).natives())
                 .containsEntry(1000, 7)
                 .containsEntry(15_000, 7);

@@ -20,7 +20,7 @@ class FaultReportTest {
     private static final FaultResult OURS_ZONE = new FaultResult(List.of(1_000_000_000L), 0, Optional.empty());
 
     @Test
-    void theRatioIsThatToTheFastestOfTheOthers() {
+    void theRatioIsRelativeToTheFastestAlternative() {
         FaultReport report = report(OURS_CRASH, OURS_ZONE);
 
         assertThat(report.ratio(BenchFault.CRASH)).hasValue(100);
@@ -30,7 +30,7 @@ class FaultReportTest {
     }
 
     @Test
-    void whatNeverRecoveredHasNoFigureAndIsTold() {
+    void aVariantThatNeverRecoveredIsShownWithoutATime() {
         String text = print(report(OURS_CRASH, OURS_ZONE));
 
         assertThat(text)
@@ -52,7 +52,7 @@ class FaultReportTest {
     }
 
     @Test
-    void whatCannotBeMeasuredHereIsNoFailure() {
+    void aFaultThatCannotBeMeasuredIsNotAFailure() {
         assertThat(report(OURS_CRASH, FaultResult.notMeasured("no namespaces")).clean())
                 .isTrue();
         assertThat(Json.parse(report(OURS_CRASH, OURS_ZONE).json())
@@ -62,26 +62,26 @@ class FaultReportTest {
     }
 
     private static FaultReport report(FaultResult oursCrash, FaultResult oursZone) {
-        Map<String, Map<BenchFault, FaultResult>> figures = new LinkedHashMap<>();
-        figures.put(
+        Map<String, Map<BenchFault, FaultResult>> results = new LinkedHashMap<>();
+        results.put(
                 "slotkeeper",
                 Map.of(
                         BenchFault.CRASH, oursCrash,
                         BenchFault.ZONE_LOSS, oursZone,
                         BenchFault.SILENCE, FaultResult.notMeasured("no namespaces")));
-        figures.put(
+        results.put(
                 "native",
                 Map.of(
                         BenchFault.CRASH, new FaultResult(List.of(2_000_000_000L), 0, Optional.empty()),
                         BenchFault.ZONE_LOSS, new FaultResult(List.of(), 1, Optional.empty()),
                         BenchFault.SILENCE, FaultResult.notMeasured("no namespaces")));
-        figures.put(
+        results.put(
                 "sentinel",
                 Map.of(
                         BenchFault.CRASH, new FaultResult(List.of(3_000_000_000L), 0, Optional.empty()),
                         BenchFault.ZONE_LOSS, new FaultResult(List.of(4_000_000_000L), 0, Optional.empty()),
                         BenchFault.SILENCE, FaultResult.notMeasured("no namespaces")));
-        return new FaultReport(List.of(BenchFault.CRASH, BenchFault.ZONE_LOSS, BenchFault.SILENCE), figures);
+        return new FaultReport(List.of(BenchFault.CRASH, BenchFault.ZONE_LOSS, BenchFault.SILENCE), results);
     }
 
     private static String print(FaultReport report) {

@@ -18,23 +18,23 @@ class DistributionTest {
     }
 
     @Test
-    void ofOneValueIsThatValue() {
+    void allPercentilesOfOneValueAreThatValue() {
         assertThat(Distribution.ofNanos(List.of(5 * MILLI))).isEqualTo(new Distribution(1, 5, 5, 5, 5));
     }
 
     @Test
-    void ofFewValuesHasTheLargestAsP99() {
+    void p99OfFewValuesIsTheLargest() {
         Distribution values = Distribution.ofNanos(List.of(3 * MILLI, MILLI, 2 * MILLI));
         assertThat(values.p99()).isEqualTo(values.max()).isEqualTo(3);
     }
 
     @Test
-    void ofNothingIsRefused() {
+    void anEmptyListIsRejected() {
         assertThatThrownBy(() -> Distribution.ofNanos(List.of())).isInstanceOf(IllegalStateException.class);
     }
 
     @Test
-    void textShortensLargeAndSmallFigures() {
+    void textRoundsLargeAndSmallValues() {
         assertThat(Distribution.text(19_421.4)).isEqualTo("19421");
         assertThat(Distribution.text(7.14)).isEqualTo("7.1");
         assertThat(Distribution.text(0.034)).isEqualTo("0.03");

@@ -70,8 +70,8 @@ public final class FakeCoordinator implements Effect.Handler {
             if (cluster.keepsEffects()) {
                 effects.add(effect);
             }
-            if (effect instanceof Effect.ReportEvent note) {
-                cluster.trace(() -> name + " reports event " + note.shard() + " " + note.code());
+            if (effect instanceof Effect.ReportEvent event) {
+                cluster.trace(() -> name + " reports event " + event.shard() + " " + event.code());
             }
             effect.accept(this);
         }

@@ -54,8 +54,8 @@ final class FakeExecutor {
         return Optional.of(command)
                 .filter(AgentCommand.Promote.class::isInstance)
                 .flatMap(o -> guard.promotionRefusal((AgentCommand.Promote) o))
-                .filter(objection -> !cluster.has(Flaw.PROMISE_IGNORED))
-                .map(objection -> Result.REFUSED_PROMISED);
+                .filter(reason -> !cluster.has(Flaw.PROMISE_IGNORED))
+                .map(reason -> Result.REFUSED_PROMISED);
     }
 
     private Optional<Result> refusal(GuardedCommand command) {
@@ -100,8 +100,8 @@ final class FakeExecutor {
         };
     }
 
-    private Presence probe(AgentCommand.ProbeNode look) {
-        return cluster.probe(agent.name(), look.node().id());
+    private Presence probe(AgentCommand.ProbeNode probeCommand) {
+        return cluster.probe(agent.name(), probeCommand.node().id());
     }
 
     private String text(AgentCommand command, Result result) {
@@ -122,22 +122,22 @@ final class FakeExecutor {
     }
 
     private Result executeValidated(GuardedCommand command) {
-        AgentCommand order = command.command();
+        AgentCommand agentCommand = command.command();
         data.onCommand(command);
-        if (order instanceof AgentCommand.Dismiss) {
+        if (agentCommand instanceof AgentCommand.Dismiss) {
             agent.stop();
             return Result.DONE;
         }
-        if (order instanceof AgentCommand.Report) {
+        if (agentCommand instanceof AgentCommand.Report) {
             return Result.DONE;
         }
-        if (order instanceof AgentCommand.ProbeNode look) {
-            return probe(look) == Presence.ITSELF ? Result.DONE : Result.FAILED;
+        if (agentCommand instanceof AgentCommand.ProbeNode probeCommand) {
+            return probe(probeCommand) == Presence.ITSELF ? Result.DONE : Result.FAILED;
         }
-        if (order instanceof AgentCommand.StopScript) {
+        if (agentCommand instanceof AgentCommand.StopScript) {
             return redis.stopScript(node()) ? Result.DONE : Result.FAILED;
         }
-        if (order instanceof AgentCommand.Release) {
+        if (agentCommand instanceof AgentCommand.Release) {
             if (node().up && !guard.checkFullSyncAllowed(command.guard())) {
                 return Result.FAILED;
             }
@@ -146,33 +146,33 @@ final class FakeExecutor {
         if (!node().up) {
             return Result.FAILED;
         }
-        if (order instanceof AgentCommand.Drill drill) {
+        if (agentCommand instanceof AgentCommand.Drill drill) {
             return drill.dryRun() ? Result.DONE : injectFault(drill);
         }
-        if (order instanceof AgentCommand.KillNode) {
+        if (agentCommand instanceof AgentCommand.KillNode) {
             redis.crash(node());
             return Result.DONE;
         }
-        if (order instanceof AgentCommand.Unfence
+        if (agentCommand instanceof AgentCommand.Unfence
                 && !node().hung
                 && !guard.tryUnfence(command.guard().epoch())) {
             return Result.FAILED;
         }
-        if (order instanceof AgentCommand.AllowSync && !guard.checkFullSyncAllowed(command.guard())) {
+        if (agentCommand instanceof AgentCommand.AllowSync && !guard.checkFullSyncAllowed(command.guard())) {
             return Result.FAILED;
         }
-        if (order instanceof AgentCommand.Fence && !node().hung) {
+        if (agentCommand instanceof AgentCommand.Fence && !node().hung) {
             guard.onFenceCommand(command.guard().epoch());
         }
-        if (order instanceof AgentCommand.PauseWrites pause && !node().hung) {
+        if (agentCommand instanceof AgentCommand.PauseWrites pause && !node().hung) {
             guard.onWritesPaused(pause.millis());
         }
-        if (order instanceof AgentCommand.ResumeWrites resume
+        if (agentCommand instanceof AgentCommand.ResumeWrites resume
                 && !node().hung
                 && (!resume.afterDemotion() || node().role == NodeRole.REPLICA)) {
             guard.onWritesResumed();
         }
-        if (order instanceof AgentCommand.Promote promote && !node().hung) {
+        if (agentCommand instanceof AgentCommand.Promote promote && !node().hung) {
             if (!promote.isFor(node().runId) && !cluster.has(Flaw.RESTART_NOT_NOTICED)) {
                 return Result.FAILED;
             }
@@ -182,17 +182,17 @@ final class FakeExecutor {
         if (node().hung) {
             return Result.UNKNOWN;
         }
-        if (order instanceof SlotCommand.CopySlots slots) {
+        if (agentCommand instanceof SlotCommand.CopySlots slots) {
             return copy.execute(slots);
         }
-        if (order instanceof SlotCommand.CutOverSlots slots) {
+        if (agentCommand instanceof SlotCommand.CutOverSlots slots) {
             return copy.execute(slots);
         }
-        Result result = FakeAgentCommands.execute(order, node(), redis, cluster.time());
-        if (order instanceof AgentCommand.PauseWrites && result == Result.DONE) {
+        Result result = FakeAgentCommands.execute(agentCommand, node(), redis, cluster.time());
+        if (agentCommand instanceof AgentCommand.PauseWrites && result == Result.DONE) {
             cluster.faultTriggers().fire(FaultTriggers.Event.PAUSE, agent);
         }
-        if (order instanceof AgentCommand.Promote && result == Result.DONE) {
+        if (agentCommand instanceof AgentCommand.Promote && result == Result.DONE) {
             cluster.faultTriggers().fire(FaultTriggers.Event.PROMOTION, agent);
         }
         return result;

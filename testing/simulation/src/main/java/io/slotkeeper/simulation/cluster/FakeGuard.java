@@ -33,7 +33,7 @@ final class FakeGuard {
     private final FakeCluster cluster;
     private final FakeAgent agent;
     private LeaseKeeper keeper = new LeaseKeeper(LeaseTiming.defaults());
-    private final PeerLeaseGranter promises;
+    private final PeerLeaseGranter peerLeases;
     private final FenceTimer fences = new FenceTimer();
     private Optional<LeaseEffect.Kill> killed = Optional.empty();
     private boolean stopped;
@@ -46,7 +46,7 @@ final class FakeGuard {
     FakeGuard(FakeCluster cluster, FakeAgent agent) {
         this.cluster = cluster;
         this.agent = agent;
-        this.promises = new PeerLeaseGranter(agent.clockNanos() - (cluster.has(Flaw.PROMISE_FORGOTTEN) ? LONG_AGO_NANOS : 0));
+        this.peerLeases = new PeerLeaseGranter(agent.clockNanos() - (cluster.has(Flaw.PROMISE_FORGOTTEN) ? LONG_AGO_NANOS : 0));
     }
 
     /** Disables this guard because the agent process has exited. */
@@ -90,16 +90,16 @@ final class FakeGuard {
     }
 
     long peerDigest() {
-        List<NodeId> asked = keeper.peerReplicas();
-        if (!asked.equals(digested)) {
-            digested = asked;
-            digest = ViewDigest.ofNodes(asked);
+        List<NodeId> peers = keeper.peerReplicas();
+        if (!peers.equals(digested)) {
+            digested = peers;
+            digest = ViewDigest.ofNodes(peers);
         }
         return digest;
     }
 
     Optional<String> promotionRefusal(AgentCommand.Promote command) {
-        return promises.checkPromote(command, agent.clockNanos());
+        return peerLeases.checkPromote(command, agent.clockNanos());
     }
 
     void onPromoting(AgentCommand.Promote command, Guard guard) {
@@ -165,9 +165,9 @@ final class FakeGuard {
             node.fenced = node.fenced && (!node.up || node.hung);
         } else if (effect instanceof LeaseEffect.Unpause) {
             node.pausedUntilNanos = Long.MIN_VALUE;
-        } else if (effect instanceof LeaseEffect.MeasureCpuWait examine) {
+        } else if (effect instanceof LeaseEffect.MeasureCpuWait measure) {
             long waited = cluster.has(Flaw.WAITING_NOT_COUNTED) ? 0 : node.cpuWait.waitedNanos(cluster.nanos());
-            step(new LeaseEvent.CpuWaitMeasured(examine.runId(), waited));
+            step(new LeaseEvent.CpuWaitMeasured(measure.runId(), waited));
         } else if (effect instanceof LeaseEffect.Kill kill) {
             killed = Optional.of(kill);
             cluster.redis().crash(node);
@@ -230,7 +230,7 @@ final class FakeGuard {
 
     /** Answers another agent's request for a peer lease. */
     void onPeerLeaseRequest(PeerLeaseRequest request, FakeGuard requester) {
-        PeerLeaseReply reply = promises.answer(request, agent.lastView(), agent.dataMemory(), agent.clockNanos());
+        PeerLeaseReply reply = peerLeases.answer(request, agent.lastView(), agent.dataMemory(), agent.clockNanos());
         cluster.trace(() -> requester.agent.name() + " asks " + agent.name() + " for a peer lease for " + request.runId() + ": " + (reply.granted() ? "granted" : "refused"));
         if (reply.granted()) {
             cluster.faultTriggers().fire(FaultTriggers.Event.PROMISE, agent);

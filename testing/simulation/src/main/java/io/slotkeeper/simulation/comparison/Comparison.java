@@ -81,7 +81,7 @@ public final class Comparison {
         Optional<Difference> run() {
             Optional<Difference> difference = awaitSameState(0, FORMATION_TIMEOUT_NANOS);
             for (int i = 0; i < schedule.steps().size() && difference.isEmpty(); i++) {
-                difference = take(i + 1, schedule.steps().get(i));
+                difference = performAndCompare(i + 1, schedule.steps().get(i));
                 if (difference.isPresent() && hasHung(i)) {
                     return Optional.empty();
                 }
@@ -104,7 +104,7 @@ public final class Comparison {
                     && real.readStates().get(step.node()).isEmpty();
         }
 
-        private Optional<Difference> take(int number, Step step) {
+        private Optional<Difference> performAndCompare(int number, Step step) {
             boolean expected = simulated.perform(step);
             long end = System.nanoTime() + STEP_TIMEOUT_NANOS;
             boolean done = real.perform(step, number);

@@ -94,7 +94,7 @@ final class RealNodes implements Nodes {
             return false;
         }
         try {
-            take(step, node, number);
+            performOn(step, node, number);
             return true;
         } catch (JedisDataException e) {
             // A refusal is a valid result of the step.
@@ -102,7 +102,7 @@ final class RealNodes implements Nodes {
         }
     }
 
-    private void take(Step step, RealNode node, int number) {
+    private void performOn(Step step, RealNode node, int number) {
         switch (step.action()) {
             case WRITE -> node.write(number);
             case SAVE -> node.save();
@@ -137,10 +137,10 @@ final class RealNodes implements Nodes {
 
     @Override
     public List<Optional<ServerState>> readStates() {
-        return nodes.stream().map(this::look).toList();
+        return nodes.stream().map(this::readState).toList();
     }
 
-    private Optional<ServerState> look(RealNode node) {
+    private Optional<ServerState> readState(RealNode node) {
         if (node.condition() != NodeAction.Condition.RUNNING) {
             return Optional.empty();
         }

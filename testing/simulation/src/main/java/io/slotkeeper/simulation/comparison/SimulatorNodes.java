@@ -102,10 +102,10 @@ final class SimulatorNodes implements Nodes {
 
     @Override
     public List<Optional<ServerState>> readStates() {
-        return IntStream.range(0, layout.nodes()).mapToObj(this::look).toList();
+        return IntStream.range(0, layout.nodes()).mapToObj(this::readState).toList();
     }
 
-    private Optional<ServerState> look(int number) {
+    private Optional<ServerState> readState(int number) {
         FakeNode node = nodes.node(number);
         if (condition(node) != NodeAction.Condition.RUNNING) {
             return Optional.empty();

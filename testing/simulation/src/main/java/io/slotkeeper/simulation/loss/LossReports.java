@@ -53,8 +53,8 @@ final class LossReports {
                     nodesOf(election),
                     0,
                     estimateNanos.getOrDefault(election, Long.MIN_VALUE)));
-        } else if (record instanceof DecisionRecorded note && LOSS_CODES.contains(note.code())) {
-            reports.add(new LossReport(note.shard(), nanos, nodesIn(note.text(), before), LossReport.UNKNOWN, nanos));
+        } else if (record instanceof DecisionRecorded decision && LOSS_CODES.contains(decision.code())) {
+            reports.add(new LossReport(decision.shard(), nanos, nodesIn(decision.text(), before), LossReport.UNKNOWN, nanos));
         }
     }
 

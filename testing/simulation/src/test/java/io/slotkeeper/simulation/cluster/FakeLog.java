@@ -23,7 +23,7 @@ public final class FakeLog implements FakeConsensus {
     private final FakeCodec codec;
     private final FakeCluster cluster;
     private final List<FakeCoordinator> coordinators = new ArrayList<>();
-    private final List<FakeCoordinator> unaware = new ArrayList<>();
+    private final List<FakeCoordinator> deposedUnnoticed = new ArrayList<>();
     private final List<SlotMapRecord> records = new ArrayList<>();
     private final Deque<Failure> failures = new ArrayDeque<>();
     private ClusterState state = ClusterState.initial();
@@ -31,7 +31,7 @@ public final class FakeLog implements FakeConsensus {
     private long term;
     private long commitMicros = 1000;
 
-    private record Failure(Predicate<SlotMapRecord> which, boolean committedAnyway) {}
+    private record Failure(Predicate<SlotMapRecord> matches, boolean committedAnyway) {}
 
     FakeLog(FakeCluster cluster) {
         this.cluster = cluster;
@@ -67,8 +67,8 @@ public final class FakeLog implements FakeConsensus {
      *
      * @param committedAnyway whether the record is committed although the leader sees a timeout
      */
-    public void failNext(Predicate<SlotMapRecord> which, boolean committedAnyway) {
-        failures.add(new Failure(which, committedAnyway));
+    public void failNext(Predicate<SlotMapRecord> matches, boolean committedAnyway) {
+        failures.add(new Failure(matches, committedAnyway));
     }
 
     @Override
@@ -78,11 +78,11 @@ public final class FakeLog implements FakeConsensus {
 
     @Override
     public void onNetworkHealed() {
-        unaware.forEach(deposed -> {
+        deposedUnnoticed.forEach(deposed -> {
             deposed.step(new ControlEvent.LeadershipLost());
             deposed.step(new ControlEvent.StateReplaced(state));
         });
-        unaware.clear();
+        deposedUnnoticed.clear();
     }
 
     void elect(FakeCoordinator next) {
@@ -98,7 +98,7 @@ public final class FakeLog implements FakeConsensus {
     /** Elects another leader. The old leader does not notice, and receives no further records. */
     void electUnnoticed(FakeCoordinator next) {
         onNetworkHealed();
-        unaware.add(leader);
+        deposedUnnoticed.add(leader);
         leader = next;
         term++;
         next.step(new ControlEvent.LeadershipGained(term, state, "cluster-1"));
@@ -106,22 +106,22 @@ public final class FakeLog implements FakeConsensus {
 
     @Override
     public void propose(FakeCoordinator proposer, SlotMapRecord record) {
-        long proposedIn = term;
-        time.after(commitMicros, () -> decide(proposer, record, proposedIn));
+        long proposedTerm = term;
+        time.after(commitMicros, () -> decide(proposer, record, proposedTerm));
     }
 
     @Override
-    public void confirm(FakeCoordinator asker, long askedFor, Consumer<Boolean> answer) {
-        time.after(CONFIRM_MICROS, () -> answer.accept(askedFor == term));
+    public void confirm(FakeCoordinator requester, long requestedTerm, Consumer<Boolean> callback) {
+        time.after(CONFIRM_MICROS, () -> callback.accept(requestedTerm == term));
     }
 
-    private void decide(FakeCoordinator proposer, SlotMapRecord record, long proposedIn) {
-        if (proposedIn != term || !proposer.equals(leader)) {
+    private void decide(FakeCoordinator proposer, SlotMapRecord record, long proposedTerm) {
+        if (proposedTerm != term || !proposer.equals(leader)) {
             proposer.step(new ControlEvent.ProposalFailed(record, "this coordinator is no longer the leader"));
             return;
         }
         Failure failure = failures.peek();
-        if (failure != null && failure.which().test(record)) {
+        if (failure != null && failure.matches().test(record)) {
             failures.remove();
             proposer.step(new ControlEvent.ProposalFailed(record, "no quorum within the timeout"));
             if (failure.committedAnyway()) {
@@ -142,7 +142,7 @@ public final class FakeLog implements FakeConsensus {
         cluster.invariants().onCommitted(state.map());
         cluster.dataInvariants().onCommitted(decoded, before, outcome);
         coordinators.stream()
-                .filter(c -> !unaware.contains(c))
+                .filter(c -> !deposedUnnoticed.contains(c))
                 .forEach(c -> c.step(new ControlEvent.RecordApplied(decoded, outcome)));
     }
 }

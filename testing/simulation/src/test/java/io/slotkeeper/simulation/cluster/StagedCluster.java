@@ -48,36 +48,36 @@ public final class StagedCluster extends FakeCluster {
         this(options, options);
     }
 
-    private StagedCluster(ControlOptions options, ControlOptions ofSecond) {
+    private StagedCluster(ControlOptions options, ControlOptions secondOptions) {
         super(options, FakeLog::new);
         log().add(addCoordinator(0));
-        log().add(addCoordinator(ofSecond, 0));
+        log().add(addCoordinator(secondOptions, 0));
         log().elect(coordinators().get(0));
     }
 
     /** Creates a cluster that has coordinators but no agents yet. */
-    public static StagedCluster wanting(ControlOptions options) {
+    public static StagedCluster withoutAgents(ControlOptions options) {
         return new StagedCluster(options.withWarmUpRounds(3));
     }
 
     /** Creates a cluster without agents whose two coordinators are configured for different cluster sizes. */
-    public static StagedCluster wanting(ClusterSettings ofLeader, ClusterSettings ofOther) {
+    public static StagedCluster withoutAgents(ClusterSettings leaderSize, ClusterSettings followerSize) {
         return new StagedCluster(
-                ControlOptions.of(ofLeader).withWarmUpRounds(3),
-                ControlOptions.of(ofOther).withWarmUpRounds(3));
+                ControlOptions.of(leaderSize).withWarmUpRounds(3),
+                ControlOptions.of(followerSize).withWarmUpRounds(3));
     }
 
     /** Creates all agents and nodes for a cluster of this size. Formation has not started yet. */
-    public static StagedCluster gathered(int shards, int replicas) {
-        return gathered(shards, replicas, false);
+    public static StagedCluster unformed(int shards, int replicas) {
+        return unformed(shards, replicas, false);
     }
 
-    private static StagedCluster gathered(int shards, int replicas, boolean promotePartitioned) {
-        return gathered(ControlOptions.of(new ClusterSettings(shards, replicas))
+    private static StagedCluster unformed(int shards, int replicas, boolean promotePartitioned) {
+        return unformed(ControlOptions.of(new ClusterSettings(shards, replicas))
                 .withFailover(FailoverSettings.defaults().withPromotePartitioned(promotePartitioned)));
     }
 
-    private static StagedCluster gathered(ControlOptions options) {
+    private static StagedCluster unformed(ControlOptions options) {
         StagedCluster cluster = new StagedCluster(options.withWarmUpRounds(3));
         for (int i = 0; i < options.desiredSize().nodes(); i++) {
             cluster.addAgent();
@@ -92,12 +92,12 @@ public final class StagedCluster extends FakeCluster {
 
     /** Creates a ready cluster, and sets whether the leader fails over partitioned primaries. */
     public static StagedCluster formed(int shards, int replicas, boolean promotePartitioned) {
-        return formed(gathered(shards, replicas, promotePartitioned));
+        return formed(unformed(shards, replicas, promotePartitioned));
     }
 
     /** Creates a ready cluster whose coordinators use these options. */
     public static StagedCluster formed(ControlOptions options) {
-        return formed(gathered(options));
+        return formed(unformed(options));
     }
 
     private static StagedCluster formed(StagedCluster cluster) {
@@ -114,8 +114,8 @@ public final class StagedCluster extends FakeCluster {
      * Creates an existing Redis Cluster that Slotkeeper does not manage yet. Its nodes have agents, and the
      * coordinators wait to adopt it.
      */
-    public static StagedCluster running(int shards, int replicas) {
-        return running(shards, replicas, true);
+    public static StagedCluster unmanaged(int shards, int replicas) {
+        return unmanaged(shards, replicas, true);
     }
 
     /**
@@ -124,8 +124,8 @@ public final class StagedCluster extends FakeCluster {
      * @param adopt whether the coordinators were started to adopt a cluster; otherwise they would form one from fresh
      *     nodes
      */
-    public static StagedCluster running(int shards, int replicas, boolean adopt) {
-        StagedCluster cluster = gathered(
+    public static StagedCluster unmanaged(int shards, int replicas, boolean adopt) {
+        StagedCluster cluster = unformed(
                 ControlOptions.of(new ClusterSettings(shards, replicas)).withAdopt(adopt));
         List<FakeNode> nodes = List.copyOf(cluster.redis().nodes());
         for (int i = 0; i < nodes.size(); i++) {
@@ -183,7 +183,7 @@ public final class StagedCluster extends FakeCluster {
     }
 
     /** Returns whether the cluster is ready and has no findings. */
-    public boolean isWell() {
+    public boolean isHealthy() {
         return leader().loop().overview(leader().now()).phase().equals("active");
     }
 
@@ -197,16 +197,16 @@ public final class StagedCluster extends FakeCluster {
     }
 
     /** Crashes all these nodes before any of their agents sends a heartbeat. */
-    public void crashTogether(List<FakeAgent> victims) {
-        victims.forEach(agent -> redis().crash(agent.node()));
-        victims.forEach(bus()::report);
+    public void crashTogether(List<FakeAgent> agents) {
+        agents.forEach(agent -> redis().crash(agent.node()));
+        agents.forEach(bus()::report);
     }
 
     /**
      * Restarts a node without its {@code nodes.conf}, so that it is empty and has a new node ID. Its agent never sees
      * the process down.
      */
-    public void returnAsAnother(FakeAgent agent) {
+    public void restartWithNewNodeId(FakeAgent agent) {
         redis().crash(agent.node());
         FakeNode other = new FakeNode(FakeNode.id(redis().nodes().size() + 1), agent.node().port);
         redis().add(other);
@@ -215,7 +215,7 @@ public final class StagedCluster extends FakeCluster {
     }
 
     /** Simulates {@code CLUSTER RESET} on a replica, which turns it into an empty primary. */
-    public void makeStray(FakeAgent agent) {
+    public void resetReplica(FakeAgent agent) {
         agent.node().role = NodeRole.PRIMARY;
         agent.node().primary = Optional.empty();
         agent.node().empty();
@@ -225,12 +225,12 @@ public final class StagedCluster extends FakeCluster {
      * Restarts a replica as a fenced primary that claims the slots of its shard, like a former primary after a
      * failover. No gossip reaches it.
      */
-    public void makeClaimant(FakeAgent agent, long keys, long configEpochAbovePrimary) {
+    public void makeStalePrimary(FakeAgent agent, long keys, long configEpochAbovePrimary) {
         FakeNode primary = redis().nodes().stream()
                 .filter(n -> n.id.equals(agent.node().primary.orElseThrow()))
                 .findFirst()
                 .orElseThrow();
-        makeStray(agent);
+        resetReplica(agent);
         agent.node().runId += "-claims";
         agent.node().own(primary.slots);
         agent.node().configEpoch = primary.configEpoch + configEpochAbovePrimary;
@@ -243,21 +243,21 @@ public final class StagedCluster extends FakeCluster {
      * Makes a node keep listing the former owner of migrated slots. That happens if the node was down during the
      * migration and the former owner has taken a higher config epoch since.
      */
-    public void holdOnTo(FakeAgent viewer, SlotSet slots, String former, String present) {
+    public void keepFormerSlotOwner(FakeAgent viewer, SlotSet slots, String former, String current) {
         FakeNode owner = primaryOf(former).node();
         redis().commands().bumpEpoch(owner);
         viewer.node().formerOwner = Optional.of(
-                new FakeNode.FormerOwner(slots, owner, primaryOf(present).node()));
+                new FakeNode.FormerOwner(slots, owner, primaryOf(current).node()));
     }
 
     /** Returns whether the node still lists a former owner of some slots. */
-    public boolean isMistaken(FakeAgent viewer) {
+    public boolean listsFormerSlotOwner(FakeAgent viewer) {
         return viewer.node().believedOwner().isPresent();
     }
 
     /** Turns a replica into a primary that has keys but no slots. */
-    public void makeHoarder(FakeAgent agent, long keys) {
-        makeStray(agent);
+    public void makePrimaryWithoutSlots(FakeAgent agent, long keys) {
+        resetReplica(agent);
         agent.node().keys = keys;
     }
 
@@ -276,21 +276,21 @@ public final class StagedCluster extends FakeCluster {
      * Adds a node that has no agent and is known to all other nodes, as after a manual {@code CLUSTER MEET} or the
      * return of a forgotten node.
      */
-    public FakeNode addStranger() {
-        FakeNode stranger = new FakeNode(FakeNode.id(0xabcdef), FIRST_PORT - 1);
+    public FakeNode addNodeWithoutAgent() {
+        FakeNode unmanagedNode = new FakeNode(FakeNode.id(0xabcdef), FIRST_PORT - 1);
         redis().nodes().forEach(node -> {
-            node.known.add(stranger.id);
-            stranger.known.add(node.id);
+            node.known.add(unmanagedNode.id);
+            unmanagedNode.known.add(node.id);
         });
-        redis().add(stranger);
-        return stranger;
+        redis().add(unmanagedNode);
+        return unmanagedNode;
     }
 
     /**
      * Simulates a replica that the operator has added with {@code CLUSTER MEET} and {@code CLUSTER REPLICATE}. Its
      * agent has not sent a heartbeat yet.
      */
-    public FakeAgent addReplicaByHand(FakeAgent primary) {
+    public FakeAgent addReplicaManually(FakeAgent primary) {
         FakeAgent agent = addAgent();
         redis().nodes().forEach(node -> {
             node.known.add(agent.node().id);
@@ -303,7 +303,7 @@ public final class StagedCluster extends FakeCluster {
     }
 
     /** Moves a node to a new address that no other node knows. */
-    public void move(FakeAgent agent, String host) {
+    public void changeAddress(FakeAgent agent, String host) {
         agent.moveTo(host);
         redis().nodes().stream().filter(node -> !node.equals(agent.node())).forEach(node -> {
             node.lost.add(agent.node().id);
@@ -313,7 +313,7 @@ public final class StagedCluster extends FakeCluster {
     }
 
     /** Moves all nodes to new addresses. The old addresses drop packets. */
-    public void moveAllAndDropPackets() {
+    public void changeAllAddressesAndDropPackets() {
         List<FakeAgent> all = List.copyOf(agents());
         for (int i = 0; i < all.size(); i++) {
             FakeAgent agent = all.get(i);
@@ -324,7 +324,7 @@ public final class StagedCluster extends FakeCluster {
     }
 
     /** Returns whether the node and all other nodes are connected to each other. */
-    public boolean knowsEverybody(FakeAgent agent) {
+    public boolean isFullyConnected(FakeAgent agent) {
         return agent.node().lost.isEmpty()
                 && redis().nodes().stream()
                         .noneMatch(node -> node.lost.contains(agent.node().id)
@@ -332,23 +332,23 @@ public final class StagedCluster extends FakeCluster {
     }
 
     /** Turns the node into a replica that has not completed its first sync, because its primary blocks full syncs. */
-    public void forgetSync(FakeAgent replica) {
+    public void blockFirstSync(FakeAgent replica) {
         redis().holdSync(replica.node());
         bus().report(replica);
     }
 
     /** Stops an agent, and notifies all coordinators that it has left, as Hazelcast does. */
-    public void depart(FakeAgent agent) {
+    public void stopAndLeave(FakeAgent agent) {
         agent.stop();
         coordinators().forEach(c -> c.step(new ControlEvent.AgentDeparted(agent.name())));
     }
 
-    public long wish(ManagementAction action, boolean dryRun) {
+    public long requestManagement(ManagementAction action, boolean dryRun) {
         return request(new ManagementRequest(action, dryRun));
     }
 
     /** Returns the result of a management request, or empty if there is no answer yet. */
-    public Optional<ManagementResult> told(long requestId) {
+    public Optional<ManagementResult> managementAnswer(long requestId) {
         return answer(requestId, ManagementResult.class);
     }
 

@@ -17,7 +17,7 @@ class ComparisonIT {
     private static final long FIRST = Long.getLong("slotkeeper.seed", 0);
 
     private static final long COUNT = Long.getLong("slotkeeper.seeds", FIXED);
-    private static final int AT_ONCE = 4;
+    private static final int PARALLELISM = 4;
 
     /** Returns the server that the system property names, or else the installed server and the embedded one. */
     static Stream<RedisBinary> binaries() {
@@ -30,15 +30,15 @@ class ComparisonIT {
 
     @ParameterizedTest
     @MethodSource("binaries")
-    void simulatedNodesDoWhatServersDo(RedisBinary binary) throws InterruptedException {
-        Optional<Comparison.Difference> difference = new Comparisons(binary).run(FIRST, COUNT, AT_ONCE, done -> {});
+    void simulatedNodesBehaveLikeRealServers(RedisBinary binary) throws InterruptedException {
+        Optional<Comparison.Difference> difference = new Comparisons(binary).run(FIRST, COUNT, PARALLELISM, done -> {});
         assertThat(difference).as("difference to Redis " + binary.version()).isEmpty();
     }
 
     /** A stopped replica reads what its primary has sent, even if the primary has died since. */
     @ParameterizedTest
     @MethodSource("binaries")
-    void soDoesAReplicaThatWasStoppedUntilItsPrimaryHadDied(RedisBinary binary) {
+    void aReplicaStoppedUntilItsPrimaryDiesBehavesLikeARealOne(RedisBinary binary) {
         List<Step> steps = List.of(
                 new Step(NodeAction.WRITE, 0, 0),
                 new Step(NodeAction.STOP, 1, 0),
@@ -56,7 +56,7 @@ class ComparisonIT {
      */
     @ParameterizedTest
     @MethodSource("binaries")
-    void soDoesAPrimaryThatStartsFromItsDumpWhileNoReplicaConnects(RedisBinary binary) {
+    void aPrimaryStartedFromRdbWithoutReplicasBehavesLikeARealOne(RedisBinary binary) {
         List<Step> steps = List.of(
                 new Step(NodeAction.WRITE, 0, 0),
                 new Step(NodeAction.SAVE, 0, 0),

@@ -23,13 +23,13 @@ class AbandonedNodeScenarioTest {
     private final List<FakeAgent> replicas = cluster.replicasOf("s1");
 
     @BeforeEach
-    void fill() {
+    void writeKeys() {
         cluster.write("s1", 100);
         cluster.run(2000);
     }
 
     @Test
-    void aPrimaryThatIsGoneIsReplaced() {
+    void aPrimaryThatIsDownIsReplaced() {
         cluster.loseLeader();
         moveAgentOf(primary);
         cluster.crash(primary);
@@ -40,13 +40,13 @@ class AbandonedNodeScenarioTest {
     }
 
     @Test
-    void oneThatAnswersStaysAndPeopleAreTold() {
+    void aPrimaryThatStillAnswersIsKeptAndReported() {
         moveAgentOf(primary);
         cluster.run(20_000);
 
         assertThat(cluster.acceptsWrites(primary)).isTrue();
         assertThat(replicas).noneMatch(cluster::acceptsWrites);
-        assertThat(cluster.isWell()).isFalse();
+        assertThat(cluster.isHealthy()).isFalse();
         assertThat(cluster.leader().loop().overview(cluster.now()).toString())
                 .contains("has moved to a different address")
                 .doesNotContain("restart the agent");
@@ -54,7 +54,7 @@ class AbandonedNodeScenarioTest {
 
     /** A sidecar agent starts before its server. */
     @Test
-    void thatNothingListensAtTheNewAddressIsNoCrash() {
+    void aClosedPortAtTheNewAddressIsNotTakenForACrash() {
         primary.stop();
         cluster.run(3000);
         FakeNode notStarted = cluster.addNode();
@@ -71,22 +71,22 @@ class AbandonedNodeScenarioTest {
 
     /** The primary has no agent, so no lease expiry would stop its writes. */
     @Test
-    void oneThatOnlyItsReplicasReachStaysWhoeverAsks() {
+    void failoverIsRefusedWhileReplicasStillReachThePrimary() {
         moveAgentOf(primary);
         cluster.isolateFromCoordinators(primary);
         cluster.run(10_000);
 
-        long asked = cluster.request(new PromotionRequest(ElectionKind.FAILOVER, "s1", Optional.empty(), 5000));
+        long request = cluster.request(new PromotionRequest(ElectionKind.FAILOVER, "s1", Optional.empty(), 5000));
         cluster.run(10_000);
 
-        assertThat(cluster.answer(asked).orElseThrow())
+        assertThat(cluster.answer(request).orElseThrow())
                 .isInstanceOfSatisfying(Result.Refused.class, refused -> assertThat(refused.text())
                         .contains("no agent enforces its lease"));
         assertThat(replicas).noneMatch(cluster::acceptsWrites);
     }
 
     @Test
-    void aReplicaHoldsUpNeitherAFailoverNorTheCopiesOfOthers() {
+    void anAbandonedReplicaBlocksNeitherFailoverNorFullSyncs() {
         long keys = primary.node().keys();
         moveAgentOf(replicas.get(0));
         cluster.crash(replicas.get(0));

@@ -21,14 +21,14 @@ class BootGuardScenarioTest {
     private final FakeAgent replica = cluster.replicasOf("s1").get(0);
 
     @BeforeEach
-    void guard() {
+    void enableBootGuard() {
         cluster.redis().useBootGuard();
         cluster.run(2000);
     }
 
     @Test
     void fencedNodesFormAClusterWithoutARejectedWrite() {
-        StagedCluster fresh = StagedCluster.gathered(2, 1);
+        StagedCluster fresh = StagedCluster.unformed(2, 1);
         fresh.redis().nodes().forEach(node -> node.fenced = true);
 
         assertThat(fresh.runUntil(fresh::isReady, 10_000)).isTrue();
@@ -99,7 +99,7 @@ class BootGuardScenarioTest {
         cluster.restartCoordinators();
 
         assertThat(cluster.isReady()).isFalse();
-        assertThat(status()).contains("has not sent a heartbeat yet").doesNotContain("shards serve");
+        assertThat(status()).contains("has not sent a heartbeat yet").doesNotContain("serving clients");
     }
 
     @ParameterizedTest
@@ -108,7 +108,7 @@ class BootGuardScenarioTest {
         long keys = replica.node().keys();
         cluster.delayNext(CommandType.RELEASE, 300);
         cluster.delayNext(CommandType.RELEASE, 300);
-        cluster.wish(ManagementAction.RELEASE, false);
+        cluster.requestManagement(ManagementAction.RELEASE, false);
         cluster.run(150);
         if (backAtOnce) {
             cluster.restartUnnoticed(primary, true);
@@ -124,8 +124,8 @@ class BootGuardScenarioTest {
     }
 
     @Test
-    void afterAReleaseTheStatusSaysHowToSaveTheReplicasData() {
-        cluster.wish(ManagementAction.RELEASE, false);
+    void afterAReleaseTheStatusExplainsHowToSaveTheReplicasData() {
+        cluster.requestManagement(ManagementAction.RELEASE, false);
         cluster.run(2000);
         cluster.restartUnnoticed(primary, true);
         cluster.run(5000);

@@ -19,34 +19,34 @@ class BrokenLinkScenarioTest {
 
     private final StagedCluster cluster = StagedCluster.formed(1, 2);
     private final FakeAgent primary = cluster.primaryOf("s1");
-    private final FakeAgent cutOff = cluster.replicasOf("s1").get(0);
-    private final FakeAgent linked = cluster.replicasOf("s1").get(1);
+    private final FakeAgent disconnected = cluster.replicasOf("s1").get(0);
+    private final FakeAgent connected = cluster.replicasOf("s1").get(1);
 
     @Test
-    void areReportedUntilTheyAreLinkedAgain() {
-        breakLink(cutOff);
-        assertThat(status()).contains("s1", "(" + cutOff.name() + ") has received no replication data");
+    void aBrokenLinkIsReportedUntilItIsUpAgain() {
+        breakLink(disconnected);
+        assertThat(status()).contains("s1", "(" + disconnected.name() + ") has received no replication data");
 
-        cutOff.node().link.authFails = false;
+        disconnected.node().link.authFails = false;
         assertThat(cluster.runUntil(() -> !status().contains("has received no replication data"), 5000))
                 .isTrue();
     }
 
     @Test
-    void areNotPromotedWhereAnotherReplicaIsLinked() {
-        breakLink(cutOff);
+    void aConnectedReplicaIsPreferred() {
+        breakLink(disconnected);
         write();
         cluster.crash(primary);
 
-        assertThat(cluster.runUntil(() -> cluster.primaryOf("s1") == linked, 1000))
+        assertThat(cluster.runUntil(() -> cluster.primaryOf("s1") == connected, 1000))
                 .isTrue();
-        assertThat(linked.node().keys()).isEqualTo(primary.node().keys());
+        assertThat(connected.node().keys()).isEqualTo(primary.node().keys());
     }
 
     @Test
-    void waitForAPrimaryThatIsStartedAgain() {
-        breakLink(cutOff);
-        breakLink(linked);
+    void disconnectedReplicasWaitForThePrimaryToRestart() {
+        breakLink(disconnected);
+        breakLink(connected);
         write();
         long keys = primary.node().keys();
         cluster.crash(primary);
@@ -59,9 +59,9 @@ class BrokenLinkScenarioTest {
     }
 
     @Test
-    void takeOverOnceNothingBetterCanBeExpected() {
-        breakLink(cutOff);
-        breakLink(linked);
+    void aDisconnectedReplicaIsPromotedIfThePrimaryStaysDown() {
+        breakLink(disconnected);
+        breakLink(connected);
         cluster.crash(primary);
 
         assertThat(cluster.runUntil(() -> cluster.primaryOf("s1") != primary && cluster.isReady(), 10_000))
@@ -70,12 +70,12 @@ class BrokenLinkScenarioTest {
 
     /** The dry run of a manual failover reports the expected data loss. */
     @Test
-    void costWhatTheyLack() {
-        breakLink(cutOff);
+    void aDryRunReportsWhatADisconnectedReplicaWouldLose() {
+        breakLink(disconnected);
         write();
 
-        assertThat(plan(linked).loss()).startsWith("The replica had all writes");
-        assertThat(plan(cutOff).loss()).contains("had been disconnected from its primary for", "bytes", "are lost");
+        assertThat(plan(connected).loss()).startsWith("The replica had all writes");
+        assertThat(plan(disconnected).loss()).contains("had been disconnected from its primary for", "bytes", "are lost");
         assertThat(cluster.primaryOf("s1")).as("a dry run changes nothing").isEqualTo(primary);
     }
 

@@ -24,7 +24,7 @@ class CandidateScenarioTest {
     private final FakeAgent replica = cluster.replicasOf("s1").get(0);
 
     @Test
-    void oneThatRestartsEmptyWhileTheOrderIsOnItsWayIsNotPromoted() {
+    void aCandidateThatRestartsEmptyWhilePromoteIsInFlightIsNotPromoted() {
         cluster.delayNext(CommandType.PROMOTE, 20);
         cluster.crash(old);
         assertThat(cluster.runUntil(() -> !cluster.sent(AgentCommand.Promote.class).isEmpty(), 50))
@@ -36,13 +36,13 @@ class CandidateScenarioTest {
         assertThat(replica.node().role()).isEqualTo(NodeRole.REPLICA);
 
         cluster.start(old, false);
-        assertThat(cluster.runUntil(cluster::isWell, 20_000)).isTrue();
+        assertThat(cluster.runUntil(cluster::isHealthy, 20_000)).isTrue();
         assertThat(cluster.primaryOf("s1").node().keys()).isEqualTo(100);
     }
 
     /** A promotion that failed for the previous process does not exclude the restarted one. */
     @Test
-    void oneThatRestartsWithItsDataIsNotBarred() {
+    void aCandidateThatRestartsWithItsDataIsNotExcluded() {
         cluster.delayNext(CommandType.PROMOTE, 20);
         cluster.restartUnnoticed(old, true);
         assertThat(cluster.runUntil(() -> !cluster.sent(AgentCommand.Promote.class).isEmpty(), 500))
@@ -57,32 +57,32 @@ class CandidateScenarioTest {
 
     /** No election is possible during a server-side slot migration until the owner of the slots is known. */
     @Test
-    void replicasAreNotAskedOverAndOverWhileNobodyCanBeElected() {
-        StagedCluster moving = StagedCluster.formed(ControlOptions.of(new ClusterSettings(2, 2))
+    void replicasAreNotPolledRepeatedlyWhileNoElectionIsPossible() {
+        StagedCluster migrating = StagedCluster.formed(ControlOptions.of(new ClusterSettings(2, 2))
                 .withMigration(new MigrationOptions(1024, 3, 1, 16, 20, true)));
-        FakeAgent source = moving.primaryOf("s1");
+        FakeAgent source = migrating.primaryOf("s1");
         source.scheduleReaction(CommandType.MIGRATE_SLOTS, Reaction.LOST);
-        AskedOperations.accepted(moving, AskedOperations.request(OperationKind.MOVE, "s2"));
-        assertThat(moving.runUntil(
-                        () -> !moving.sent(SlotCommand.MigrateSlots.class).isEmpty(), 2000))
+        OperationHelpers.accepted(migrating, OperationHelpers.request(OperationKind.MOVE, "s2"));
+        assertThat(migrating.runUntil(
+                        () -> !migrating.sent(SlotCommand.MigrateSlots.class).isEmpty(), 2000))
                 .isTrue();
-        moving.primaryOf("s2").scheduleReaction(CommandType.SETTLE_SLOTS, Reaction.LOST);
-        int before = moving.sent(AgentCommand.Report.class).size();
+        migrating.primaryOf("s2").scheduleReaction(CommandType.SETTLE_SLOTS, Reaction.LOST);
+        int before = migrating.sent(AgentCommand.Report.class).size();
 
-        moving.crash(source);
-        moving.run(200);
+        migrating.crash(source);
+        migrating.run(200);
 
-        assertThat(moving.primaryOf("s1")).isSameAs(source);
-        assertThat(moving.sent(AgentCommand.Report.class)).hasSizeLessThan(before + 10);
-        assertThat(moving.runUntil(() -> moving.primaryOf("s1") != source, 10_000))
+        assertThat(migrating.primaryOf("s1")).isSameAs(source);
+        assertThat(migrating.sent(AgentCommand.Report.class)).hasSizeLessThan(before + 10);
+        assertThat(migrating.runUntil(() -> migrating.primaryOf("s1") != source, 10_000))
                 .isTrue();
     }
 
     @Test
-    void oneThatIsInSyncSinceItsLastReportTakesOverAtOnce() {
+    void aReplicaThatSyncedAfterItsLastHeartbeatIsPromotedAtOnce() {
         cluster.crash(replica);
         cluster.run(1000);
-        long heard = cluster.nanos();
+        long startNanos = cluster.nanos();
         cluster.redis().start(replica.node(), false);
         assertThat(cluster.redis().view(replica.node()).synced()).isTrue();
 
@@ -90,6 +90,6 @@ class CandidateScenarioTest {
 
         assertThat(cluster.runUntil(() -> replica.node().role() == NodeRole.PRIMARY, 1000))
                 .isTrue();
-        assertThat(Duration.ofNanos(cluster.nanos() - heard)).isLessThan(Duration.ofMillis(5));
+        assertThat(Duration.ofNanos(cluster.nanos() - startNanos)).isLessThan(Duration.ofMillis(5));
     }
 }

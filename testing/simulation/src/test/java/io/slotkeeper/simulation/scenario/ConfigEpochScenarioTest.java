@@ -42,7 +42,7 @@ class ConfigEpochScenarioTest {
 
     /** The replica restarts before any node has taken a higher epoch, so the leader cannot prevent the equal epochs. */
     @Test
-    void aReplicaThatTakesOverWithItsPrimarysEpochDoesNotHearOfItUntilItHasYielded() {
+    void aSuccessorWithTheSameEpochKeepsTheShardWhenTheFormerPrimaryReturns() {
         StagedCluster cluster = StagedCluster.formed(1, 1);
         cluster.redis().release(Release.REDIS_6_2);
         FakeAgent former = cluster.primaryOf("s1");
@@ -69,7 +69,7 @@ class ConfigEpochScenarioTest {
      * back with that epoch.
      */
     @Test
-    void aFormerPrimaryThatOutranksItsSuccessorByAnEpochUnheardOfIsNotFollowed() {
+    void aFormerPrimaryWithAnUnseenHigherEpochDoesNotGetTheShardBack() {
         StagedCluster cluster = StagedCluster.formed(1, 1);
         FakeAgent former = cluster.primaryOf("s1");
         FakeAgent successor = cluster.replicasOf("s1").get(0);
@@ -107,7 +107,7 @@ class ConfigEpochScenarioTest {
                 .isTrue();
         assertThat(cluster.write(successor, 7)).isTrue();
         cluster.run(1200);
-        long promised = successor.node().keys();
+        long acknowledgedKeys = successor.node().keys();
         former.node().configEpoch = successor.node().currentEpoch + 5;
         former.node().currentEpoch = former.node().configEpoch;
         successor.node().known.add(former.node().id());
@@ -117,20 +117,20 @@ class ConfigEpochScenarioTest {
 
         cluster.run(3000);
         assertThat(successor.node().follows(former.node())).isTrue();
-        assertThat(successor.node().keys()).isEqualTo(promised);
+        assertThat(successor.node().keys()).isEqualTo(acknowledgedKeys);
         assertThat(cluster.acceptsWrites(former)).isFalse();
 
         cluster.healNetwork();
-        assertThat(cluster.runUntil(() -> cluster.acceptsWrites(successor) && cluster.isWell(), 10_000))
+        assertThat(cluster.runUntil(() -> cluster.acceptsWrites(successor) && cluster.isHealthy(), 10_000))
                 .as(cluster::trace)
                 .isTrue();
-        assertThat(cluster.runUntil(() -> former.node().keys() == promised, 5000))
+        assertThat(cluster.runUntil(() -> former.node().keys() == acknowledgedKeys, 5000))
                 .isTrue();
     }
 
     /** From Redis 7.2 on, all nodes would keep redirecting clients to the old primary. */
     @Test
-    void aReplicaThatItsPrimaryHasForgottenIsNotSwitchedOverTo() {
+    void switchoverToAReplicaThatThePrimaryHasForgottenIsRefused() {
         StagedCluster cluster = StagedCluster.formed(1, 1);
         FakeAgent primary = cluster.primaryOf("s1");
         primary.node().known.remove(cluster.replicasOf("s1").get(0).node().id());

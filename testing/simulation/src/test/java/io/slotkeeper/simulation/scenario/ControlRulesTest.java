@@ -32,26 +32,26 @@ class ControlRulesTest {
 
     @ParameterizedTest
     @ValueSource(classes = {ClusterInitialized.class, NodeRegistered.class, ShardsPlanned.class, ShardFormed.class})
-    void lostProposalsOfTheFormationAreMadeAgain(Class<? extends SlotMapRecord> record) {
-        StagedCluster cluster = StagedCluster.gathered(2, 1);
+    void lostProposalsAreRetriedDuringFormation(Class<? extends SlotMapRecord> record) {
+        StagedCluster cluster = StagedCluster.unformed(2, 1);
         cluster.log().failNext(record::isInstance, false);
 
         assertThat(cluster.runUntil(cluster::isReady, 4000)).isTrue();
     }
 
     @Test
-    void agentLostNeverElects() {
+    void losingOnlyTheAgentCausesNoFailover() {
         StagedCluster cluster = StagedCluster.formed(3, 1);
-        cluster.depart(cluster.primaryOf("s1"));
+        cluster.stopAndLeave(cluster.primaryOf("s1"));
         cluster.primaryOf("s2").stop();
         cluster.run(20_000);
 
         assertThat(elections(cluster)).isZero();
-        assertThat(notes(cluster)).contains("AGENT_LOST").doesNotContain("PRIMARY_UNREACHABLE");
+        assertThat(eventCodes(cluster)).contains("AGENT_LOST").doesNotContain("PRIMARY_UNREACHABLE");
     }
 
     @Test
-    void silentAgentBesideADeadNodeIsReplacedWhenItsLeaseIsOver() {
+    void deadPrimaryWithASilentAgentIsReplacedWhenItsLeaseExpires() {
         StagedCluster cluster = StagedCluster.formed(3, 1);
         FakeAgent old = cluster.primaryOf("s1");
         old.stop();
@@ -61,56 +61,56 @@ class ControlRulesTest {
         cluster.run(500);
 
         assertThat(elections(cluster)).isEqualTo(1);
-        assertThat(notes(cluster)).contains("LEASE_NOT_OVER");
+        assertThat(eventCodes(cluster)).contains("LEASE_NOT_OVER");
         assertThat(cluster.primaryOf("s1")).isNotEqualTo(old);
     }
 
     @Test
-    void findingsAreToldAfterASecondAndWhenTheyAreOver() {
+    void findingsAreReportedAfterASecondAndWhenTheyAreResolved() {
         StagedCluster cluster = StagedCluster.formed(1, 1);
         FakeAgent replica = cluster.replicasOf("s1").get(0);
-        long before = notes(cluster).size();
+        long before = eventCodes(cluster).size();
         cluster.crash(replica);
         cluster.run(900);
-        assertThat(notes(cluster)).hasSize((int) before);
+        assertThat(eventCodes(cluster)).hasSize((int) before);
 
         cluster.run(300);
-        assertThat(notes(cluster))
+        assertThat(eventCodes(cluster))
                 .contains("REPLICA_DOWN", "SHARD_WITHOUT_REPLICA")
                 .doesNotContain("RECOVERED");
 
         cluster.start(replica, false);
         cluster.run(1000);
-        assertThat(notes(cluster)).contains("RECOVERED");
+        assertThat(eventCodes(cluster)).contains("RECOVERED");
     }
 
     @Test
-    void flickeringFindingIsNotTold() {
+    void shortLivedFindingIsNotReported() {
         StagedCluster cluster = StagedCluster.formed(1, 1);
         FakeAgent replica = cluster.replicasOf("s1").get(0);
-        long before = notes(cluster).size();
+        long before = eventCodes(cluster).size();
         cluster.hang(replica, true);
         cluster.run(500);
         cluster.hang(replica, false);
         cluster.run(3000);
 
-        assertThat(notes(cluster)).hasSize((int) before);
+        assertThat(eventCodes(cluster)).hasSize((int) before);
     }
 
     @Test
     void secondAgentWithATakenNameIsDismissed() {
         StagedCluster cluster = StagedCluster.formed(1, 1);
-        FakeAgent impostor = cluster.addAgent("a1", "other", cluster.agent("a2").node());
+        FakeAgent duplicate = cluster.addAgent("a1", "other", cluster.agent("a2").node());
         cluster.run(2000);
 
-        assertThat(impostor.isRunning()).isFalse();
+        assertThat(duplicate.isRunning()).isFalse();
         assertThat(cluster.agent("a1").isRunning()).isTrue();
         assertThat(dismissals(cluster)).containsOnly("AGENT_NAME_TAKEN");
-        assertThat(notes(cluster).stream().filter("AGENT_NAME_TAKEN"::equals)).hasSize(1);
+        assertThat(eventCodes(cluster).stream().filter("AGENT_NAME_TAKEN"::equals)).hasSize(1);
     }
 
     @Test
-    void secondAgentBesideANodeIsDismissed() {
+    void secondAgentOfANodeIsDismissed() {
         StagedCluster cluster = StagedCluster.formed(1, 1);
         FakeAgent second = cluster.addAgent("b1", "i1", cluster.agent("a1").node());
         cluster.run(2000);
@@ -135,21 +135,21 @@ class ControlRulesTest {
     }
 
     @Test
-    void unusableNodeIsNotedOnceAndNotUsed() {
-        StagedCluster cluster = StagedCluster.gathered(1, 1);
+    void unusableNodeIsReportedOnceAndNotUsed() {
+        StagedCluster cluster = StagedCluster.unformed(1, 1);
         FakeAgent bad = cluster.addAgent();
         bad.problem(NodeProblem.CLUSTER_DISABLED);
         cluster.run(5000);
 
         assertThat(cluster.isReady()).isTrue();
-        assertThat(notes(cluster).stream().filter("NODE_CLUSTER_DISABLED"::equals))
+        assertThat(eventCodes(cluster).stream().filter("NODE_CLUSTER_DISABLED"::equals))
                 .hasSize(1);
         assertThat(cluster.log().state().nodes()).hasSize(2);
     }
 
     @Test
-    void tooFewNodesAreWaitedForAndSaidSo() {
-        StagedCluster cluster = StagedCluster.gathered(3, 1);
+    void statusReportsMissingNodesBeforeFormation() {
+        StagedCluster cluster = StagedCluster.unformed(3, 1);
         cluster.agent("a6").stop();
         cluster.run(5000);
 
@@ -161,7 +161,7 @@ class ControlRulesTest {
 
     @Test
     void spareNodesAreLeftAlone() {
-        StagedCluster cluster = StagedCluster.gathered(2, 0);
+        StagedCluster cluster = StagedCluster.unformed(2, 0);
         FakeAgent spare = cluster.addAgent();
         cluster.run(5000);
 
@@ -170,10 +170,10 @@ class ControlRulesTest {
     }
 
     @Test
-    void replicaThatFollowsNobodyIsBroughtBack() {
+    void resetReplicaIsReattached() {
         StagedCluster cluster = StagedCluster.formed(1, 2);
         FakeAgent replica = cluster.replicasOf("s1").get(0);
-        cluster.makeStray(replica);
+        cluster.resetReplica(replica);
         cluster.run(1000);
 
         assertThat(replica.node().primary())
@@ -185,7 +185,7 @@ class ControlRulesTest {
     void replicaThatClaimsTheSlotsWithoutALowerConfigEpochGivesThemUp(long epochAbove) {
         StagedCluster cluster = StagedCluster.formed(2, 1);
         FakeAgent replica = cluster.replicasOf("s1").get(0);
-        cluster.makeClaimant(replica, 3, epochAbove);
+        cluster.makeStalePrimary(replica, 3, epochAbove);
         cluster.run(6500);
 
         assertThat(cluster.sent(AgentCommand.Yield.class)).isNotEmpty().allMatch(send -> send.agent()
@@ -201,17 +201,17 @@ class ControlRulesTest {
     @Test
     void replicaThatClaimsTheSlotsWithALowerConfigEpochIsLeftToGossip() {
         StagedCluster cluster = StagedCluster.formed(2, 1);
-        cluster.makeClaimant(cluster.replicasOf("s1").get(0), 3, -1);
+        cluster.makeStalePrimary(cluster.replicasOf("s1").get(0), 3, -1);
         cluster.run(9000);
 
         assertThat(cluster.sent(AgentCommand.Yield.class)).isEmpty();
     }
 
     @Test
-    void keysWithoutSlotsAreGivenUp() {
+    void nodeWithKeysButNoSlotsBecomesAReplica() {
         StagedCluster cluster = StagedCluster.formed(1, 1);
         FakeAgent replica = cluster.replicasOf("s1").get(0);
-        cluster.makeHoarder(replica, 7);
+        cluster.makePrimaryWithoutSlots(replica, 7);
         cluster.run(9000);
 
         assertThat(replica.node().primary())
@@ -219,14 +219,14 @@ class ControlRulesTest {
     }
 
     @Test
-    void farMoreKeysThanThePrimaryHasAreKeptUntilSomebodySaysOtherwise() {
+    void nodeWithFarMoreKeysThanThePrimaryIsKeptUntilTheOperatorDecides() {
         StagedCluster cluster = StagedCluster.formed(1, 1);
         FakeAgent replica = cluster.replicasOf("s1").get(0);
-        cluster.makeHoarder(replica, 1000);
+        cluster.makePrimaryWithoutSlots(replica, 1000);
         cluster.run(9000);
 
         assertThat(replica.node().keys()).isEqualTo(1000);
-        assertThat(notes(cluster)).contains("WRONG_PRIMARY");
+        assertThat(eventCodes(cluster)).contains("WRONG_PRIMARY");
         FakeAgent primary = cluster.primaryOf("s1");
         assertThat(cluster.leader().loop().overview(cluster.leader().now()).text())
                 .contains("`slotkeeper failover s1 --to " + primary.name() + "`");
@@ -242,12 +242,12 @@ class ControlRulesTest {
     }
 
     @Test
-    void nothingIsGivenUpWhileThePrimaryOfTheMapDoesNotServe() {
+    void stalePrimaryIsNotDemotedWhileTheRealPrimaryHangs() {
         StagedCluster cluster = StagedCluster.formed(1, 2);
         FakeAgent replica = cluster.replicasOf("s1").get(0);
         cluster.hang(cluster.primaryOf("s1"), true);
         cluster.run(200);
-        cluster.makeClaimant(replica, 100, 5);
+        cluster.makeStalePrimary(replica, 100, 5);
         cluster.run(1500);
 
         assertThat(cluster.sent(AgentCommand.Yield.class)).isEmpty();
@@ -256,14 +256,14 @@ class ControlRulesTest {
     }
 
     @Test
-    void orderThatFailsDoesNotHoldUpTheOnesAfterIt() {
+    void failingCommandDoesNotBlockLaterOnes() {
         StagedCluster cluster = StagedCluster.formed(1, 1);
         FakeAgent replica = cluster.replicasOf("s1").get(0);
         for (int i = 0; i < 100; i++) {
             replica.scheduleReaction(CommandType.CONFIGURE, Reaction.FAIL);
         }
         cluster.restartUnnoticed(replica, true);
-        cluster.makeStray(replica);
+        cluster.resetReplica(replica);
         cluster.run(2000);
 
         assertThat(replica.node().primary())
@@ -295,7 +295,7 @@ class ControlRulesTest {
 
     @Test
     void refusalsThatDependOnTheState() {
-        StagedCluster forming = StagedCluster.gathered(1, 1);
+        StagedCluster forming = StagedCluster.unformed(1, 1);
         forming.log().failNext(ShardFormed.class::isInstance, false);
         assertThat(forming.runUntil(() -> !forming.map().shards().isEmpty(), 2000))
                 .isTrue();
@@ -305,22 +305,22 @@ class ControlRulesTest {
         cluster.request(new PromotionRequest(ElectionKind.SWITCHOVER, "s1", Optional.empty(), 1000));
         assertThat(refusal(cluster, "s1", null)).isEqualTo(RefusalCode.OPERATION_IN_PROGRESS);
 
-        StagedCluster headless = StagedCluster.formed(1, 1);
-        headless.loseLeader();
-        assertThat(refusal(headless, "s1", null)).isEqualTo(RefusalCode.NOT_LEADER);
+        StagedCluster leaderless = StagedCluster.formed(1, 1);
+        leaderless.loseLeader();
+        assertThat(refusal(leaderless, "s1", null)).isEqualTo(RefusalCode.NOT_LEADER);
 
         StagedCluster unsynced = StagedCluster.formed(1, 1);
         FakeAgent replica = unsynced.replicasOf("s1").get(0);
         unsynced.primaryOf("s1").scheduleReaction(CommandType.ALLOW_SYNC, Reaction.FAIL);
         unsynced.restartUnnoticed(replica, true);
-        unsynced.forgetSync(replica);
+        unsynced.blockFirstSync(replica);
         unsynced.run(1);
         assertThat(refusal(unsynced, "s1", null)).isEqualTo(RefusalCode.NO_ELIGIBLE_REPLICA);
         assertThat(refusal(unsynced, "s1", replica.name())).isEqualTo(RefusalCode.REPLICA_NOT_IN_SYNC);
     }
 
     @Test
-    void requestedFailoverFencesALivingPrimary() {
+    void requestedFailoverFencesARunningPrimary() {
         StagedCluster cluster = StagedCluster.formed(1, 1);
         FakeAgent old = cluster.primaryOf("s1");
         long request = cluster.request(new PromotionRequest(ElectionKind.FAILOVER, "s1", Optional.empty(), 1000));
@@ -333,10 +333,10 @@ class ControlRulesTest {
 
     @Test
     void sameEventsGiveSameEffects() {
-        assertThat(story().leader().effects()).isEqualTo(story().leader().effects());
+        assertThat(runScenario().leader().effects()).isEqualTo(runScenario().leader().effects());
     }
 
-    private static StagedCluster story() {
+    private static StagedCluster runScenario() {
         StagedCluster cluster = StagedCluster.formed(3, 2);
         cluster.crash(cluster.primaryOf("s1"));
         cluster.replicasOf("s2").get(0).stop();
@@ -361,7 +361,7 @@ class ControlRulesTest {
                 .count();
     }
 
-    private static List<String> notes(StagedCluster cluster) {
+    private static List<String> eventCodes(StagedCluster cluster) {
         return cluster.effects(Effect.ReportEvent.class).map(Effect.ReportEvent::code).toList();
     }
 

@@ -22,7 +22,7 @@ import java.util.List;
 
 /** Scenarios of {@link FlawTest} in which acknowledged writes are at risk: restarts, broken replication and slot migrations. */
 final class DataSafetyScenarios {
-    /** The slots that {@link AskedOperations#request} migrates. */
+    /** The slots that {@link OperationHelpers#request} migrates. */
     private static final SlotSet MIGRATED_SLOTS = SlotSet.parse("0-9");
 
     private DataSafetyScenarios() {}
@@ -133,7 +133,7 @@ final class DataSafetyScenarios {
 
         cluster.crash(target);
 
-        assertThat(AskedOperations.awaitEnd(cluster, migration)).isEqualTo(OperationState.DONE);
+        assertThat(OperationHelpers.awaitEnd(cluster, migration)).isEqualTo(OperationState.DONE);
     }
 
     /** The target has reached maxmemory, and would evict keys to make room for the migrated ones. */
@@ -150,7 +150,7 @@ final class DataSafetyScenarios {
     }
 
     private static Operation migrateSlotsTo(StagedCluster cluster, String shard) {
-        return AskedOperations.accepted(cluster, AskedOperations.request(OperationKind.MOVE, shard));
+        return OperationHelpers.accepted(cluster, OperationHelpers.request(OperationKind.MOVE, shard));
     }
 
     /** Waits until the shard has recovered, and then has the loss checker compare its data with the acknowledged writes. */

@@ -34,21 +34,21 @@ class DeclarationChecksScenarioTest {
             .withPolicies(Policies.DEFAULTS.with(ForeignChangePolicy.ADOPT)));
 
     @BeforeEach
-    void agentsReport() {
+    void reportInitialState() {
         for (FakeAgent agent : cluster.agents()) {
-            uses(agent, 10);
+            setUsedMemory(agent, 10);
             report(agent, 0, Map.of());
         }
     }
 
     @Test
     void theFullestNodeDecidesAndNoNodeTriesARefusedLimit() {
-        uses(cluster.primaryOf("s2"), 200);
+        setUsedMemory(cluster.primaryOf("s2"), 200);
         assertRefused(set(LIMIT, "100mb"), cluster.primaryOf("s2").name(), "200.0 MiB", "--force");
         assertThat(cluster.sent(AgentCommand.Declare.class)).isEmpty();
 
         assertDone(set(LIMIT, "300mb"));
-        assertDone(ask(new MaintenanceRequest.Declare(LIMIT, Optional.of("100mb"), false, true, false)));
+        assertDone(submit(new MaintenanceRequest.Declare(LIMIT, Optional.of("100mb"), false, true, false)));
         assertThat(declared().value(LIMIT)).contains("100mb");
     }
 
@@ -81,15 +81,15 @@ class DeclarationChecksScenarioTest {
 
     @Test
     void anUndeclaredUserKeepsWhatTheRequestOmits() {
-        cluster.agents().forEach(agent -> has(agent, "off " + OLD + " alldbs -@all (~a alldbs -@all +get)"));
-        assertDone(ask(new MaintenanceRequest.Declare(USER, Optional.of(NEW), true)));
+        cluster.agents().forEach(agent -> setUserRules(agent, "off " + OLD + " alldbs -@all (~a alldbs -@all +get)"));
+        assertDone(submit(new MaintenanceRequest.Declare(USER, Optional.of(NEW), true)));
         assertThat(declared().value(USER)).contains("off " + OLD + " -@all (~a -@all +get) " + NEW);
     }
 
     @Test
     void nodesMustAgreeAboutWhatTheRequestOmits() {
-        cluster.agents().forEach(agent -> has(agent, "on " + OLD + " ~a +@all"));
-        has(cluster.primaryOf("s2"), "on " + NEW + " ~a +@all");
+        cluster.agents().forEach(agent -> setUserRules(agent, "on " + OLD + " ~a +@all"));
+        setUserRules(cluster.primaryOf("s2"), "on " + NEW + " ~a +@all");
         assertRefused(set(USER, "~b +get"), "the nodes disagree");
         cluster.primaryOf("s2").node().localConfig = new NodeLocalConfig(new TreeMap<>());
         assertRefused(set(USER, "~b +get"), "does not");
@@ -105,24 +105,24 @@ class DeclarationChecksScenarioTest {
     }
 
     @Test
-    void aDryRunChangesNothingAndSparesAgentsThatCannotDecodeIt() {
+    void aDryRunChangesNothingAndIsNotSentToOlderAgents() {
         MaintenanceRequest check = new MaintenanceRequest.Declare(USER, Optional.of("reset +get"), false, false, true);
-        assertDone(ask(check));
-        assertDone(ask(new MaintenanceRequest.Declare(LIMIT, Optional.of("1gb"), false, false, true)));
+        assertDone(submit(check));
+        assertDone(submit(new MaintenanceRequest.Declare(LIMIT, Optional.of("1gb"), false, false, true)));
         cluster.agents().forEach(agent -> agent.node().localConfigStats = Map.of());
-        assertRefused(ask(check), "earlier release");
+        assertRefused(submit(check), "earlier release");
 
         assertThat(cluster.sent(AgentCommand.CheckUser.class)).hasSize(1);
         assertThat(cluster.sent(AgentCommand.Declare.class)).isEmpty();
         assertThat(declared()).isEqualTo(Declared.NONE);
     }
 
-    private static void uses(FakeAgent agent, long mebibytes) {
+    private static void setUsedMemory(FakeAgent agent, long mebibytes) {
         agent.node().localConfigStats =
                 Map.of(AgentCommand.ReadLocalConfig.USED_MEMORY, mebibytes << 20, AgentCommand.ReadLocalConfig.USERS_LISTED, 1L);
     }
 
-    private static void has(FakeAgent agent, String rules) {
+    private static void setUserRules(FakeAgent agent, String rules) {
         agent.node().localConfig = new NodeLocalConfig(new TreeMap<>(Map.of(USER, rules)));
     }
 
@@ -133,10 +133,10 @@ class DeclarationChecksScenarioTest {
     }
 
     private MaintenanceResult set(String name, String value) {
-        return ask(new MaintenanceRequest.Declare(name, Optional.of(value), false));
+        return submit(new MaintenanceRequest.Declare(name, Optional.of(value), false));
     }
 
-    private MaintenanceResult ask(MaintenanceRequest request) {
+    private MaintenanceResult submit(MaintenanceRequest request) {
         long id = cluster.request(request);
         assertThat(cluster.runUntil(() -> cluster.maintenanceAnswer(id).isPresent(), 10_000))
                 .isTrue();

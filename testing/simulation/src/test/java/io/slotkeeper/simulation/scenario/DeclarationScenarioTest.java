@@ -44,11 +44,11 @@ class DeclarationScenarioTest {
                 agent.name(), agent.identity().instance(), Optional.empty(), Optional.empty(), Optional.empty());
     }
 
-    private void tell(FakeAgent agent, long revision, Map<String, String> changed) {
+    private void reportRevision(FakeAgent agent, long revision, Map<String, String> changed) {
         agent.reportCondition(condition(agent).withDeclared(revision, "", changed));
     }
 
-    private MaintenanceResult ask(MaintenanceRequest request) {
+    private MaintenanceResult submit(MaintenanceRequest request) {
         long id = cluster.request(request);
         assertThat(cluster.runUntil(() -> cluster.maintenanceAnswer(id).isPresent(), 10_000))
                 .isTrue();
@@ -60,24 +60,24 @@ class DeclarationScenarioTest {
     }
 
     @Test
-    void allNodesGetItAndWhoIsBehindOrChangedGetsItAgain() {
-        agents().forEach(agent -> tell(agent, 0, Map.of()));
-        assertThat(ask(CLIENTS)).isInstanceOfSatisfying(MaintenanceResult.Done.class, done -> assertThat(done.text())
+    void aSettingReachesAllNodesAndIsReappliedToOutdatedOrChangedOnes() {
+        agents().forEach(agent -> reportRevision(agent, 0, Map.of()));
+        assertThat(submit(CLIENTS)).isInstanceOfSatisfying(MaintenanceResult.Done.class, done -> assertThat(done.text())
                 .isEqualTo("Setting maxclients is applied on 2 nodes."));
         assertThat(declared().value("setting:maxclients")).contains("5000");
         assertThat(cluster.sent(AgentCommand.Declare.class))
                 .as("one trial, and one command per node")
                 .hasSize(3);
 
-        agents().forEach(agent -> tell(agent, 1, Map.of()));
+        agents().forEach(agent -> reportRevision(agent, 1, Map.of()));
         cluster.run(10_000);
         assertThat(cluster.sent(AgentCommand.Declare.class)).as("all nodes are up to date").hasSize(3);
 
         FakeAgent replica = cluster.replicasOf("s1").get(0);
-        tell(replica, 0, Map.of());
+        reportRevision(replica, 0, Map.of());
         cluster.run(1000);
         assertThat(cluster.sent(AgentCommand.Declare.class)).as("the replica has restarted").hasSize(4);
-        tell(replica, 1, Map.of("setting:maxclients", "4000"));
+        reportRevision(replica, 1, Map.of("setting:maxclients", "4000"));
         cluster.run(5000);
         assertThat(cluster.sent(AgentCommand.Declare.class)).hasSizeGreaterThan(4);
         assertThat(cluster.log().state().history())
@@ -86,7 +86,7 @@ class DeclarationScenarioTest {
     }
 
     @Test
-    void whatWasChangedAtOneNodeIsDeclaredForAllByPolicy() {
+    void theAdoptPolicySpreadsAChangeFromOneNodeToAll() {
         StagedCluster adopting = StagedCluster.formed(ControlOptions.of(new ClusterSettings(1, 1))
                 .withPolicies(Policies.DEFAULTS.with(ForeignChangePolicy.ADOPT)));
         FakeAgent primary = adopting.primaryOf("s1");
@@ -109,65 +109,65 @@ class DeclarationScenarioTest {
     }
 
     @Test
-    void aLibraryOfFunctionsIsTriedAtAPrimary() {
-        agents().forEach(agent -> tell(agent, 0, Map.of()));
+    void aFunctionLibraryIsTriedOnAPrimary() {
+        agents().forEach(agent -> reportRevision(agent, 0, Map.of()));
         String code = "#!lua name=mylib\nredis.register_function('f', function() return 1 end)";
-        assertThat(ask(new MaintenanceRequest.Declare("function:other", Optional.of(code), false)))
+        assertThat(submit(new MaintenanceRequest.Declare("function:other", Optional.of(code), false)))
                 .isInstanceOfSatisfying(Result.Refused.class, refused -> assertThat(refused.text())
                         .contains("#!lua name=other"));
-        assertThat(ask(new MaintenanceRequest.Declare("function:mylib", Optional.of(code), false)))
+        assertThat(submit(new MaintenanceRequest.Declare("function:mylib", Optional.of(code), false)))
                 .isInstanceOfSatisfying(MaintenanceResult.Done.class, done -> assertThat(done.text())
                         .isEqualTo("Function library 'mylib' is applied on 2 nodes."));
-        assertThat(ask(new MaintenanceRequest.Declare("function:mylib", Optional.empty(), false)))
+        assertThat(submit(new MaintenanceRequest.Declare("function:mylib", Optional.empty(), false)))
                 .isInstanceOf(MaintenanceResult.Done.class);
         assertThat(declared().value("function:mylib")).contains("");
         assertThat(declared().of(Declared.FUNCTION)).isEmpty();
     }
 
     @Test
-    void whatANodeDoesNotTakeIsNotDeclared() {
+    void aSettingThatANodeRejectsIsNotDeclared() {
         agents().forEach(agent -> {
-            tell(agent, 0, Map.of());
+            reportRevision(agent, 0, Map.of());
             agent.scheduleReaction(CommandType.DECLARE, Reaction.FAIL);
         });
-        assertThat(ask(CLIENTS)).isInstanceOfSatisfying(Result.Refused.class, refused -> assertThat(refused.code())
+        assertThat(submit(CLIENTS)).isInstanceOfSatisfying(Result.Refused.class, refused -> assertThat(refused.code())
                 .isEqualTo(RefusalCode.DECLARATION_REFUSED));
         assertThat(declared()).isEqualTo(Declared.NONE);
     }
 
     @Test
-    void anAgentOfTheFirstReleaseIsNotAsked() {
-        tell(cluster.primaryOf("s1"), 0, Map.of());
-        refusedForAnEarlierRelease();
+    void aDeclarationIsRefusedWhileAnAgentRunsTheFirstRelease() {
+        reportRevision(cluster.primaryOf("s1"), 0, Map.of());
+        assertRefusedForAnEarlierRelease();
         agents().forEach(agent -> agent.reportCondition(condition(agent)));
-        refusedForAnEarlierRelease();
+        assertRefusedForAnEarlierRelease();
         assertThat(cluster.sent(AgentCommand.Declare.class)).isEmpty();
     }
 
-    private void refusedForAnEarlierRelease() {
-        assertThat(ask(CLIENTS)).isInstanceOfSatisfying(Result.Refused.class, refused -> assertThat(refused.text())
+    private void assertRefusedForAnEarlierRelease() {
+        assertThat(submit(CLIENTS)).isInstanceOfSatisfying(Result.Refused.class, refused -> assertThat(refused.text())
                 .contains("runs an earlier release"));
     }
 
     @Test
-    void aNodeThatIsAwayGetsItWhenItIsBack() {
-        agents().forEach(agent -> tell(agent, 0, Map.of()));
+    void aNodeThatIsDownGetsTheSettingWhenItReturns() {
+        agents().forEach(agent -> reportRevision(agent, 0, Map.of()));
         FakeAgent replica = cluster.replicasOf("s1").get(0);
         cluster.crash(replica);
         cluster.run(1000);
-        assertThat(ask(CLIENTS)).isInstanceOfSatisfying(MaintenanceResult.Done.class, done -> assertThat(done.text())
+        assertThat(submit(CLIENTS)).isInstanceOfSatisfying(MaintenanceResult.Done.class, done -> assertThat(done.text())
                 .contains("applied on 1 nodes. Pending: " + replica.name()));
         int before = cluster.sent(AgentCommand.Declare.class).size();
         cluster.start(replica, false);
         cluster.run(5000);
-        tell(replica, 0, Map.of());
+        reportRevision(replica, 0, Map.of());
         cluster.run(1000);
         assertThat(cluster.sent(AgentCommand.Declare.class)).hasSizeGreaterThan(before);
     }
 
     @Test
     void settingsThatSlotkeeperNeedsAreRefusedWithTheReason() {
-        agents().forEach(agent -> tell(agent, 0, Map.of()));
+        agents().forEach(agent -> reportRevision(agent, 0, Map.of()));
         for (String name : Set.of(
                 "min-replicas-to-write",
                 "repl-diskless-sync",
@@ -176,25 +176,25 @@ class DeclarationScenarioTest {
                 "primaryauth",
                 "slave-announce-ip")) {
             MaintenanceRequest request = new MaintenanceRequest.Declare("setting:" + name, Optional.of("1"), false);
-            assertThat(ask(request)).isInstanceOfSatisfying(Result.Refused.class, refused -> assertThat(refused.text())
+            assertThat(submit(request)).isInstanceOfSatisfying(Result.Refused.class, refused -> assertThat(refused.text())
                     .contains(name, "cannot be managed: "));
         }
     }
 
     /** Nodes that join later need the same users and settings. */
     @Test
-    void whatTheNodesOfAnAdoptedClusterHaveAlikeIsDeclared() {
-        StagedCluster running = StagedCluster.running(1, 1);
+    void adoptionDeclaresWhatAllNodesHaveInCommon() {
+        StagedCluster running = StagedCluster.unmanaged(1, 1);
         for (FakeAgent agent : running.agents()) {
             agent.node().localConfig =
                     new NodeLocalConfig(new TreeMap<>(Map.of("user:app", "on ~* +@all", "setting:maxmemory", agent.name())));
             agent.reportCondition(condition(agent).withDeclared(0, "", Map.of()));
         }
-        long id = running.wish(ManagementAction.ADOPT, false);
+        long id = running.requestManagement(ManagementAction.ADOPT, false);
 
         assertThat(running.runUntil(() -> declaredIn(running).value("user:app").isPresent(), 5000))
                 .isTrue();
-        assertThat(running.told(id)).hasValueSatisfying(answer -> assertThat(answer.toString())
+        assertThat(running.managementAnswer(id)).hasValueSatisfying(answer -> assertThat(answer.toString())
                 .contains("managed for all current and future nodes: ACL user 'app'", "Left unmanaged (different between nodes, or not manageable): setting maxmemory"));
         running.run(5000);
         assertThat(declaredIn(running).values()).containsOnlyKeys("user:app");
@@ -202,12 +202,12 @@ class DeclarationScenarioTest {
 
     /** An adoption right after startup cannot list the users yet. They become managed users later. */
     @Test
-    void nodesThatTellLateAreAskedAgain() {
-        StagedCluster running = StagedCluster.running(1, 1);
+    void nodesThatReportLateAreQueriedAgain() {
+        StagedCluster running = StagedCluster.unmanaged(1, 1);
         running.agents()
                 .forEach(agent ->
                         agent.node().localConfig = new NodeLocalConfig(new TreeMap<>(Map.of("user:app", "on +get"))));
-        running.wish(ManagementAction.ADOPT, false);
+        running.requestManagement(ManagementAction.ADOPT, false);
         running.run(8000);
         assertThat(declaredIn(running)).isEqualTo(Declared.NONE);
         running.agents().forEach(agent -> agent.reportCondition(condition(agent).withDeclared(0, "", Map.of())));

@@ -37,10 +37,10 @@ class DrillScenarioTest {
     }
 
     @Test
-    void aCrashIsNotedThenMadeAndFailedOver() {
-        DrillResult.Started begun = begun(crash(primary));
+    void aCrashIsRecordedThenInjectedAndFailedOver() {
+        DrillResult.Started started = started(crash(primary));
 
-        assertThat(begun.text())
+        assertThat(started.text())
                 .contains(primary.name())
                 .contains("primary")
                 .contains("s1")
@@ -58,17 +58,17 @@ class DrillScenarioTest {
 
     @Test
     void aHangOfAReplicaEndsAndNothingIsFailedOver() {
-        begun(new DrillRequest(DrillFault.HANG, replica.name(), 3000, false));
+        started(new DrillRequest(DrillFault.HANG, replica.name(), 3000, false));
 
         assertThat(cluster.sent(AgentCommand.Drill.class)).hasSize(2);
-        assertThat(cluster.runUntil(() -> !cluster.isWell(), 3000)).isTrue();
-        assertThat(cluster.runUntil(cluster::isWell, 5000)).isTrue();
+        assertThat(cluster.runUntil(() -> !cluster.isHealthy(), 3000)).isTrue();
+        assertThat(cluster.runUntil(cluster::isHealthy, 5000)).isTrue();
         assertThat(cluster.primaryOf("s1")).isEqualTo(primary);
     }
 
     @Test
-    void aSwitchoverIsNotedAndStarted() {
-        begun(new DrillRequest(DrillFault.SWITCHOVER, "s1", 1000, false));
+    void aSwitchoverIsRecordedAndStarted() {
+        started(new DrillRequest(DrillFault.SWITCHOVER, "s1", 1000, false));
 
         assertThat(cluster.runUntil(
                         () -> cluster.allActive() && cluster.primaryOf("s1").equals(replica), 2000))
@@ -76,10 +76,10 @@ class DrillScenarioTest {
     }
 
     @Test
-    void whatConcernsTheLeaderIsNotedAndAnswered() {
-        begun(new DrillRequest(DrillFault.HAND_OVER, "", 1000, false));
+    void aLeaderDrillIsRecordedAndAnswered() {
+        started(new DrillRequest(DrillFault.HAND_OVER, "", 1000, false));
 
-        assertThat(noted()).isEqualTo(1);
+        assertThat(countDrillEvents()).isEqualTo(1);
         assertThat(cluster.sent(AgentCommand.Drill.class)).isEmpty();
     }
 
@@ -92,10 +92,10 @@ class DrillScenarioTest {
                     case SHARD -> "s1";
                     case LEADER -> "";
                 };
-        assertThat(begun(new DrillRequest(fault, target, 1000, true)).dryRun()).isTrue();
+        assertThat(started(new DrillRequest(fault, target, 1000, true)).dryRun()).isTrue();
 
         cluster.run(2000);
-        assertThat(noted()).isZero();
+        assertThat(countDrillEvents()).isZero();
         assertThat(cluster.primaryOf("s1")).isEqualTo(primary);
         assertThat(primary.node().isUp()).isTrue();
         assertThat(cluster.sent(AgentCommand.Drill.class))
@@ -103,21 +103,21 @@ class DrillScenarioTest {
     }
 
     @Test
-    void anAgentThatRefusesIsBelievedAndNothingIsNoted() {
+    void aDrillThatTheAgentRefusesIsNotRecorded() {
         primary.scheduleReaction(CommandType.DRILL, Reaction.FAIL);
 
         assertThat(refused(crash(primary)).code()).isEqualTo(RefusalCode.DRILL_NOT_POSSIBLE);
-        assertThat(noted()).isZero();
+        assertThat(countDrillEvents()).isZero();
         assertThat(primary.node().isUp()).isTrue();
     }
 
     @Test
-    void theOutcomeOfALostOrderIsUnknown() {
+    void theOutcomeIsUnknownIfTheReplyIsLost() {
         primary.scheduleReaction(CommandType.DRILL, Reaction.OBEY);
         primary.scheduleReaction(CommandType.DRILL, Reaction.DONE_BUT_REPLY_LOST);
 
         assertThat(refused(crash(primary)).code()).isEqualTo(RefusalCode.OUTCOME_UNKNOWN);
-        assertThat(noted()).isEqualTo(1);
+        assertThat(countDrillEvents()).isEqualTo(1);
     }
 
     @Test
@@ -133,7 +133,7 @@ class DrillScenarioTest {
     @Test
     void aReplicaOutOfSyncIsNotHealthy() {
         primary.scheduleReaction(CommandType.ALLOW_SYNC, Reaction.FAIL);
-        cluster.forgetSync(replica);
+        cluster.blockFirstSync(replica);
         cluster.run(1);
 
         assertThat(refused(crash(primary)).code()).isEqualTo(RefusalCode.CLUSTER_NOT_HEALTHY);
@@ -151,7 +151,7 @@ class DrillScenarioTest {
     }
 
     @Test
-    void oneAtATime() {
+    void onlyOneDrillRunsAtATime() {
         long first = cluster.drill(crash(primary));
         assertThat(cluster.drillAnswer(cluster.drill(crash(replica))))
                 .hasValueSatisfying(result ->
@@ -177,7 +177,7 @@ class DrillScenarioTest {
     }
 
     @Test
-    void aLeaderThatIsDeposedMeanwhileSaysSo() {
+    void aDeposedLeaderReportsAnUnknownOutcome() {
         long request = cluster.drill(crash(primary));
         cluster.loseLeader();
 
@@ -203,22 +203,22 @@ class DrillScenarioTest {
         return new DrillRequest(DrillFault.CRASH, agent.name(), 1000, false);
     }
 
-    private DrillResult answered(DrillRequest request) {
+    private DrillResult submit(DrillRequest request) {
         long id = cluster.drill(request);
         assertThat(cluster.runUntil(() -> cluster.drillAnswer(id).isPresent(), 5000))
                 .isTrue();
         return cluster.drillAnswer(id).orElseThrow();
     }
 
-    private DrillResult.Started begun(DrillRequest request) {
-        return (DrillResult.Started) answered(request);
+    private DrillResult.Started started(DrillRequest request) {
+        return (DrillResult.Started) submit(request);
     }
 
     private Result.Refused refused(DrillRequest request) {
-        return (Result.Refused) answered(request);
+        return (Result.Refused) submit(request);
     }
 
-    private long noted() {
+    private long countDrillEvents() {
         return cluster.log().state().history().stream()
                 .filter(entry -> entry.code().equals(CODE))
                 .count();

@@ -101,7 +101,7 @@ class EpochCollisionScenarioTest {
         assertThat(cluster.runUntil(() -> !isPrimary(successor), 5000))
                 .as(cluster::trace)
                 .isFalse();
-        await(cluster::isWell, 20_000);
+        await(cluster::isHealthy, 20_000);
         assertThat(cluster.primaryOf("s1")).isSameAs(successor);
         assertThat(successor.node().keys()).isEqualTo(107);
         cluster.dataInvariants().checkEnd();

@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Tests failovers with a second fault: a command, a record, the candidate or the leader is lost. */
 class FailoverFaultsScenarioTest {
     @Test
-    void candidateThatDiesInTheMiddleIsGivenUpAndTheNextOneElected() {
+    void candidateThatDiesDuringItsPromotionIsReplacedByTheNextOne() {
         StagedCluster cluster = StagedCluster.formed(1, 2);
         FakeAgent first = cluster.replicasOf("s1").get(0);
         first.scheduleReaction(CommandType.PROMOTE, Reaction.LOST);
@@ -54,7 +54,7 @@ class FailoverFaultsScenarioTest {
         assertThat(replica.node().role()).isEqualTo(NodeRole.REPLICA);
 
         cluster.start(primary, false);
-        assertThat(cluster.runUntil(() -> cluster.acceptsWrites(primary) && cluster.isWell(), 10_000))
+        assertThat(cluster.runUntil(() -> cluster.acceptsWrites(primary) && cluster.isHealthy(), 10_000))
                 .as(cluster::trace)
                 .isTrue();
         assertThat(replica.node().keys()).isEqualTo(100);
@@ -118,7 +118,7 @@ class FailoverFaultsScenarioTest {
                 .isTrue();
 
         cluster.run(1);
-        cluster.depart(old);
+        cluster.stopAndLeave(old);
         cluster.run(10_000);
 
         assertThat(cluster.sent(AgentCommand.Promote.class)).isEmpty();
@@ -187,7 +187,7 @@ class FailoverFaultsScenarioTest {
     }
 
     @Test
-    void lostElectionProposalIsMadeAgain() {
+    void lostElectionProposalIsRetried() {
         StagedCluster cluster = StagedCluster.formed(1, 1);
         cluster.log().failNext(PrimaryElected.class::isInstance, false);
         cluster.crash(cluster.primaryOf("s1"));
@@ -196,7 +196,7 @@ class FailoverFaultsScenarioTest {
     }
 
     @Test
-    void electionThatIsCommittedAfterAllIsCarriedOut() {
+    void electionThatIsCommittedAfterATimeoutIsCarriedOut() {
         StagedCluster cluster = StagedCluster.formed(1, 1);
         cluster.log().failNext(PrimaryElected.class::isInstance, true);
         cluster.crash(cluster.primaryOf("s1"));

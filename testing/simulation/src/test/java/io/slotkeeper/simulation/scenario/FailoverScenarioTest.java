@@ -50,12 +50,12 @@ class FailoverScenarioTest {
     }
 
     @Test
-    void aPrimaryThatComesBackAsAnotherNodeIsReplaced() {
+    void aPrimaryThatReturnsWithANewNodeIdIsReplaced() {
         StagedCluster cluster = StagedCluster.formed(2, 1);
         FakeAgent former = cluster.primaryOf("s1");
         FakeAgent replica = cluster.replicasOf("s1").get(0);
 
-        cluster.returnAsAnother(former);
+        cluster.restartWithNewNodeId(former);
 
         assertThat(cluster.runUntil(() -> cluster.write(replica, 1), 3000))
                 .as("writable after the peer lease for the former process has expired")
@@ -69,7 +69,7 @@ class FailoverScenarioTest {
     }
 
     @Test
-    void electionIsCommittedBeforeThePromotionIsOrdered() {
+    void electionIsCommittedBeforePromoteIsSent() {
         StagedCluster cluster = StagedCluster.formed(3, 1);
         cluster.log().commitMicros(30_000);
 
@@ -87,7 +87,7 @@ class FailoverScenarioTest {
     void promotionCarriesTermEpochSlotsAndADeadlineOnTheAgentsClock() {
         StagedCluster cluster = StagedCluster.formed(3, 1);
         FakeAgent replica = cluster.replicasOf("s2").get(0);
-        String runBefore = "run-" + cluster.primaryOf("s2").identity().port() + "-1";
+        String formerRunId = "run-" + cluster.primaryOf("s2").identity().port() + "-1";
         NodeId former = cluster.primaryOf("s2").node().id();
 
         cluster.crash(cluster.primaryOf("s2"));
@@ -99,15 +99,15 @@ class FailoverScenarioTest {
         assertThat(sent.command().guard().term()).isEqualTo(cluster.log().term());
         assertThat(sent.command().guard().shard()).isEqualTo("s2");
         assertThat(sent.command().guard().epoch()).isEqualTo(2);
-        long secondsLeft = sent.command().guard().notAfterNanos() - replica.clockNanos();
-        assertThat(secondsLeft).isBetween(1_400_000_000L, 1_500_000_000L);
+        long nanosLeft = sent.command().guard().notAfterNanos() - replica.clockNanos();
+        assertThat(nanosLeft).isBetween(1_400_000_000L, 1_500_000_000L);
         assertThat(sent.command().command())
                 .isEqualTo(new AgentCommand.Promote(
                         cluster.shard("s2").slots(),
                         SlotSet.all().minus(cluster.shard("s2").slots()),
                         0,
                         replica.node().runId(),
-                        runBefore,
+                        formerRunId,
                         LeaseTiming.defaults(),
                         List.of(),
                         List.of(new FormerPrimary(former, 2))));
@@ -144,7 +144,7 @@ class FailoverScenarioTest {
     }
 
     @Test
-    void ofTwoReplicasTheOneFurtherAheadAfterAFreshReportWins() {
+    void theReplicaWithTheHighestFreshOffsetWins() {
         StagedCluster cluster = StagedCluster.formed(2, 2);
         List<FakeAgent> replicas = cluster.replicasOf("s1");
         replicas.get(0).node().link.frozen = true;
@@ -163,7 +163,7 @@ class FailoverScenarioTest {
     void aReplicaThatDoesNotAnswerTheRefreshDelaysTheElectionByAtMostTwentyMillis() {
         StagedCluster cluster = StagedCluster.formed(2, 2);
         List<FakeAgent> replicas = cluster.replicasOf("s1");
-        settle(cluster, replicas.get(1), CommandType.REPORT);
+        awaitNextCommand(cluster, replicas.get(1), CommandType.REPORT);
         replicas.get(1).scheduleReaction(CommandType.REPORT, Reaction.LOST);
         long crashed = cluster.nanos();
 
@@ -187,12 +187,12 @@ class FailoverScenarioTest {
         assertThat(replica.node().keys()).isEqualTo(100);
         assertThat(old.node().keys()).isEqualTo(100);
         assertThat(old.node().isFenced()).isFalse();
-        List<Class<?>> orders = cluster.effects(Effect.Send.class)
+        List<Class<?>> commands = cluster.effects(Effect.Send.class)
                 .map(s -> s.command().command())
                 .filter(o -> o instanceof AgentCommand.Fence || o instanceof AgentCommand.Promote)
                 .<Class<?>>map(Object::getClass)
                 .toList();
-        assertThat(orders).containsExactly(AgentCommand.Fence.class, AgentCommand.Promote.class);
+        assertThat(commands).containsExactly(AgentCommand.Fence.class, AgentCommand.Promote.class);
         assertThat(lastActivated(cluster)).isPresent();
     }
 
@@ -212,7 +212,7 @@ class FailoverScenarioTest {
     }
 
     @Test
-    void crashRightAfterASwitchoverIsNotHeldUpByTheMinimumInterval() {
+    void crashRightAfterASwitchoverIsNotDelayedByTheMinimumInterval() {
         StagedCluster cluster = StagedCluster.formed(1, 1);
         cluster.request(new PromotionRequest(ElectionKind.SWITCHOVER, "s1", Optional.empty(), 2000));
         assertThat(cluster.runUntil(() -> cluster.isActive("s1", 2), 100)).isTrue();
@@ -224,7 +224,7 @@ class FailoverScenarioTest {
     }
 
     @Test
-    void shardWithoutReplicasWaitsAndSaysWhy() {
+    void shardWithoutReplicasWaitsAndReportsTheReason() {
         StagedCluster cluster = StagedCluster.formed(2, 0);
         FakeAgent old = cluster.primaryOf("s1");
         cluster.crash(old);
@@ -240,7 +240,7 @@ class FailoverScenarioTest {
     }
 
     @Test
-    void allPrimariesAtOnceAreAllReplaced() {
+    void allPrimariesThatCrashTogetherAreReplaced() {
         StagedCluster cluster = StagedCluster.formed(5, 1);
         List<FakeAgent> primaries = cluster.map().shards().stream()
                 .map(s -> cluster.primaryOf(s.id()))
@@ -255,7 +255,7 @@ class FailoverScenarioTest {
                 .isTrue();
     }
 
-    private static void settle(StagedCluster cluster, FakeAgent agent, CommandType type) {
+    private static void awaitNextCommand(StagedCluster cluster, FakeAgent agent, CommandType type) {
         long before = count(cluster, agent, type);
         cluster.runUntil(() -> count(cluster, agent, type) > before, 5000);
         cluster.run(5);

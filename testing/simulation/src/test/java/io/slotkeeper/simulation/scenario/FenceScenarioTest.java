@@ -29,7 +29,7 @@ class FenceScenarioTest {
     }
 
     @Test
-    void theHistorySaysForHowLongWritesWereRejectedWhileThereWasNoLeader() {
+    void theHistoryReportsHowLongWritesWereRejectedWithoutALeader() {
         cluster.loseLeader();
         replica.stop();
         assertThat(cluster.runUntil(() -> !cluster.acceptsWrites(primary), 3000))

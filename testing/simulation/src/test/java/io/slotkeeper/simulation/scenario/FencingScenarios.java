@@ -76,7 +76,7 @@ final class FencingScenarios {
         awaitSent(cluster, AgentCommand.Promote.class);
         deliverMessages(cluster);
 
-        cluster.depart(replica);
+        cluster.stopAndLeave(replica);
         replica.restart();
         cluster.bus().report(replica);
 

@@ -1,8 +1,8 @@
 package io.slotkeeper.simulation.scenario;
 
-import static io.slotkeeper.simulation.scenario.AskedOperations.accepted;
-import static io.slotkeeper.simulation.scenario.AskedOperations.awaitEnd;
-import static io.slotkeeper.simulation.scenario.AskedOperations.request;
+import static io.slotkeeper.simulation.scenario.OperationHelpers.accepted;
+import static io.slotkeeper.simulation.scenario.OperationHelpers.awaitEnd;
+import static io.slotkeeper.simulation.scenario.OperationHelpers.request;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slotkeeper.core.context.Effect;
@@ -30,13 +30,13 @@ import org.junit.jupiter.params.provider.ValueSource;
  * bans a primary on all nodes for a minute.
  */
 class ForgottenOwnerScenarioTest {
-    private final List<String> losers = new ArrayList<>();
+    private final List<String> nodesThatLostSlots = new ArrayList<>();
     private StagedCluster cluster;
 
     @ParameterizedTest(name = "{0} with {1} replicas")
     @CsvSource({"REDIS_7_2, 0", "REDIS_7_2, 1", "VALKEY, 0", "VALKEY, 1"})
-    void aSourceThatStartsFromItsDumpTakesNoSlots(Release release, int replicas) {
-        move(release, replicas);
+    void aSourceRestartedFromItsRdbTakesNoSlots(Release release, int replicas) {
+        migrate(release, replicas);
         FakeAgent source = cluster.primaryOf("s1");
         cluster.redis().commands().bumpEpoch(source.node());
         forget("s2");
@@ -47,8 +47,8 @@ class ForgottenOwnerScenarioTest {
     }
 
     @Test
-    void norDoesItsSuccessorWhichHasANewerClaim() {
-        move(Release.VALKEY, 2);
+    void aSuccessorOfTheSourceTakesNoSlotsDespiteItsNewerClaim() {
+        migrate(Release.VALKEY, 2);
         forget("s2");
         FakeAgent source = cluster.primaryOf("s1");
         cluster.crash(source);
@@ -64,13 +64,13 @@ class ForgottenOwnerScenarioTest {
     /** The successor inherits all slots that its former primary has claimed, with the config epoch of the takeover. */
     @ParameterizedTest(name = "back after {0} ms, CLUSTER MEET fails: {1}")
     @CsvSource({"50, true", "150, true", "400, true", "50, false", "150, false", "400, false"})
-    void norDoesASuccessorWhoseFormerPrimaryIsBackBeforeTheOwnerHasANewerClaim(int millis, boolean apart) {
-        move(Release.REDIS_8, 1);
+    void aSuccessorTakesNoSlotsIfTheSourceReturnsBeforeTheOwnerRaisesItsEpoch(int millis, boolean meetFails) {
+        migrate(Release.REDIS_8, 1);
         forget("s2");
         FakeAgent source = cluster.primaryOf("s1");
         FakeAgent owner = cluster.primaryOf("s2");
-        if (apart) {
-            keepThemApart();
+        if (meetFails) {
+            failAllMeetCommands();
         }
         assertThat(cluster.runUntil(
                         () -> !source.node().known.contains(owner.node().id()), 5000))
@@ -87,11 +87,11 @@ class ForgottenOwnerScenarioTest {
     }
 
     @Test
-    void nobodyIsIntroducedToAFormerPrimaryWhileItClaimsThem() {
-        move(Release.REDIS_8, 1);
+    void noNodeMeetsAFormerPrimaryThatStillClaimsMigratedSlots() {
+        migrate(Release.REDIS_8, 1);
         cluster.replicasOf("s2").forEach(cluster::crash);
         forget("s2");
-        keepThemApart();
+        failAllMeetCommands();
         FakeAgent source = cluster.primaryOf("s1");
         IntStream.range(0, 20).forEach(i -> source.scheduleReaction(CommandType.DISOWN_SLOTS, Reaction.LOST));
         cluster.crash(source);
@@ -110,8 +110,8 @@ class ForgottenOwnerScenarioTest {
     }
 
     @Test
-    void norWhileTwoOwnersAreForgotten() {
-        move(Release.VALKEY, 1);
+    void aSourceTakesNoSlotsWhileTwoOwnersAreForgotten() {
+        migrate(Release.VALKEY, 1);
         forget("s2");
         forget("s3");
         FakeAgent source = cluster.primaryOf("s1");
@@ -124,8 +124,8 @@ class ForgottenOwnerScenarioTest {
     }
 
     @Test
-    void norWhenItIsForgottenItself() {
-        move(Release.VALKEY, 1);
+    void aSourceTakesNoSlotsWhileItIsForgottenItself() {
+        migrate(Release.VALKEY, 1);
         forget("s2");
         forget("s1");
         FakeAgent source = cluster.primaryOf("s1");
@@ -140,11 +140,11 @@ class ForgottenOwnerScenarioTest {
     /** Otherwise the node would accept writes for these slots until gossip from the owner reaches it. */
     @ParameterizedTest
     @ValueSource(ints = {0, 1})
-    void whoeverClaimsThemGivesThemUpWithoutHearingTheOwner(int replicas) {
-        move(Release.REDIS_8, replicas);
+    void aStaleClaimIsDroppedWithoutGossipFromTheOwner(int replicas) {
+        migrate(Release.REDIS_8, replicas);
         forget("s2");
         FakeAgent source = cluster.primaryOf("s1");
-        keepThemApart();
+        failAllMeetCommands();
         cluster.crash(source);
         cluster.run(1000);
 
@@ -157,8 +157,8 @@ class ForgottenOwnerScenarioTest {
     }
 
     @Test
-    void ownersThatHaveForgottenEachOtherDoNotOutbidEachOther() {
-        move(Release.VALKEY, 1);
+    void ownersThatHaveForgottenEachOtherDoNotKeepRaisingTheirEpochs() {
+        migrate(Release.VALKEY, 1);
         forget("s2");
         forget("s3");
         cluster.run(3000);
@@ -167,15 +167,15 @@ class ForgottenOwnerScenarioTest {
         cluster.run(6000);
 
         assertThat(highestEpoch()).isEqualTo(before);
-        assertThat(cluster.effects(Effect.ReportEvent.class).filter(note -> note.text().contains("BUMP_EPOCH")))
+        assertThat(cluster.effects(Effect.ReportEvent.class).filter(event -> event.text().contains("BUMP_EPOCH")))
                 .isEmpty();
     }
 
     /** The target of the migration would take the highest config epoch. The leader was not notified of the ban. */
     @ParameterizedTest
     @ValueSource(strings = {"s1", "s2", "s3"})
-    void aMoveWaitsUntilEveryOwnerIsKnownAgain(String forgotten) {
-        move(Release.REDIS_7_2, 1);
+    void aMigrationWaitsUntilEveryOwnerIsKnownAgain(String forgotten) {
+        migrate(Release.REDIS_7_2, 1);
         forget(forgotten);
 
         Operation move = accepted(cluster, request(OperationKind.MOVE, "s1"));
@@ -186,7 +186,7 @@ class ForgottenOwnerScenarioTest {
         assertThat(awaitEnd(cluster, move)).isEqualTo(OperationState.DONE);
     }
 
-    private void move(Release release, int replicas) {
+    private void migrate(Release release, int replicas) {
         cluster = StagedCluster.formed(4, replicas);
         cluster.redis().release(release);
         cluster.shard("s1").nodes().map(node -> cluster.redis().node(node.id())).forEach(node -> {
@@ -200,7 +200,7 @@ class ForgottenOwnerScenarioTest {
         cluster.redis().listen(new FakeRedisCluster.Listener() {
             @Override
             public void onSlotsLost(FakeNode node, FakeNode winner) {
-                losers.add(cluster.nameOf(node));
+                nodesThatLostSlots.add(cluster.nameOf(node));
             }
         });
     }
@@ -214,7 +214,7 @@ class ForgottenOwnerScenarioTest {
         cluster.run(3000);
     }
 
-    private void keepThemApart() {
+    private void failAllMeetCommands() {
         cluster.agents()
                 .forEach(agent -> IntStream.range(0, 100).forEach(i -> agent.scheduleReaction(CommandType.MEET, Reaction.FAIL)));
         cluster.run(1000);
@@ -236,9 +236,9 @@ class ForgottenOwnerScenarioTest {
         cluster.run(3000);
         cluster.redis().commands().expireBans();
         cluster.run(6000);
-        assertThat(losers).doesNotContain(cluster.nameOf(owner));
+        assertThat(nodesThatLostSlots).doesNotContain(cluster.nameOf(owner));
         assertThat(owner.slots().contains(0)).isTrue();
-        assertThat(cluster.isWell()).isTrue();
+        assertThat(cluster.isHealthy()).isTrue();
     }
 
     private long highestEpoch() {

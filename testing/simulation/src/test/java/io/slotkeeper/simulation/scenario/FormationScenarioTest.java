@@ -23,7 +23,7 @@ class FormationScenarioTest {
     @ParameterizedTest
     @CsvSource({"1,0", "1,1", "1,2", "2,0", "2,1", "2,2", "3,0", "3,1", "3,2", "5,0", "5,1", "5,2"})
     void formsEveryShape(int shards, int replicas) {
-        StagedCluster cluster = StagedCluster.gathered(shards, replicas);
+        StagedCluster cluster = StagedCluster.unformed(shards, replicas);
 
         assertThat(cluster.runUntil(cluster::isReady, 2500))
                 .as("ready within 2.5 s")
@@ -48,9 +48,9 @@ class FormationScenarioTest {
         "6, 1, 3, 3, 1",
         "2, 0, 0, 3, 1"
     })
-    void aLeaderThatWantsAnotherSizeGetsItUntilTheShardsArePlanned(
+    void aNewLeaderCanChangeTheSizeUntilTheShardsArePlanned(
             int nodes, int level, int planned, int shards, int replicas) {
-        StagedCluster cluster = StagedCluster.wanting(new ClusterSettings(3, 1), new ClusterSettings(2, 0));
+        StagedCluster cluster = StagedCluster.withoutAgents(new ClusterSettings(3, 1), new ClusterSettings(2, 0));
         cluster.readableLevel(level);
         for (int i = 0; i < nodes; i++) {
             cluster.addAgent();
@@ -66,8 +66,8 @@ class FormationScenarioTest {
     }
 
     @Test
-    void byNamesNoOtherNodeTakesThePlaceOfOneThatIsLate() {
-        StagedCluster cluster = StagedCluster.wanting(
+    void groupingByNamesWaitsForALateNode() {
+        StagedCluster cluster = StagedCluster.withoutAgents(
                 ControlOptions.of(new ClusterSettings(1, 1)).withPolicies(Policies.DEFAULTS.with(Grouping.NAMES)));
         cluster.addAgent("demo-shard-0-0", "i1", cluster.addNode());
         cluster.addAgent("demo-shard-1-0", "i1", cluster.addNode());
@@ -84,16 +84,16 @@ class FormationScenarioTest {
     void formedClusterIsLeftAlone() {
         StagedCluster cluster = StagedCluster.formed(3, 1);
         long version = cluster.map().version();
-        long orders = ordersThatChange(cluster);
+        long commands = countModifyingCommands(cluster);
 
         cluster.run(10_000);
 
         assertThat(cluster.map().version()).isEqualTo(version);
-        assertThat(ordersThatChange(cluster)).isEqualTo(orders);
+        assertThat(countModifyingCommands(cluster)).isEqualTo(commands);
         assertThat(cluster.leader().loop().overview(cluster.now()).phase()).isEqualTo("active");
     }
 
-    private static long ordersThatChange(StagedCluster cluster) {
+    private static long countModifyingCommands(StagedCluster cluster) {
         return cluster.effects(Effect.Send.class)
                 .filter(send -> !(send.command().command() instanceof AgentCommand.Report))
                 .count();

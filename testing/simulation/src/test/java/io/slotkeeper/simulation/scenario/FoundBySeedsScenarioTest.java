@@ -37,7 +37,7 @@ class FoundBySeedsScenarioTest {
      * for that.
      */
     @Test
-    void aNodeThatIsDownDoesNotStandInForOneThatIsForgotten() {
+    void aForgottenNodeIsMetAgainWhileAnotherNodeIsDown() {
         StagedCluster cluster = StagedCluster.formed(2, 1);
         FakeAgent first = cluster.primaryOf("s1");
         FakeAgent second = cluster.primaryOf("s2");
@@ -70,7 +70,7 @@ class FoundBySeedsScenarioTest {
 
     /** The old primary's agent has restarted too, so only the leader knows that the node must be fenced. */
     @Test
-    void aLeaderThatWasPausedListensBeforeItOrdersAPromotionAgain() {
+    void aPausedLeaderReadsHeartbeatsBeforeItRetriesAPromotion() {
         StagedCluster cluster = StagedCluster.formed(1, 1);
         FakeAgent old = cluster.primaryOf("s1");
         cluster.replicasOf("s1").get(0).scheduleReaction(CommandType.PROMOTE, Reaction.LOST);
@@ -115,7 +115,7 @@ class FoundBySeedsScenarioTest {
 
     /** Nothing would fence the primary: its agent has just started and has not received a lease. */
     @Test
-    void aPrimaryThatNobodyGuardsIsNotReplacedWhileAReplicaReachesIt() {
+    void aPrimaryWithoutALeaseIsNotReplacedWhileAReplicaReachesIt() {
         StagedCluster cluster = StagedCluster.formed(1, 2, true);
         FakeAgent primary = cluster.primaryOf("s1");
         cluster.coordinators().forEach(c -> cluster.network().cut(c.name(), primary.name()));
@@ -134,7 +134,7 @@ class FoundBySeedsScenarioTest {
      * lost.
      */
     @Test
-    void aPrimaryThatRestartsEmptyWhileNobodyLeadsWaits() {
+    void aPrimaryThatRestartsEmptyWithoutALeaderRejectsWrites() {
         StagedCluster cluster = StagedCluster.formed(1, 1);
         FakeAgent old = cluster.primaryOf("s1");
         FakeAgent replica = cluster.replicasOf("s1").get(0);
@@ -157,7 +157,7 @@ class FoundBySeedsScenarioTest {
      * write pause expires.
      */
     @Test
-    void aPauseThatRunsOutEndsInAFence() {
+    void aPrimaryIsFencedWhenItsWritePauseExpires() {
         StagedCluster cluster = StagedCluster.formed(1, 2);
         FakeAgent old = cluster.primaryOf("s1");
         FakeAgent candidate = cluster.replicasOf("s1").get(0);
@@ -174,7 +174,7 @@ class FoundBySeedsScenarioTest {
 
     /** The Unfence command was sent before the election, and arrives after the fence. */
     @Test
-    void aLateOrderToUnfenceDoesNotOpenAPrimaryThatIsBeingReplaced() {
+    void aLateUnfenceIsRejectedByAPrimaryThatIsBeingReplaced() {
         StagedCluster cluster = StagedCluster.formed(1, 1);
         FakeAgent old = cluster.primaryOf("s1");
         cluster.delayNext(CommandType.UNFENCE, 300);
@@ -215,7 +215,7 @@ class FoundBySeedsScenarioTest {
      * The agent reports the process as down and then goes silent. A new process may accept writes two seconds later.
      */
     @Test
-    void whatAnAgentSaidOfADeadProcessDoesNotCountForLong() {
+    void aReportOfADeadProcessExpires() {
         StagedCluster cluster = StagedCluster.formed(1, 1);
         FakeAgent old = cluster.primaryOf("s1");
         cluster.delayNext(CommandType.PROMOTE, 1900);
@@ -236,7 +236,7 @@ class FoundBySeedsScenarioTest {
      * unknown.
      */
     @Test
-    void aNewLeaderTakesOnlyAProcessForDeadThatIsSeenGone() {
+    void aNewLeaderTreatsAProcessAsDeadOnlyIfItIsReportedDown() {
         StagedCluster cluster = StagedCluster.formed(1, 1);
         FakeAgent old = cluster.primaryOf("s1");
         FakeAgent candidate = cluster.replicasOf("s1").get(0);
@@ -273,11 +273,11 @@ class FoundBySeedsScenarioTest {
 
     /** A former primary wins by gossip just as it receives the command to give up its slots and keys. */
     @Test
-    void aPrimaryThatWasDemotedForNobodyTakesItsSlotsBack() {
+    void aPrimaryDemotedInFavourOfAnEmptyNodeTakesItsSlotsBack() {
         StagedCluster cluster = StagedCluster.formed(1, 1);
         FakeAgent primary = cluster.primaryOf("s1");
         FakeAgent former = cluster.replicasOf("s1").get(0);
-        cluster.makeStray(former);
+        cluster.resetReplica(former);
         former.node().syncHeld = true;
         primary.node().follow(former.node().id());
         primary.node().primarySlots = SlotSet.all();
@@ -292,7 +292,7 @@ class FoundBySeedsScenarioTest {
      * further heartbeat arrives.
      */
     @Test
-    void aNewLeaderBelievesTheLogMoreThanAnOlderReport() {
+    void aNewLeaderTrustsTheLogOverAnOlderHeartbeat() {
         StagedCluster cluster = StagedCluster.formed(1, 1);
         FakeAgent successor = cluster.replicasOf("s1").get(0);
         cluster.network().cut(successor.name(), cluster.coordinators().get(1).name());
@@ -344,12 +344,12 @@ class FoundBySeedsScenarioTest {
         FakeNode former = cluster.replicasOf("s1").get(0).node();
         FakeNode owner = cluster.primaryOf("s2").node();
         SlotSet taken = SlotSet.parse("9000-9019");
-        cluster.makeStray(cluster.replicasOf("s1").get(0));
+        cluster.resetReplica(cluster.replicasOf("s1").get(0));
         former.own(taken);
         former.fenced = true;
         owner.own(owner.slots.minus(taken));
 
-        assertThat(cluster.runUntil(() -> owner.slots.containsAll(taken) && cluster.isWell(), 30_000))
+        assertThat(cluster.runUntil(() -> owner.slots.containsAll(taken) && cluster.isHealthy(), 30_000))
                 .isTrue();
         assertThat(former.slots.isEmpty()).isTrue();
     }

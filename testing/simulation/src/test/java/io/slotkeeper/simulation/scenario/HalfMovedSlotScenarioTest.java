@@ -29,14 +29,14 @@ class HalfMovedSlotScenarioTest {
         "s2, s1, IMPORTING, s1",
         "s2, s2, IMPORTING, s1"
     })
-    void aNewPrimaryInheritsASlotThatIsOpenedByHand(String failing, String marked, SlotStateChange.Kind kind, String peer) {
+    void aNewPrimaryInheritsAManuallyOpenedSlot(String failing, String openOn, SlotStateChange.Kind kind, String peer) {
         StagedCluster cluster = StagedCluster.formed(3, 1);
         cluster.openSlot(7, cluster.primaryOf("s1"), cluster.primaryOf("s2"), 3);
-        if (!marked.equals("both")) {
-            cluster.primaryOf(marked.equals("s1") ? "s2" : "s1").node().openSlots = List.of();
+        if (!openOn.equals("both")) {
+            cluster.primaryOf(openOn.equals("s1") ? "s2" : "s1").node().openSlots = List.of();
         }
 
-        assertThat(marksAfterACrash(cluster, failing))
+        assertThat(slotStatesAfterACrash(cluster, failing))
                 .containsExactly(new SlotStateChange(
                         kind, SlotSet.parse("7"), cluster.primaryOf(peer).node().id));
     }
@@ -46,20 +46,20 @@ class HalfMovedSlotScenarioTest {
         StagedCluster cluster = StagedCluster.formed(3, 1);
         cluster.openSlot(7, cluster.primaryOf("s1"), cluster.primaryOf("s2"), 3);
 
-        assertThat(marksAfterACrash(cluster, "s3")).isEmpty();
+        assertThat(slotStatesAfterACrash(cluster, "s3")).isEmpty();
     }
 
     @Test
-    void aNewPrimaryInheritsNoMarkThatAnOldDumpHasBrought() {
+    void aNewPrimaryInheritsNoSlotStateCausedByAnOldRdb() {
         StagedCluster cluster = StagedCluster.formed(3, 1);
         assertThat(cluster.runUntil(cluster::isReady, 5000)).isTrue();
         FakeAgent owner = cluster.primaryOf("s1");
         FakeAgent restarted = cluster.primaryOf("s2");
         cluster.openSlot(7, owner, restarted, 3);
         owner.node().openSlots = List.of();
-        keepUnproven(restarted);
+        keepUnverified(restarted);
 
-        assertThat(marksAfterACrash(cluster, "s1")).isEmpty();
+        assertThat(slotStatesAfterACrash(cluster, "s1")).isEmpty();
     }
 
     @ParameterizedTest(name = "{0}, crash in {1}")
@@ -82,7 +82,7 @@ class HalfMovedSlotScenarioTest {
 
     @ParameterizedTest
     @CsvSource({"REDIS_7_2, 0, 2", "REDIS_8, 1, 0"})
-    void aTargetThatMayHideKeysGetsItsMarkBackBeforeItIsBelieved(Release release, int markings, int closings) {
+    void aTargetThatMayHideKeysIsSetToImportingBeforeItsKeyCountIsTrusted(Release release, int setSlotCommands, int closeCommands) {
         StagedCluster cluster = StagedCluster.formed(3, 1);
         cluster.redis().release(release);
         cluster.openSlot(7, cluster.primaryOf("s1"), cluster.primaryOf("s2"), 0);
@@ -91,18 +91,18 @@ class HalfMovedSlotScenarioTest {
         // These nodes ignore CLUSTER SETSLOT IMPORTING.
         cluster.run(4000);
 
-        assertThat(cluster.sent(SlotCommand.SetSlots.class)).hasSize(markings);
-        assertThat(cluster.sent(SlotCommand.CloseSlots.class)).hasSize(closings);
+        assertThat(cluster.sent(SlotCommand.SetSlots.class)).hasSize(setSlotCommands);
+        assertThat(cluster.sent(SlotCommand.CloseSlots.class)).hasSize(closeCommands);
     }
 
     @Test
-    void slotsWhoseMarksAreGoneAtBothEndsAreFinishedTogether() {
+    void slotsThatLostTheirStateOnBothNodesAreFinishedTogether() {
         StagedCluster cluster = StagedCluster.formed(3, 1);
         for (int slot : List.of(7, 9)) {
             cluster.openSlot(slot, cluster.primaryOf("s1"), cluster.primaryOf("s2"), 3);
             cluster.run(500);
         }
-        dropMarks(cluster);
+        clearSlotStates(cluster);
 
         assertThat(cluster.runUntil(() -> cluster.log().state().operations().hasLive(), 10_000))
                 .isTrue();
@@ -118,21 +118,21 @@ class HalfMovedSlotScenarioTest {
     }
 
     @Test
-    void aNewPrimaryInheritsASlotWhoseMarksAreGoneAtBothEnds() {
+    void aNewPrimaryInheritsASlotThatLostItsStateOnBothNodes() {
         StagedCluster cluster = StagedCluster.formed(3, 1);
         cluster.openSlot(7, cluster.primaryOf("s1"), cluster.primaryOf("s2"), 3);
         cluster.run(500);
-        dropMarks(cluster);
+        clearSlotStates(cluster);
 
-        assertThat(marksAfterACrash(cluster, "s2")).extracting(SlotStateChange::slots).containsExactly(SlotSet.parse("7"));
+        assertThat(slotStatesAfterACrash(cluster, "s2")).extracting(SlotStateChange::slots).containsExactly(SlotSet.parse("7"));
     }
 
     @Test
-    void aSlotThatIsClosedByHandWithoutKeysAtItsTargetIsLeftAlone() {
+    void aManuallyClosedSlotWithoutKeysOnItsTargetIsLeftAlone() {
         StagedCluster cluster = StagedCluster.formed(3, 1);
         cluster.openSlot(7, cluster.primaryOf("s1"), cluster.primaryOf("s2"), 0);
         cluster.run(500);
-        dropMarks(cluster);
+        clearSlotStates(cluster);
 
         cluster.run(20_000);
 
@@ -147,7 +147,7 @@ class HalfMovedSlotScenarioTest {
         StagedCluster cluster = StagedCluster.formed(3, 1);
         FakeAgent target = cluster.primaryOf("s2");
         cluster.openSlot(7, cluster.primaryOf("s1"), target, 0);
-        keepUnproven(target);
+        keepUnverified(target);
 
         cluster.run(3000);
 
@@ -156,7 +156,7 @@ class HalfMovedSlotScenarioTest {
                 .isTrue();
     }
 
-    private static void keepUnproven(FakeAgent restarted) {
+    private static void keepUnverified(FakeAgent restarted) {
         restarted.node().syncHeld = true;
         restarted.node().elected = false;
         for (int i = 0; i < 12; i++) {
@@ -164,11 +164,11 @@ class HalfMovedSlotScenarioTest {
         }
     }
 
-    private static void dropMarks(StagedCluster cluster) {
+    private static void clearSlotStates(StagedCluster cluster) {
         cluster.redis().nodes().forEach(node -> node.openSlots = List.of());
     }
 
-    private static List<SlotStateChange> marksAfterACrash(StagedCluster cluster, String shard) {
+    private static List<SlotStateChange> slotStatesAfterACrash(StagedCluster cluster, String shard) {
         cluster.run(1200);
         cluster.crash(cluster.primaryOf(shard));
         assertThat(cluster.runUntil(() -> !cluster.sent(AgentCommand.Promote.class).isEmpty(), 5000))

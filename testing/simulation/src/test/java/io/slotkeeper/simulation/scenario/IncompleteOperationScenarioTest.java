@@ -1,9 +1,9 @@
 package io.slotkeeper.simulation.scenario;
 
-import static io.slotkeeper.simulation.scenario.AskedOperations.accepted;
-import static io.slotkeeper.simulation.scenario.AskedOperations.request;
-import static io.slotkeeper.simulation.scenario.AskedOperations.spare;
-import static io.slotkeeper.simulation.scenario.AskedOperations.state;
+import static io.slotkeeper.simulation.scenario.OperationHelpers.accepted;
+import static io.slotkeeper.simulation.scenario.OperationHelpers.request;
+import static io.slotkeeper.simulation.scenario.OperationHelpers.addSpare;
+import static io.slotkeeper.simulation.scenario.OperationHelpers.state;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slotkeeper.core.operation.Operation;
@@ -27,22 +27,22 @@ class IncompleteOperationScenarioTest {
 
     @Test
     void aCleanRemovalIsComplete() {
-        assertThat(end(OperationKind.REMOVE_REPLICA, "", replica.name())).isEqualTo(OperationStatus.COMPLETE);
+        assertThat(runToEnd(OperationKind.REMOVE_REPLICA, "", replica.name())).isEqualTo(OperationStatus.COMPLETE);
     }
 
     @Test
     void aRemovedNodeKeepsItsKeysAndALaterRemovalIsNotBlamed() {
-        cluster.makeHoarder(replica, 100_000);
-        OperationStatus status = end(OperationKind.REMOVE_REPLICA, "", replica.name());
+        cluster.makePrimaryWithoutSlots(replica, 100_000);
+        OperationStatus status = runToEnd(OperationKind.REMOVE_REPLICA, "", replica.name());
         assertThat(status.code()).isEqualTo("NODE_NOT_RETIRED");
         assertThat(status.text()).contains(replica.name(), "was not emptied");
-        assertThat(end(OperationKind.REMOVE_SHARD, "s2").text()).doesNotContain(replica.name());
+        assertThat(runToEnd(OperationKind.REMOVE_SHARD, "s2").text()).doesNotContain(replica.name());
     }
 
     @Test
     void aNodeOfARemovedShardCannotBeReset() {
-        refuse(replica, CommandType.RETIRE);
-        OperationStatus status = end(OperationKind.REMOVE_SHARD, "s1");
+        failAlways(replica, CommandType.RETIRE);
+        OperationStatus status = runToEnd(OperationKind.REMOVE_SHARD, "s1");
         assertThat(status.code()).isEqualTo("NODE_NOT_RETIRED");
         assertThat(status.text()).contains(replica.name());
     }
@@ -51,41 +51,41 @@ class IncompleteOperationScenarioTest {
     void aRemovedNodeRunsButCannotBeUsed() {
         replica.problem(NodeProblem.DATA_WITHOUT_SLOTS);
         cluster.run(1000);
-        assertThat(end(OperationKind.REMOVE_REPLICA, "", replica.name()).code()).isEqualTo("NODE_NOT_RETIRED");
+        assertThat(runToEnd(OperationKind.REMOVE_REPLICA, "", replica.name()).code()).isEqualTo("NODE_NOT_RETIRED");
     }
 
     @Test
     void aRemovedNodeIsDown() {
         cluster.crash(replica);
         cluster.run(3000);
-        assertThat(end(OperationKind.REMOVE_REPLICA, "", replica.name()).code()).isEqualTo("NODE_UNREACHABLE");
+        assertThat(runToEnd(OperationKind.REMOVE_REPLICA, "", replica.name()).code()).isEqualTo("NODE_UNREACHABLE");
     }
 
     @Test
     void aMemberDoesNotForgetTheRemovedNode() {
-        refuse(cluster.primaryOf("s2"), CommandType.FORGET);
-        assertThat(end(OperationKind.REMOVE_REPLICA, "", replica.name()).code()).isEqualTo("NODES_DISAGREE");
+        failAlways(cluster.primaryOf("s2"), CommandType.FORGET);
+        assertThat(runToEnd(OperationKind.REMOVE_REPLICA, "", replica.name()).code()).isEqualTo("NODES_DISAGREE");
     }
 
     @ParameterizedTest
     @EnumSource(names = {"ADD_REPLICA", "ADD_SHARD"})
     void aNewNodeDoesNotReplicate(OperationKind kind) {
-        FakeAgent first = spare(cluster);
-        FakeAgent stubborn = spare(cluster);
-        refuse(stubborn, CommandType.FOLLOW);
-        OperationStatus status = end(kind, kind == OperationKind.ADD_SHARD ? "" : "s1", first.name(), stubborn.name());
+        FakeAgent first = addSpare(cluster);
+        FakeAgent failing = addSpare(cluster);
+        failAlways(failing, CommandType.FOLLOW);
+        OperationStatus status = runToEnd(kind, kind == OperationKind.ADD_SHARD ? "" : "s1", first.name(), failing.name());
         assertThat(status.state()).isEqualTo(OperationState.ABORTED);
-        assertThat(status.text()).contains(stubborn.name(), "has not joined");
+        assertThat(status.text()).contains(failing.name(), "has not joined");
     }
 
-    private static void refuse(FakeAgent agent, CommandType type) {
+    private static void failAlways(FakeAgent agent, CommandType type) {
         IntStream.range(0, 5000).forEach(attempt -> agent.scheduleReaction(type, Reaction.FAIL));
     }
 
-    private OperationStatus end(OperationKind kind, String shard, String... nodes) {
-        Operation begun = accepted(cluster, request(kind, shard, nodes));
-        assertThat(cluster.runUntil(() -> !state(cluster, begun).isLive(), 80_000))
+    private OperationStatus runToEnd(OperationKind kind, String shard, String... nodes) {
+        Operation started = accepted(cluster, request(kind, shard, nodes));
+        assertThat(cluster.runUntil(() -> !state(cluster, started).isLive(), 80_000))
                 .isTrue();
-        return state(cluster, begun).status();
+        return state(cluster, started).status();
     }
 }

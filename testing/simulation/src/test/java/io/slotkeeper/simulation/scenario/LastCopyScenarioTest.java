@@ -1,11 +1,11 @@
 package io.slotkeeper.simulation.scenario;
 
-import static io.slotkeeper.simulation.scenario.AskedOperations.accepted;
-import static io.slotkeeper.simulation.scenario.AskedOperations.awaitEnd;
-import static io.slotkeeper.simulation.scenario.AskedOperations.refused;
-import static io.slotkeeper.simulation.scenario.AskedOperations.request;
-import static io.slotkeeper.simulation.scenario.AskedOperations.spare;
-import static io.slotkeeper.simulation.scenario.AskedOperations.state;
+import static io.slotkeeper.simulation.scenario.OperationHelpers.accepted;
+import static io.slotkeeper.simulation.scenario.OperationHelpers.awaitEnd;
+import static io.slotkeeper.simulation.scenario.OperationHelpers.refused;
+import static io.slotkeeper.simulation.scenario.OperationHelpers.request;
+import static io.slotkeeper.simulation.scenario.OperationHelpers.addSpare;
+import static io.slotkeeper.simulation.scenario.OperationHelpers.state;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slotkeeper.core.operation.Operation;
@@ -40,20 +40,20 @@ class LastCopyScenarioTest {
     }
 
     @Test
-    void theReplicaOfADeadPrimaryStays() {
+    void theReplicaOfADeadPrimaryIsKept() {
         cluster.crash(primary);
         assertRemovalIsRefused();
     }
 
     @Test
-    void theReplicaOfALostHostStays() {
+    void theReplicaOfALostHostIsKept() {
         primary.stop();
         cluster.crash(primary);
         assertRemovalIsRefused();
     }
 
     @Test
-    void soDoesOneThatIsTooBusyToTellOfItsKeys() {
+    void aReplicaThatIsTooBusyToReportItsKeysIsKept() {
         cluster.crash(primary);
         cluster.hang(replica, true);
 
@@ -62,7 +62,7 @@ class LastCopyScenarioTest {
 
     /** A pause does not block this kind of failover, so the test drains the replica. */
     @Test
-    void theReplicaOfAPrimaryThatIsBackWithoutItsKeysStays() {
+    void theReplicaOfAPrimaryThatRestartedEmptyIsKept() {
         cluster.request(new MaintenanceRequest.Drain(replica.name(), 5000, false));
         cluster.run(1000);
         cluster.restartUnnoticed(primary, true);
@@ -70,7 +70,7 @@ class LastCopyScenarioTest {
     }
 
     @Test
-    void soDoesOneThatCannotBeComparedWithIt() {
+    void aReplicaThatCannotBeComparedWithTheRestartedPrimaryIsKept() {
         cluster.hang(replica, true);
         cluster.run(2000);
         cluster.restartUnnoticed(primary, true);
@@ -79,7 +79,7 @@ class LastCopyScenarioTest {
     }
 
     @Test
-    void theReplicaOfAPrimaryThatHasRestartedWithoutItsAgentStays() {
+    void theReplicaOfAPrimaryThatRestartedWithoutItsAgentIsKept() {
         primary.stop();
         cluster.run(2000);
         cluster.restartUnnoticed(primary, true);
@@ -89,7 +89,7 @@ class LastCopyScenarioTest {
 
     @ParameterizedTest
     @CsvSource({"REMOVE_REPLICA, false", "REMOVE_REPLICA, true", "FORGET_NODE, false", "FORGET_NODE, true"})
-    void oneWithoutAnAgentStaysAsLongAsItRuns(OperationKind kind, boolean primaryIsBack) {
+    void aReplicaWithoutAnAgentIsKeptWhileItRuns(OperationKind kind, boolean primaryIsBack) {
         replica.stop();
         cluster.run(2000);
         cluster.crash(primary);
@@ -107,7 +107,7 @@ class LastCopyScenarioTest {
     }
 
     @Test
-    void aReplicaLeavesWhileOnlyThePrimarysAgentIsAway() {
+    void aReplicaIsRemovedWhileOnlyThePrimarysAgentIsDown() {
         primary.stop();
         cluster.run(3000);
         accepted(cluster, removal());
@@ -115,7 +115,7 @@ class LastCopyScenarioTest {
     }
 
     @Test
-    void oneThatSomebodyHasStoppedLeaves() {
+    void aStoppedReplicaIsRemoved() {
         cluster.crash(primary);
         cluster.crash(replica);
         cluster.run(3000);
@@ -125,7 +125,7 @@ class LastCopyScenarioTest {
 
     /** The Kubernetes operator relies on this finding, because it also deletes the volume. */
     @Test
-    void theStatusTellsOfOneThatIsDownAndMayHoldMore() {
+    void theStatusReportsAReplicaThatIsDownAndMayHoldMoreData() {
         cluster.crash(replica);
         cluster.run(3000);
         assertThat(findings()).doesNotContain("COPY_POSTPONED");
@@ -147,14 +147,14 @@ class LastCopyScenarioTest {
     }
 
     @Test
-    void aRemovalThatHasWaitedLooksAgain() {
+    void aQueuedRemovalIsCheckedAgainWhenItStarts() {
         Operation before = accepted(
-                cluster, request(OperationKind.ADD_REPLICA, "s2", spare(cluster).name()));
-        accepted(cluster, steer(before, OperationRequest.Action.PAUSE));
+                cluster, request(OperationKind.ADD_REPLICA, "s2", addSpare(cluster).name()));
+        accepted(cluster, control(before, OperationRequest.Action.PAUSE));
         Operation queued = accepted(cluster, removal());
         cluster.crash(primary);
         cluster.run(3000);
-        accepted(cluster, steer(before, OperationRequest.Action.ABORT));
+        accepted(cluster, control(before, OperationRequest.Action.ABORT));
 
         assertThat(awaitEnd(cluster, queued)).isEqualTo(OperationState.ABORTED);
         assertThat(state(cluster, queued).status().text()).contains("last copy");
@@ -162,16 +162,16 @@ class LastCopyScenarioTest {
     }
 
     @Test
-    void theAdditionOfAReplicaThatHasItsCopyIsNotTakenBack() {
-        FakeAgent added = spare(cluster);
+    void anAdditionIsNotRolledBackIfTheNewReplicaHasTheLastCopy() {
+        FakeAgent added = addSpare(cluster);
         Operation addition = accepted(cluster, request(OperationKind.ADD_REPLICA, "s1", added.name()));
-        accepted(cluster, steer(addition, OperationRequest.Action.PAUSE));
+        accepted(cluster, control(addition, OperationRequest.Action.PAUSE));
         assertThat(cluster.runUntil(() -> added.node().keys() >= KEYS, 20_000)).isTrue();
         cluster.crash(replica);
         cluster.crash(primary);
         cluster.run(3000);
 
-        assertThat(refused(cluster, steer(addition, OperationRequest.Action.ABORT)))
+        assertThat(refused(cluster, control(addition, OperationRequest.Action.ABORT)))
                 .isEqualTo(RefusalCode.PRIMARY_DOWN);
         assertKeeps(added);
     }
@@ -192,7 +192,7 @@ class LastCopyScenarioTest {
         return request(OperationKind.REMOVE_REPLICA, "", replica.name());
     }
 
-    private static OperationRequest steer(Operation operation, OperationRequest.Action action) {
+    private static OperationRequest control(Operation operation, OperationRequest.Action action) {
         return new OperationRequest.Control(operation.id(), action, 0);
     }
 }

@@ -30,9 +30,9 @@ class LeaseLengthScenarioTest {
 
     @ParameterizedTest
     @CsvSource({"300, 0", "4000, 2000"})
-    void aLeaderThatIsLateMakesTheLeaseLongerUnlessItIsNew(long ledMillis, long expected) {
+    void aLeaderThatIsLateMakesTheLeaseLongerUnlessItIsNew(long leaderAgeMillis, long expected) {
         cluster.changeLeader();
-        cluster.run(ledMillis);
+        cluster.run(leaderAgeMillis);
 
         cluster.leader().process().pause(700);
         cluster.run(1500);
@@ -65,7 +65,7 @@ class LeaseLengthScenarioTest {
 
     /** Otherwise the invariant checks would detect a split-brain. */
     @Test
-    void aNewLeaderWaitsForTheLongerLeasesOfTheOld() {
+    void aNewLeaderWaitsForTheLongerLeasesOfItsPredecessor() {
         delayRenewals();
         cluster.isolate(primary);
         cluster.changeLeader();
@@ -87,7 +87,7 @@ class LeaseLengthScenarioTest {
 
     @ParameterizedTest
     @CsvSource({"500, 0", "200, 0", "100, 2000", "50, 4000", "1, 8000"})
-    void aProcessorLimitKeepsTheLeaseLongForAsLongAsItLasts(long limitMillis, long expected) {
+    void aCpuLimitKeepsTheLeaseLongWhileItApplies(long limitMillis, long expected) {
         primary.process().limitCpu(limitMillis);
         cluster.run(1500);
         assertThat(leaseMillis()).isEqualTo(expected);
@@ -99,15 +99,15 @@ class LeaseLengthScenarioTest {
     }
 
     @Test
-    void anAgentWithALimitFromItsStartNeverGetsAShortLease() {
-        StagedCluster young = StagedCluster.gathered(1, 1);
-        young.agents().forEach(agent -> agent.process().limitCpu(50));
-        young.loseLeader();
-        young.run(1500);
-        young.changeLeader();
-        young.run(3000);
+    void anAgentThatStartsWithACpuLimitNeverGetsAShortLease() {
+        StagedCluster fresh = StagedCluster.unformed(1, 1);
+        fresh.agents().forEach(agent -> agent.process().limitCpu(50));
+        fresh.loseLeader();
+        fresh.run(1500);
+        fresh.changeLeader();
+        fresh.run(3000);
 
-        assertThat(young.effects(Effect.Grant.class)
+        assertThat(fresh.effects(Effect.Grant.class)
                         .map(sent -> sent.grant().timing().leaseMillis()))
                 .containsOnly(4000L);
     }

@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 class LeaseScenarioTest {
     @Test
-    void quietClusterKeepsItsLeases() {
+    void idleClusterKeepsItsLeases() {
         StagedCluster cluster = StagedCluster.formed(3, 1);
         cluster.run(30_000);
 
@@ -51,7 +51,7 @@ class LeaseScenarioTest {
     }
 
     @Test
-    void primaryCutOffFromTheCoordinatorsOnlyGoesOnAndIsNotReplaced() {
+    void primaryCutOffOnlyFromTheCoordinatorsKeepsServing() {
         StagedCluster cluster = StagedCluster.formed(3, 1);
         FakeAgent old = cluster.primaryOf("s1");
         cluster.isolateFromCoordinators(old);
@@ -63,7 +63,7 @@ class LeaseScenarioTest {
     }
 
     @Test
-    void policyReplacesAPartitionedPrimaryOnceItsPromisesRunOut() {
+    void policyReplacesAPartitionedPrimaryWhenItsPeerLeasesExpire() {
         StagedCluster cluster = StagedCluster.formed(1, 1, true);
         FakeAgent old = cluster.primaryOf("s1");
         cluster.isolateFromCoordinators(old);
@@ -74,7 +74,7 @@ class LeaseScenarioTest {
     }
 
     @Test
-    void deathOfAllCoordinatorsStopsNobody() {
+    void losingAllCoordinatorsStopsNoShard() {
         StagedCluster cluster = StagedCluster.formed(3, 2);
         cluster.stopCoordinators();
         for (int i = 0; i < 120; i++) {
@@ -89,7 +89,7 @@ class LeaseScenarioTest {
     }
 
     @Test
-    void withoutTheCoordinatorsOneSilentReplicaIsOneTooFew() {
+    void withoutCoordinatorsOneSilentReplicaStopsWrites() {
         StagedCluster cluster = StagedCluster.formed(1, 2);
         cluster.stopCoordinators();
         cluster.replicasOf("s1").get(0).stop();
@@ -99,7 +99,7 @@ class LeaseScenarioTest {
     }
 
     @Test
-    void promiseToACrashedPrimaryDelaysNothing() {
+    void peerLeaseForACrashedPrimaryDoesNotDelayFailover() {
         StagedCluster cluster = StagedCluster.formed(1, 1);
         FakeAgent old = cluster.primaryOf("s1");
         cluster.isolateFromCoordinators(old);
@@ -135,7 +135,7 @@ class LeaseScenarioTest {
     }
 
     @Test
-    void newLeaderWaitsForTheLeasesOfTheOld() {
+    void newLeaderWaitsForTheLeasesOfItsPredecessor() {
         StagedCluster cluster = StagedCluster.formed(1, 1);
         FakeAgent old = cluster.primaryOf("s1");
         cluster.isolate(old);
@@ -160,22 +160,22 @@ class LeaseScenarioTest {
     }
 
     @Test
-    void anOrderOfADeposedLeaderDoesNoHarm() {
-        FakeAgent elected = orderOfADeposedLeader();
+    void aCommandFromADeposedLeaderIsRejected() {
+        FakeAgent elected = deliverPromoteFromDeposedLeader();
 
         assertThat(elected.node().role()).isEqualTo(NodeRole.REPLICA);
     }
 
     @Test
-    void whoObeysADeposedLeaderIsFound() {
-        assertThatThrownBy(() -> orderOfADeposedLeader(Flaw.STALE_TERM_OBEYED)).hasMessageContaining("accept");
+    void executingACommandFromADeposedLeaderViolatesAnInvariant() {
+        assertThatThrownBy(() -> deliverPromoteFromDeposedLeader(Flaw.STALE_TERM_OBEYED)).hasMessageContaining("accept");
     }
 
     /**
      * A leader sends Promote and is deposed without noticing. The next leader completes the election and then switches
      * the shard over. The old command arrives only after that.
      */
-    private static FakeAgent orderOfADeposedLeader(Flaw... flaws) {
+    private static FakeAgent deliverPromoteFromDeposedLeader(Flaw... flaws) {
         StagedCluster cluster = StagedCluster.formed(1, 2);
         for (Flaw flaw : flaws) {
             cluster.add(flaw);

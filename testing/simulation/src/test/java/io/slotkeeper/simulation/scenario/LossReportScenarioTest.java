@@ -28,7 +28,7 @@ class LossReportScenarioTest {
 
     @Test
     void restartIsReportedWhileThePrimaryStillWaitsForAReplica() {
-        StagedCluster cluster = checked(1);
+        StagedCluster cluster = withLossChecker(1);
         FakeAgent primary = cluster.primaryOf("s1");
         cluster.crash(cluster.replicasOf("s1").get(0));
 
@@ -43,7 +43,7 @@ class LossReportScenarioTest {
 
     @Test
     void restartIsReportedOnceAlthoughTheLeaderChanges() {
-        StagedCluster cluster = checked(1);
+        StagedCluster cluster = withLossChecker(1);
         cluster.crash(cluster.replicasOf("s1").get(0));
         cluster.restartUnnoticed(cluster.primaryOf("s1"), true);
         await(cluster, "the restart is reported", () -> !entries(cluster, RESTARTED)
@@ -57,7 +57,7 @@ class LossReportScenarioTest {
 
     @Test
     void restartIsReportedByALeaderThatNeverSawThePreviousProcess() {
-        StagedCluster cluster = checked(0);
+        StagedCluster cluster = withLossChecker(0);
         FakeAgent primary = cluster.primaryOf("s1");
         cluster.crash(primary);
         cluster.start(primary, true);
@@ -70,12 +70,12 @@ class LossReportScenarioTest {
 
     @Test
     void fullSyncsWaitForTheReportWhenItsProposalFails() {
-        StagedCluster cluster = checked(0);
+        StagedCluster cluster = withLossChecker(0);
         FakeAgent primary = cluster.primaryOf("s1");
         cluster.log()
                 .failNext(
-                        record -> record instanceof DecisionRecorded note
-                                && note.code().equals(RESTARTED),
+                        record -> record instanceof DecisionRecorded decision
+                                && decision.code().equals(RESTARTED),
                         false);
 
         cluster.restartUnnoticed(primary, true);
@@ -86,7 +86,7 @@ class LossReportScenarioTest {
 
     @Test
     void failoverFromAnUnverifiedPrimaryReportsAnUnknownLoss() {
-        StagedCluster cluster = checked(1);
+        StagedCluster cluster = withLossChecker(1);
         FakeAgent replica = cluster.replicasOf("s1").get(0);
         FakeAgent primary = restartFromOldRdbWithReplica(cluster, replica);
 
@@ -100,7 +100,7 @@ class LossReportScenarioTest {
 
     @Test
     void switchoverFromAnUnverifiedPrimaryIsRefused() {
-        StagedCluster cluster = checked(1);
+        StagedCluster cluster = withLossChecker(1);
         restartFromOldRdbWithReplica(cluster, cluster.replicasOf("s1").get(0));
 
         long request = cluster.request(new PromotionRequest(ElectionKind.SWITCHOVER, "s1", Optional.empty(), 1000));
@@ -112,25 +112,25 @@ class LossReportScenarioTest {
 
     @Test
     void replicaThatSyncedFromTheRestartedPrimaryIsNotPreferred() {
-        StagedCluster cluster = checked(2);
-        FakeAgent keeper = cluster.replicasOf("s1").get(1);
+        StagedCluster cluster = withLossChecker(2);
+        FakeAgent upToDate = cluster.replicasOf("s1").get(1);
         cluster.loseLeader();
         restartFromOldRdbWithReplica(cluster, cluster.replicasOf("s1").get(0));
-        Write newest = keeper.node().data;
-        saveRdbs(keeper);
-        cluster.restartUnnoticed(keeper, false);
+        Write newest = upToDate.node().data;
+        saveRdbs(upToDate);
+        cluster.restartUnnoticed(upToDate, false);
         cluster.run(200);
 
         cluster.changeLeader();
-        await(cluster, "the shard is healthy", () -> cluster.shard("s1").epoch() > 1 && cluster.isWell());
+        await(cluster, "the shard is healthy", () -> cluster.shard("s1").epoch() > 1 && cluster.isHealthy());
 
-        assertThat(cluster.primaryOf("s1")).isSameAs(keeper);
-        assertThat(Write.holds(keeper.node().data, newest)).isTrue();
+        assertThat(cluster.primaryOf("s1")).isSameAs(upToDate);
+        assertThat(Write.holds(upToDate.node().data, newest)).isTrue();
     }
 
     @Test
     void operatorIsAskedWhenPrimaryAndReplicaEachHaveWritesAfterTheRdb() {
-        StagedCluster cluster = checked(1);
+        StagedCluster cluster = withLossChecker(1);
         FakeAgent primary = cluster.primaryOf("s1");
         FakeAgent replica = cluster.replicasOf("s1").get(0);
         saveRdbs(primary);
@@ -151,7 +151,7 @@ class LossReportScenarioTest {
 
     @Test
     void newLeaderDoesNotFinishAnElectionWhoseEstimateIsOutdated() {
-        StagedCluster cluster = checked(1);
+        StagedCluster cluster = withLossChecker(1);
         FakeAgent primary = cluster.primaryOf("s1");
         FakeAgent replica = cluster.replicasOf("s1").get(0);
         saveRdbs(primary, replica);
@@ -169,13 +169,13 @@ class LossReportScenarioTest {
         cluster.changeLeader();
         cluster.run(10_000);
 
-        assertThat(cluster.isWell()).isTrue();
+        assertThat(cluster.isHealthy()).isTrue();
         cluster.dataInvariants().checkEnd();
     }
 
     @Test
     void replicaIsNotOverwrittenWhileTheReportsOfItsHistoryGetLost() {
-        StagedCluster cluster = checked(1);
+        StagedCluster cluster = withLossChecker(1);
         FakeAgent primary = cluster.primaryOf("s1");
         FakeAgent replica = cluster.replicasOf("s1").get(0);
         primary.node().disk.backUp(primary.node());
@@ -195,7 +195,7 @@ class LossReportScenarioTest {
 
     @Test
     void fullSyncsWaitForADataReportOfTheReplicaThatIsNewerThanTheRestart() {
-        StagedCluster cluster = checked(1);
+        StagedCluster cluster = withLossChecker(1);
         FakeAgent primary = cluster.primaryOf("s1");
         FakeAgent replica = cluster.replicasOf("s1").get(0);
         primary.node().disk.backUp(primary.node());
@@ -221,7 +221,7 @@ class LossReportScenarioTest {
 
     @Test
     void operatorIsAskedWhenTheDemotedPrimaryFollowsNoNode() {
-        StagedCluster cluster = checked(1);
+        StagedCluster cluster = withLossChecker(1);
         FakeAgent primary = cluster.primaryOf("s1");
         FakeAgent replica = cluster.replicasOf("s1").get(0);
         primary.node().follow(replica.node().id());
@@ -261,7 +261,7 @@ class LossReportScenarioTest {
      * Returns one shard with the loss checker active. Its data has been stable long enough for the replication history
      * to be stored.
      */
-    private static StagedCluster checked(int replicas) {
+    private static StagedCluster withLossChecker(int replicas) {
         StagedCluster cluster = StagedCluster.formed(1, replicas);
         cluster.run(2000);
         cluster.dataInvariants().begin();

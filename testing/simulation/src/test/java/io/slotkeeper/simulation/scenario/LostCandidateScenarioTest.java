@@ -26,7 +26,7 @@ class LostCandidateScenarioTest {
      * data lacks all later writes.
      */
     @Test
-    void aCandidateThatDiedWhenPromotedDoesNotBringItsDataBack() {
+    void theDataOfACandidateThatDiedWhenPromotedDoesNotWin() {
         StagedCluster cluster = StagedCluster.formed(1, 1);
         FakeAgent old = cluster.primaryOf("s1");
         FakeAgent candidate = cluster.replicasOf("s1").get(0);
@@ -54,7 +54,7 @@ class LostCandidateScenarioTest {
      * that.
      */
     @Test
-    void aCandidateThatIsBackAtOnceDoesNotBringItsDataBackEither() {
+    void theDataOfACandidateThatReturnsAtOnceDoesNotWin() {
         StagedCluster cluster = StagedCluster.formed(1, 1);
         FakeAgent old = cluster.primaryOf("s1");
         FakeAgent candidate = cluster.replicasOf("s1").get(0);
@@ -79,7 +79,7 @@ class LostCandidateScenarioTest {
     }
 
     @Test
-    void whatACandidateAcknowledgedBeforeItDiedIsKept() {
+    void writesThatACandidateAcknowledgedBeforeItDiedAreKept() {
         StagedCluster cluster = StagedCluster.formed(1, 1);
         FakeAgent old = cluster.primaryOf("s1");
         FakeAgent candidate = cluster.replicasOf("s1").get(0);

@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * overwritten by one that has all of its writes.
  */
 class LostSuccessorScenarioTest {
-    private static final long MORE_THAN_A_NOTE_MILLIS = 1200;
+    private static final long HISTORY_STORED_MILLIS = 1200;
 
     /**
      * A new primary dies before the former primary has learned of it, and returns with older data. The former primary
@@ -34,7 +34,7 @@ class LostSuccessorScenarioTest {
      */
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void theFormerPrimaryServesAgain(boolean acquainted) {
+    void theFormerPrimaryServesAgain(boolean knowEachOther) {
         StagedCluster cluster = StagedCluster.formed(1, 1, true);
         FakeAgent former = cluster.primaryOf("s1");
         FakeAgent successor = cluster.replicasOf("s1").get(0);
@@ -45,8 +45,8 @@ class LostSuccessorScenarioTest {
         assertThat(cluster.runUntil(() -> cluster.primaryOf("s1") == successor, 8000))
                 .isTrue();
         cluster.restoreUnnoticed(successor);
-        if (!acquainted) {
-            part(former, successor);
+        if (!knowEachOther) {
+            forgetEachOther(former, successor);
         }
         cluster.healNetwork();
 
@@ -65,7 +65,7 @@ class LostSuccessorScenarioTest {
         StagedCluster cluster = StagedCluster.formed(1, 2);
         FakeAgent first = cluster.replicasOf("s1").get(0);
         FakeAgent second = cluster.replicasOf("s1").get(1);
-        cluster.run(MORE_THAN_A_NOTE_MILLIS);
+        cluster.run(HISTORY_STORED_MILLIS);
         cluster.crash(cluster.primaryOf("s1"));
         first.node().currentEpoch += 5;
         assertThat(cluster.runUntil(() -> cluster.primaryOf("s1") == first, 100))
@@ -74,16 +74,16 @@ class LostSuccessorScenarioTest {
         assertThat(cluster.runUntil(() -> cluster.acceptsWrites(second), 8000)).isTrue();
         assertThat(second.node().configEpoch).isLessThan(first.node().configEpoch);
         assertThat(cluster.write(second, 7)).isTrue();
-        long promised = second.node().keys();
+        long acknowledgedKeys = second.node().keys();
         cluster.crash(second);
-        part(first, second);
+        forgetEachOther(first, second);
         List.of(first, second).forEach(agent -> cluster.start(agent, false));
 
         assertThat(cluster.runUntil(() -> cluster.acceptsWrites(cluster.primaryOf("s1")), 20_000))
                 .as(cluster::trace)
                 .isTrue();
         cluster.run(5000);
-        assertThat(cluster.primaryOf("s1").node().keys()).isEqualTo(promised);
+        assertThat(cluster.primaryOf("s1").node().keys()).isEqualTo(acknowledgedKeys);
     }
 
     /**
@@ -91,11 +91,11 @@ class LostSuccessorScenarioTest {
      * the primary's agent remembers the previous offset.
      */
     @Test
-    void aPrimaryThatBeganWithAnOlderDumpAsksNobodyToEndorseIt() {
+    void aPrimaryRestartedFromAnOlderRdbRequestsNoPeerLease() {
         StagedCluster cluster = StagedCluster.formed(1, 1);
         FakeAgent primary = cluster.primaryOf("s1");
         FakeAgent replica = cluster.replicasOf("s1").get(0);
-        cluster.run(MORE_THAN_A_NOTE_MILLIS);
+        cluster.run(HISTORY_STORED_MILLIS);
         primary.node().disk.appendOnly(false);
         primary.node().disk.save(primary.node());
         assertThat(cluster.write(primary, 10)).isTrue();
@@ -116,16 +116,16 @@ class LostSuccessorScenarioTest {
     /** The data was flushed after the RDB was saved, so the RDB has far more keys than the current data. */
     @ParameterizedTest
     @EnumSource
-    void anOldDumpOfTheFormerPrimaryReplacesNothing(Release release) {
+    void anOldRdbOfTheFormerPrimaryOverwritesNothing(Release release) {
         StagedCluster cluster = StagedCluster.formed(1, 1);
         cluster.redis().release(release);
         FakeAgent former = cluster.primaryOf("s1");
         FakeAgent successor = cluster.replicasOf("s1").get(0);
-        cluster.run(MORE_THAN_A_NOTE_MILLIS);
+        cluster.run(HISTORY_STORED_MILLIS);
         former.node().disk.appendOnly(false);
         former.node().disk.save(former.node());
         assertThat(cluster.redis().flush(former.node())).isTrue();
-        cluster.run(MORE_THAN_A_NOTE_MILLIS);
+        cluster.run(HISTORY_STORED_MILLIS);
         cluster.crash(former);
         assertThat(cluster.runUntil(() -> successor.node().role() == NodeRole.PRIMARY, 1000))
                 .isTrue();
@@ -145,7 +145,7 @@ class LostSuccessorScenarioTest {
      * Redis 6.2 cannot store the replication history, so it is unknown whether a restarted successor has all writes.
      */
     @Test
-    void whereNobodyCanTellBothKeepTheirDataAndPeopleAreAsked() {
+    void ifTheDataCannotBeComparedBothKeepItAndTheOperatorIsAsked() {
         StagedCluster cluster = StagedCluster.formed(1, 1, true);
         cluster.redis().release(Release.REDIS_6_2);
         FakeAgent former = cluster.primaryOf("s1");
@@ -157,7 +157,7 @@ class LostSuccessorScenarioTest {
                 .isTrue();
         assertThat(cluster.write(successor, 5)).isTrue();
         cluster.restartUnnoticed(successor, false);
-        part(former, successor);
+        forgetEachOther(former, successor);
         cluster.healNetwork();
 
         assertThat(cluster.runUntil(() -> status(cluster).contains("To keep the data of"), 20_000))
@@ -172,7 +172,7 @@ class LostSuccessorScenarioTest {
      * lease.
      */
     @Test
-    void aFormerPrimaryWithTheNewerClaimReplacesASuccessorThatNobodyHasFenced() {
+    void aFormerPrimaryWithTheNewerClaimReplacesAnUnfencedSuccessor() {
         StagedCluster cluster = StagedCluster.formed(1, 1, true);
         FakeAgent former = cluster.primaryOf("s1");
         FakeAgent successor = cluster.replicasOf("s1").get(0);
@@ -184,7 +184,7 @@ class LostSuccessorScenarioTest {
                 .isTrue();
         cluster.restoreUnnoticed(successor);
         successor.restart();
-        outrankUnheard(former, successor);
+        giveUnseenHigherEpoch(former, successor);
         cluster.healNetwork();
 
         assertThat(cluster.runUntil(() -> cluster.primaryOf("s1") == former && cluster.acceptsWrites(former), 20_000))
@@ -195,7 +195,7 @@ class LostSuccessorScenarioTest {
 
     /** Gossip would demote the successor, so the leader does not introduce the two nodes to each other. */
     @Test
-    void aFormerPrimaryWithTheNewerClaimKeepsItsKeysUntilPeopleChoose() {
+    void aFormerPrimaryWithTheNewerClaimKeepsItsKeysUntilTheOperatorChooses() {
         StagedCluster cluster = StagedCluster.formed(1, 1, true);
         cluster.redis().release(Release.REDIS_6_2);
         FakeAgent former = cluster.primaryOf("s1");
@@ -207,7 +207,7 @@ class LostSuccessorScenarioTest {
                 .isTrue();
         assertThat(cluster.write(successor, 5)).isTrue();
         cluster.restartUnnoticed(successor, false);
-        outrankUnheard(former, successor);
+        giveUnseenHigherEpoch(former, successor);
         cluster.healNetwork();
 
         cluster.run(20_000);
@@ -220,7 +220,7 @@ class LostSuccessorScenarioTest {
         assertThat(cluster.acceptsWrites(successor)).isTrue();
 
         cluster.request(new PromotionRequest(ElectionKind.FAILOVER, "s1", Optional.of(successor.name()), 1000));
-        assertThat(cluster.runUntil(cluster::isWell, 20_000)).as(cluster::trace).isTrue();
+        assertThat(cluster.runUntil(cluster::isHealthy, 20_000)).as(cluster::trace).isTrue();
         assertThat(former.node().keys()).isEqualTo(before + 5);
     }
 
@@ -229,17 +229,17 @@ class LostSuccessorScenarioTest {
         StagedCluster cluster = StagedCluster.formed(1, 1);
         FakeAgent primary = cluster.primaryOf("s1");
         FakeAgent other = cluster.replicasOf("s1").get(0);
-        cluster.run(MORE_THAN_A_NOTE_MILLIS);
+        cluster.run(HISTORY_STORED_MILLIS);
         primary.node().disk.backUp(primary.node());
         assertThat(cluster.write(primary, 20)).isTrue();
-        cluster.run(2 * MORE_THAN_A_NOTE_MILLIS);
-        long promised = other.node().keys();
+        cluster.run(2 * HISTORY_STORED_MILLIS);
+        long acknowledgedKeys = other.node().keys();
         other.node().role = NodeRole.PRIMARY;
         other.node().primary = Optional.empty();
         cluster.restoreUnnoticed(primary);
 
         cluster.run(10_000);
-        assertThat(other.node().keys()).as(cluster::trace).isEqualTo(promised);
+        assertThat(other.node().keys()).as(cluster::trace).isEqualTo(acknowledgedKeys);
         assertThat(status(cluster)).contains("may hold writes that the primary lacks", "remove-replica");
     }
 
@@ -250,8 +250,8 @@ class LostSuccessorScenarioTest {
         FakeAgent replica = cluster.replicasOf("s1").get(0);
         cluster.request(new MaintenanceRequest.Pause("", 60_000, ""));
         cluster.run(100);
-        cluster.makeClaimant(replica, 100, -1);
-        part(primary, replica);
+        cluster.makeStalePrimary(replica, 100, -1);
+        forgetEachOther(primary, replica);
         replica.scheduleReaction(CommandType.MEET, Reaction.LOST);
         cluster.restartUnnoticed(primary, true);
         primary.restart();
@@ -264,20 +264,20 @@ class LostSuccessorScenarioTest {
 
     /** The fence that the agent set itself would be lifted by the first peer lease, regardless of the log. */
     @Test
-    void aFormerPrimaryIsFencedByOrderBeforeItMeetsItsSuccessor() {
+    void aFormerPrimaryIsFencedByCommandBeforeItMeetsItsSuccessor() {
         StagedCluster cluster = StagedCluster.formed(1, 1, true);
         FakeAgent former = cluster.primaryOf("s1");
         FakeAgent successor = cluster.replicasOf("s1").get(0);
-        cluster.run(MORE_THAN_A_NOTE_MILLIS);
+        cluster.run(HISTORY_STORED_MILLIS);
         cluster.isolate(former);
         assertThat(cluster.runUntil(() -> cluster.primaryOf("s1") == successor, 8000))
                 .isTrue();
         cluster.restoreUnnoticed(successor);
-        part(former, successor);
-        int meetings = cluster.sent(AgentCommand.Meet.class).size();
+        forgetEachOther(former, successor);
+        int meetCommands = cluster.sent(AgentCommand.Meet.class).size();
         cluster.healNetwork();
 
-        assertThat(cluster.runUntil(() -> cluster.sent(AgentCommand.Meet.class).size() > meetings, 5000))
+        assertThat(cluster.runUntil(() -> cluster.sent(AgentCommand.Meet.class).size() > meetCommands, 5000))
                 .isTrue();
         assertThat(cluster.sent(AgentCommand.Fence.class)).hasSize(1);
     }
@@ -289,9 +289,9 @@ class LostSuccessorScenarioTest {
         FakeAgent primary = cluster.primaryOf("s1");
         FakeAgent former = cluster.replicasOf("s1").get(0);
         FakeAgent replica = cluster.replicasOf("s1").get(1);
-        cluster.makeClaimant(former, 100, -1);
+        cluster.makeStalePrimary(former, 100, -1);
         former.node().own(SlotSet.parse("0-999"));
-        part(former, primary);
+        forgetEachOther(former, primary);
         cluster.bus().report(former);
         cluster.restartUnnoticed(primary, true);
         former.scheduleReaction(CommandType.YIELD, Reaction.FAIL);
@@ -321,14 +321,14 @@ class LostSuccessorScenarioTest {
                 .isTrue();
     }
 
-    private static void outrankUnheard(FakeAgent former, FakeAgent successor) {
-        part(former, successor);
+    private static void giveUnseenHigherEpoch(FakeAgent former, FakeAgent successor) {
+        forgetEachOther(former, successor);
         former.node().configEpoch = successor.node().configEpoch + 1;
         former.node().currentEpoch = former.node().configEpoch;
     }
 
     /** Makes two nodes forget each other. */
-    private static void part(FakeAgent one, FakeAgent other) {
+    private static void forgetEachOther(FakeAgent one, FakeAgent other) {
         one.node().known.remove(other.node().id());
         other.node().known.remove(one.node().id());
     }

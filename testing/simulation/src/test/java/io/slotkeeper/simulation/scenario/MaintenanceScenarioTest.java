@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class MaintenanceScenarioTest {
     private static final long TIMEOUT = PromotionRequest.DEFAULT_TIMEOUT_MILLIS;
 
-    private static MaintenanceResult ask(StagedCluster cluster, MaintenanceRequest request) {
+    private static MaintenanceResult submit(StagedCluster cluster, MaintenanceRequest request) {
         long id = cluster.request(request);
         assertThat(cluster.runUntil(() -> cluster.maintenanceAnswer(id).isPresent(), 5000))
                 .isTrue();
@@ -34,13 +34,13 @@ class MaintenanceScenarioTest {
     }
 
     private static MaintenanceResult.Done done(StagedCluster cluster, MaintenanceRequest request) {
-        MaintenanceResult result = ask(cluster, request);
+        MaintenanceResult result = submit(cluster, request);
         assertThat(result).isInstanceOf(MaintenanceResult.Done.class);
         return (MaintenanceResult.Done) result;
     }
 
     private static RefusalCode refusal(StagedCluster cluster, MaintenanceRequest request) {
-        MaintenanceResult result = ask(cluster, request);
+        MaintenanceResult result = submit(cluster, request);
         assertThat(result).isInstanceOf(Result.Refused.class);
         return ((Result.Refused) result).code();
     }
@@ -60,7 +60,7 @@ class MaintenanceScenarioTest {
     }
 
     @Test
-    void nothingIsFailedOverDuringAPauseAndAtOnceAfterIt() {
+    void failoverWaitsDuringAPauseAndRunsRightAfterIt() {
         StagedCluster cluster = StagedCluster.formed(2, 1);
         FakeAgent old = cluster.primaryOf("s1");
         assertThat(done(cluster, pause(Maintenance.CLUSTER, 600_000)).leftMillis())
@@ -102,7 +102,7 @@ class MaintenanceScenarioTest {
     }
 
     @Test
-    void aPrimaryWhoseAgentAloneIsLostIsReplacedByNobody() {
+    void failoverIsRefusedIfOnlyThePrimarysAgentIsDown() {
         StagedCluster cluster = StagedCluster.formed(1, 1);
         cluster.primaryOf("s1").stop();
         cluster.run(5000);
@@ -151,7 +151,7 @@ class MaintenanceScenarioTest {
     }
 
     @Test
-    void leasesAndWhatIsRequestedGoOnDuringAPause() {
+    void leasesAndRequestedPromotionsContinueDuringAPause() {
         StagedCluster cluster = StagedCluster.formed(1, 2);
         done(cluster, pause(Maintenance.CLUSTER, 600_000));
         cluster.run(10_000);
@@ -175,7 +175,7 @@ class MaintenanceScenarioTest {
         StagedCluster cluster = StagedCluster.formed(1, 1);
         done(cluster, pause("s1", 60_000));
         FakeAgent replica = cluster.replicasOf("s1").get(0);
-        cluster.makeStray(replica);
+        cluster.resetReplica(replica);
         int before = cluster.sent(AgentCommand.Follow.class).size();
         cluster.run(50_000);
         assertThat(cluster.sent(AgentCommand.Follow.class)).hasSize(before);
@@ -185,7 +185,7 @@ class MaintenanceScenarioTest {
     }
 
     @Test
-    void forgottenPauseEndsEvenIfLeadersChange() {
+    void pauseExpiresEvenIfLeadersChange() {
         StagedCluster cluster = StagedCluster.formed(1, 1);
         long start = cluster.nanos();
         done(cluster, pause(Maintenance.CLUSTER, 60_000));
@@ -202,7 +202,7 @@ class MaintenanceScenarioTest {
     }
 
     @Test
-    void pausesAreChecked() {
+    void pauseAndResumeRequestsAreValidated() {
         StagedCluster cluster = StagedCluster.formed(1, 1);
         assertThat(refusal(cluster, pause("s9", 60_000))).isEqualTo(RefusalCode.UNKNOWN_SHARD);
         assertThat(refusal(cluster, new MaintenanceRequest.Resume("s9"))).isEqualTo(RefusalCode.UNKNOWN_SHARD);
@@ -218,9 +218,9 @@ class MaintenanceScenarioTest {
         cluster.write(old, 7);
         long keys = old.node().keys();
         assertThat(done(cluster, drain(old)).text()).contains("safe to stop");
-        FakeAgent heir = cluster.primaryOf("s1");
-        assertThat(heir).isNotEqualTo(old);
-        assertThat(heir.node().keys()).isEqualTo(keys);
+        FakeAgent successor = cluster.primaryOf("s1");
+        assertThat(successor).isNotEqualTo(old);
+        assertThat(successor.node().keys()).isEqualTo(keys);
 
         cluster.run(2000);
         long back =
@@ -228,10 +228,10 @@ class MaintenanceScenarioTest {
         assertThat(cluster.answer(back)).get().isInstanceOfSatisfying(Result.Refused.class, refused -> assertThat(
                         refused.code())
                 .isEqualTo(RefusalCode.NODE_DRAINED));
-        cluster.crash(heir);
+        cluster.crash(successor);
         cluster.run(3000);
-        assertThat(cluster.primaryOf("s1")).as("no replica is promoted").isEqualTo(heir);
-        cluster.start(heir, false);
+        assertThat(cluster.primaryOf("s1")).as("no replica is promoted").isEqualTo(successor);
+        cluster.start(successor, false);
         assertThat(cluster.runUntil(() -> cluster.write("s1", 1), 5000)).isTrue();
 
         cluster.restartUnnoticed(old, false);
@@ -240,14 +240,14 @@ class MaintenanceScenarioTest {
                 .isTrue();
         assertThat(codes(cluster)).contains("NODE_DRAINED", "DRAIN_RESTARTED");
         cluster.run(1000);
-        cluster.crash(heir);
+        cluster.crash(successor);
         assertThat(cluster.runUntil(() -> cluster.primaryOf("s1") == old, 1000)).isTrue();
     }
 
     @Test
-    void drainIsRefusedWhenNobodyCouldTakeOver() {
-        StagedCluster lonely = StagedCluster.formed(1, 0);
-        assertThat(refusal(lonely, drain(lonely.primaryOf("s1")))).isEqualTo(RefusalCode.NO_ELIGIBLE_REPLICA);
+    void drainIsRefusedWhenNoReplicaCouldTakeOver() {
+        StagedCluster withoutReplicas = StagedCluster.formed(1, 0);
+        assertThat(refusal(withoutReplicas, drain(withoutReplicas.primaryOf("s1")))).isEqualTo(RefusalCode.NO_ELIGIBLE_REPLICA);
 
         StagedCluster cluster = StagedCluster.formed(1, 1);
         FakeAgent primary = cluster.primaryOf("s1");
@@ -300,7 +300,7 @@ class MaintenanceScenarioTest {
     }
 
     @Test
-    void ofTwoDrainsAtOnceOnlyOneIsSafe() {
+    void onlyOneOfTwoConcurrentDrainsSucceeds() {
         StagedCluster cluster = StagedCluster.formed(1, 1);
         FakeAgent primary = cluster.primaryOf("s1");
         FakeAgent replica = cluster.replicasOf("s1").get(0);
@@ -317,7 +317,7 @@ class MaintenanceScenarioTest {
     }
 
     @Test
-    void leaderThatIsLostInTheMiddleSaysThatItDoesNotKnow() {
+    void leaderDeposedDuringADrainReportsAnUnknownOutcome() {
         StagedCluster cluster = StagedCluster.formed(1, 1);
         FakeAgent primary = cluster.primaryOf("s1");
         long id = cluster.request(drain(primary));

@@ -1,11 +1,11 @@
 package io.slotkeeper.simulation.scenario;
 
-import static io.slotkeeper.simulation.scenario.AskedOperations.accepted;
-import static io.slotkeeper.simulation.scenario.AskedOperations.answer;
-import static io.slotkeeper.simulation.scenario.AskedOperations.awaitEnd;
-import static io.slotkeeper.simulation.scenario.AskedOperations.refused;
-import static io.slotkeeper.simulation.scenario.AskedOperations.request;
-import static io.slotkeeper.simulation.scenario.AskedOperations.spare;
+import static io.slotkeeper.simulation.scenario.OperationHelpers.accepted;
+import static io.slotkeeper.simulation.scenario.OperationHelpers.answer;
+import static io.slotkeeper.simulation.scenario.OperationHelpers.awaitEnd;
+import static io.slotkeeper.simulation.scenario.OperationHelpers.refused;
+import static io.slotkeeper.simulation.scenario.OperationHelpers.request;
+import static io.slotkeeper.simulation.scenario.OperationHelpers.addSpare;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slotkeeper.core.map.Node;
@@ -34,15 +34,15 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Nodes join and leave shards, on request or by policy. */
 class MembershipScenarioTest {
     @Test
-    void aSpareBecomesAReplicaAndMayBePromotedOnceThePrimaryCountsWithIt() {
+    void aSpareBecomesAReplicaAndIsEligibleOnceItIsALeasePeer() {
         StagedCluster cluster = StagedCluster.formed(2, 1);
-        FakeAgent spare = spare(cluster);
+        FakeAgent spare = addSpare(cluster);
 
-        Operation begun = accepted(cluster, request(OperationKind.ADD_REPLICA, "s2", spare.name()));
+        Operation started = accepted(cluster, request(OperationKind.ADD_REPLICA, "s2", spare.name()));
         NodeId id = spare.node().id();
         assertThat(membership(cluster).joining()).containsExactly(id);
         assertThat(cluster.shard("s2").replica(id)).isPresent();
-        assertThat(awaitEnd(cluster, begun)).isEqualTo(OperationState.DONE);
+        assertThat(awaitEnd(cluster, started)).isEqualTo(OperationState.DONE);
 
         assertThat(membership(cluster).joining()).isEmpty();
         assertThat(spare.node().primary())
@@ -61,23 +61,23 @@ class MembershipScenarioTest {
     @ValueSource(booleans = {false, true})
     void aRequestWaitsForASpareWhoseAgentIsLate(boolean named) {
         StagedCluster cluster = StagedCluster.formed(2, 1);
-        FakeAgent punctual = spare(cluster);
-        FakeAgent late = spare(cluster);
+        FakeAgent onTime = addSpare(cluster);
+        FakeAgent late = addSpare(cluster);
         late.process().pause(2500);
         cluster.run(1500);
 
-        String[] names = named ? new String[] {punctual.name(), late.name()} : new String[0];
-        Operation begun = accepted(cluster, request(OperationKind.ADD_SHARD, "", names));
+        String[] names = named ? new String[] {onTime.name(), late.name()} : new String[0];
+        Operation started = accepted(cluster, request(OperationKind.ADD_SHARD, "", names));
 
-        assertThat(awaitEnd(cluster, begun)).isEqualTo(OperationState.DONE);
-        assertThat(cluster.shard("s3").nodes().map(Node::agent)).containsOnly(punctual.name(), late.name());
+        assertThat(awaitEnd(cluster, started)).isEqualTo(OperationState.DONE);
+        assertThat(cluster.shard("s3").nodes().map(Node::agent)).containsOnly(onTime.name(), late.name());
     }
 
     @Test
     void aSpareThatStaysSilentIsNamedInTheRefusal() {
         StagedCluster cluster = StagedCluster.formed(2, 1);
-        spare(cluster);
-        FakeAgent silent = spare(cluster);
+        addSpare(cluster);
+        FakeAgent silent = addSpare(cluster);
         silent.stop();
         cluster.run(1500);
 
@@ -92,9 +92,9 @@ class MembershipScenarioTest {
     }
 
     @Test
-    void aReplicaThatHasJustJoinedIsNotPromotedBeforeItsPrimaryCountsWithIt() {
+    void aJoiningReplicaIsNotPromotedBeforeItIsALeasePeer() {
         StagedCluster cluster = StagedCluster.formed(2, 0);
-        FakeAgent spare = spare(cluster);
+        FakeAgent spare = addSpare(cluster);
         FakeAgent primary = cluster.primaryOf("s1");
         cluster.crash(primary);
         accepted(cluster, request(OperationKind.ADD_REPLICA, "s1", spare.name()));
@@ -105,10 +105,10 @@ class MembershipScenarioTest {
     }
 
     @Test
-    void aNewShardNeedsNoMoreNamedNodesThanAnotherHas() {
+    void aNewShardNeedsOnlyAsManyNamedNodesAsTheSmallestShard() {
         StagedCluster cluster = StagedCluster.formed(2, 1);
         String leaving = cluster.replicasOf("s1").get(0).name();
-        String spare = spare(cluster).name();
+        String spare = addSpare(cluster).name();
         assertThat(refused(cluster, request(OperationKind.ADD_SHARD, "", spare)))
                 .isEqualTo(RefusalCode.NOT_ENOUGH_NODES);
         awaitEnd(cluster, accepted(cluster, request(OperationKind.REMOVE_REPLICA, "", leaving)));
@@ -140,16 +140,16 @@ class MembershipScenarioTest {
     }
 
     @Test
-    void theRemovalOfANodeThatKeepsItsKeysEndsAndSaysSoOnce() {
+    void removingANodeThatKeepsItsKeysFinishesWithOneWarning() {
         StagedCluster cluster = StagedCluster.formed(2, 1);
-        FakeAgent hoarder = cluster.replicasOf("s1").get(0);
-        cluster.makeHoarder(hoarder, 100_000);
+        FakeAgent nodeWithKeys = cluster.replicasOf("s1").get(0);
+        cluster.makePrimaryWithoutSlots(nodeWithKeys, 100_000);
 
-        Operation removal = accepted(cluster, request(OperationKind.REMOVE_REPLICA, "", hoarder.name()));
+        Operation removal = accepted(cluster, request(OperationKind.REMOVE_REPLICA, "", nodeWithKeys.name()));
 
         assertThat(awaitEnd(cluster, removal)).isEqualTo(OperationState.DONE);
         cluster.run(10_000);
-        assertThat(hoarder.node().keys()).isEqualTo(100_000);
+        assertThat(nodeWithKeys.node().keys()).isEqualTo(100_000);
         assertThat(cluster.log().state().history())
                 .filteredOn(entry -> entry.code().equals("NODE_NOT_RETIRED"))
                 .as("one warning, and the result of the operation")
@@ -159,23 +159,23 @@ class MembershipScenarioTest {
     @Test
     void aNodeThatWasForgottenWhileItWasDownIsEmptiedWhenItComesBack() {
         StagedCluster cluster = StagedCluster.formed(2, 1);
-        FakeAgent gone = cluster.replicasOf("s1").get(0);
-        NodeId id = gone.node().id();
-        assertThat(refused(cluster, request(OperationKind.FORGET_NODE, "", gone.name())))
+        FakeAgent lostNode = cluster.replicasOf("s1").get(0);
+        NodeId id = lostNode.node().id();
+        assertThat(refused(cluster, request(OperationKind.FORGET_NODE, "", lostNode.name())))
                 .isEqualTo(RefusalCode.NODE_ALIVE);
-        cluster.crash(gone);
-        gone.stop();
+        cluster.crash(lostNode);
+        lostNode.stop();
         cluster.run(3000);
 
-        Operation forgotten = accepted(cluster, request(OperationKind.FORGET_NODE, "", gone.name()));
+        Operation forgotten = accepted(cluster, request(OperationKind.FORGET_NODE, "", lostNode.name()));
         assertThat(awaitEnd(cluster, forgotten)).isEqualTo(OperationState.DONE);
         assertThat(cluster.log().state().nodes()).doesNotContainKey(id);
         assertThat(cluster.shard("s1").replicas()).isEmpty();
 
-        gone.restart();
-        cluster.start(gone, false);
+        lostNode.restart();
+        cluster.start(lostNode, false);
         assertThat(cluster.runUntil(
-                        () -> gone.node().known.size() == 1 && gone.node().keys() == 0, 20_000))
+                        () -> lostNode.node().known.size() == 1 && lostNode.node().keys() == 0, 20_000))
                 .isTrue();
         assertThat(cluster.map().shardOf(id)).isEmpty();
     }
@@ -184,8 +184,8 @@ class MembershipScenarioTest {
     void aShardWhoseFormingWasAbortedIsNotFormedAgainByPolicy() {
         StagedCluster cluster = StagedCluster.formed(
                 ControlOptions.of(new ClusterSettings(2, 1)).withPolicies(Policies.DEFAULTS.with(SparePolicy.SHARD)));
-        FakeAgent first = spare(cluster);
-        FakeAgent second = spare(cluster);
+        FakeAgent first = addSpare(cluster);
+        FakeAgent second = addSpare(cluster);
         assertThat(cluster.runUntil(() -> cluster.map().shard("s3").isPresent(), 20_000))
                 .isTrue();
         cluster.crash(second);
@@ -200,7 +200,7 @@ class MembershipScenarioTest {
     }
 
     @Test
-    void howLongSparesHaveWaitedIsForgottenWithTheLeadership() {
+    void theWaitForMoreSparesRestartsWithANewLeader() {
         StagedCluster cluster = StagedCluster.formed(
                 ControlOptions.of(new ClusterSettings(2, 1)).withPolicies(Policies.DEFAULTS.with(SparePolicy.SHARD)));
         FakeAgent first = cluster.addAgent();
@@ -226,11 +226,11 @@ class MembershipScenarioTest {
 
     /** The agent then has two nodes, and both commands identify the node by the agent's name. */
     @Test
-    void aReplicaThatIsLostWithItsDiskIsReplacedByTheNewNodeAtItsPlace() {
+    void aReplicaThatLostItsDiskIsReplacedByTheAgentsNewNode() {
         StagedCluster cluster = StagedCluster.formed(2, 1);
         FakeAgent agent = cluster.replicasOf("s1").get(0);
         NodeId lost = agent.node().id();
-        cluster.returnAsAnother(agent);
+        cluster.restartWithNewNodeId(agent);
         cluster.run(3000);
         assertThat(cluster.leader().loop().overview(cluster.now()).text())
                 .contains("`slotkeeper add-replica s1 --nodes " + agent.name() + "`");
@@ -244,7 +244,7 @@ class MembershipScenarioTest {
         assertThat(cluster.shard("s1").replicas())
                 .extracting(Node::id)
                 .containsExactly(agent.node().id());
-        assertThat(cluster.isWell()).isTrue();
+        assertThat(cluster.isHealthy()).isTrue();
     }
 
     @Test
@@ -261,7 +261,7 @@ class MembershipScenarioTest {
                 .isEqualTo(RefusalCode.UNKNOWN_NODE);
         assertThat(refused(
                         cluster,
-                        request(OperationKind.REMOVE_REPLICA, "", spare(cluster).name())))
+                        request(OperationKind.REMOVE_REPLICA, "", addSpare(cluster).name())))
                 .isEqualTo(RefusalCode.NOT_A_REPLICA);
     }
 
@@ -272,7 +272,7 @@ class MembershipScenarioTest {
     @Test
     void anEmptyNodeThatHasMetTheClusterBecomesAReplica() {
         StagedCluster cluster = StagedCluster.formed(2, 1);
-        FakeAgent met = spare(cluster);
+        FakeAgent met = addSpare(cluster);
         cluster.redis()
                 .commands()
                 .meet(met.node(), cluster.shard("s1").primary().id());
@@ -285,18 +285,18 @@ class MembershipScenarioTest {
                                 OperationKind.ADD_SHARD,
                                 "",
                                 met.name(),
-                                spare(cluster).name())))
+                                addSpare(cluster).name())))
                 .isEqualTo(RefusalCode.NODE_IN_USE);
-        Operation begun = accepted(cluster, request(OperationKind.ADD_REPLICA, "s2", met.name()));
+        Operation started = accepted(cluster, request(OperationKind.ADD_REPLICA, "s2", met.name()));
 
-        assertThat(awaitEnd(cluster, begun)).isEqualTo(OperationState.DONE);
+        assertThat(awaitEnd(cluster, started)).isEqualTo(OperationState.DONE);
         assertThat(met.node().primary()).contains(cluster.shard("s2").primary().id());
     }
 
     @Test
-    void anEmptyNodeThatHasMetStrangersIsRefused() {
+    void anEmptyNodeThatKnowsForeignNodesIsRefused() {
         StagedCluster cluster = StagedCluster.formed(2, 1);
-        FakeAgent met = spare(cluster);
+        FakeAgent met = addSpare(cluster);
         cluster.redis().commands().meet(met.node(), cluster.addNode().id());
         cluster.run(3000);
 
@@ -305,44 +305,44 @@ class MembershipScenarioTest {
     }
 
     @Test
-    void aPauseDoesNotHoldUpWhatSomebodyAskedFor() {
+    void aPauseDoesNotBlockRequestedOperations() {
         StagedCluster cluster = StagedCluster.formed(2, 1);
-        FakeAgent spare = spare(cluster);
+        FakeAgent spare = addSpare(cluster);
         cluster.request(new MaintenanceRequest.Pause(Maintenance.CLUSTER, 600_000, ""));
         cluster.run(100);
         for (OperationKind kind : List.of(OperationKind.ADD_REPLICA, OperationKind.REMOVE_REPLICA)) {
             String shard = kind == OperationKind.ADD_REPLICA ? "s2" : "";
-            Operation asked = accepted(cluster, request(kind, shard, spare.name()));
-            assertThat(awaitEnd(cluster, asked)).as(kind.label()).isEqualTo(OperationState.DONE);
+            Operation requested = accepted(cluster, request(kind, shard, spare.name()));
+            assertThat(awaitEnd(cluster, requested)).as(kind.label()).isEqualTo(OperationState.DONE);
         }
         assertThat(spare.node().known).containsExactly(spare.node().id());
     }
 
     @Test
     void sparesAreUsedByPolicy() {
-        StagedCluster waits = StagedCluster.formed(2, 1);
-        FakeAgent unused = spare(waits);
-        waits.run(20_000);
-        assertThat(waits.map().shardOf(unused.node().id())).isEmpty();
+        StagedCluster withoutPolicy = StagedCluster.formed(2, 1);
+        FakeAgent unused = addSpare(withoutPolicy);
+        withoutPolicy.run(20_000);
+        assertThat(withoutPolicy.map().shardOf(unused.node().id())).isEmpty();
 
-        StagedCluster uses = StagedCluster.formed(
+        StagedCluster withPolicy = StagedCluster.formed(
                 ControlOptions.of(new ClusterSettings(2, 1)).withPolicies(Policies.DEFAULTS.with(SparePolicy.REPLICA)));
-        FakeAgent surplus = spare(uses);
-        uses.run(20_000);
-        assertThat(uses.map().shardOf(surplus.node().id()))
+        FakeAgent surplus = addSpare(withPolicy);
+        withPolicy.run(20_000);
+        assertThat(withPolicy.map().shardOf(surplus.node().id()))
                 .as("no replica is missing")
                 .isEmpty();
-        FakeAgent leaving = uses.replicasOf("s2").get(0);
-        accepted(uses, request(OperationKind.REMOVE_REPLICA, "", leaving.name()));
-        assertThat(uses.runUntil(
-                        () -> uses.map()
+        FakeAgent leaving = withPolicy.replicasOf("s2").get(0);
+        accepted(withPolicy, request(OperationKind.REMOVE_REPLICA, "", leaving.name()));
+        assertThat(withPolicy.runUntil(
+                        () -> withPolicy.map()
                                 .shardOf(surplus.node().id())
                                 .filter(shard -> shard.id().equals("s2"))
                                 .isPresent(),
                         30_000))
                 .isTrue();
-        uses.run(20_000);
-        assertThat(uses.map().shardOf(leaving.node().id()))
+        withPolicy.run(20_000);
+        assertThat(withPolicy.map().shardOf(leaving.node().id()))
                 .as("a node that the operator removed is not reused automatically")
                 .isEmpty();
     }

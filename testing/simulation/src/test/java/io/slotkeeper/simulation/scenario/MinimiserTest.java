@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 /** The minimiser reduces a failing scenario to the faults that it needs to fail. */
 class MinimiserTest {
     @Test
-    void findsTheThreeFaultsOfManyThatItTakes() {
+    void findsTheThreeNecessaryFaultsAmongMany() {
         Scenario failing = scenario(40);
         List<Fault> needed = List.of(
                 failing.faults().get(3),
@@ -26,10 +26,10 @@ class MinimiserTest {
     }
 
     @Test
-    void goodWeatherStaysBadOnlyWhereItMatters() {
-        Scenario fair = scenario(5);
-        Impairments stormy = new Impairments(0.005, 0.08, 0.06, 0.04, 2_000_000, 6000, 30_000);
-        Scenario failing = fair.with(fair.setup().with(stormy));
+    void keepsOnlyTheNecessaryImpairments() {
+        Scenario unimpaired = scenario(5);
+        Impairments impairments = new Impairments(0.005, 0.08, 0.06, 0.04, 2_000_000, 6000, 30_000);
+        Scenario failing = unimpaired.with(unimpaired.setup().with(impairments));
 
         Scenario smallest = new Minimiser(s -> s.setup().impairments().duplicates() > 0).minimise(failing);
 
@@ -40,7 +40,7 @@ class MinimiserTest {
     }
 
     @Test
-    void nothingIsTakenFromAScenarioThatNeedsAll() {
+    void removesNothingIfEveryFaultIsNecessary() {
         Scenario failing = scenario(6);
 
         assertThat(new Minimiser(s -> s.equals(failing)).minimise(failing)).isEqualTo(failing);

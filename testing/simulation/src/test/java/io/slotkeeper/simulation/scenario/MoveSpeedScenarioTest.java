@@ -23,20 +23,20 @@ import org.junit.jupiter.params.provider.ValueSource;
 class MoveSpeedScenarioTest {
 
     @Test
-    void aMoveGivesWayToClientsUnlessItIsToGoAtFullSpeed() {
+    void aMigrationYieldsToClientsUnlessItRunsAtFullSpeed() {
         assertThat(limitsAt(0).toleratedWaitNanos()).isEqualTo(5_000_000);
         assertThat(limitsAt(MoveSettings.FULL_SPEED).toleratedWaitNanos()).isEqualTo(Long.MAX_VALUE);
     }
 
     @Test
-    void fullSpeedIsNoThrottle() {
+    void fullSpeedHasNoKeyLimit() {
         assertThat(limitsAt(1000).maxKeys()).isPositive();
         assertThat(limitsAt(MoveSettings.FULL_SPEED).maxKeys()).isZero();
     }
 
     @ParameterizedTest
     @ValueSource(longs = {0, 33, 66})
-    void copiesAreDeletedAsSoonAsAllNodesAreToldWheneverTheNextTickIsDue(long laterMillis) {
+    void leftoverKeysAreDeletedWithoutWaitingForTheNextTick(long laterMillis) {
         StagedCluster cluster = StagedCluster.formed(2, 1);
         String source = cluster.primaryOf("s1").name();
         List<String> others = List.of(
@@ -44,17 +44,17 @@ class MoveSpeedScenarioTest {
                 cluster.replicasOf("s2").get(0).name());
         cluster.run(laterMillis);
 
-        AskedOperations.accepted(cluster, AskedOperations.request(OperationKind.MOVE, "s2"));
+        OperationHelpers.accepted(cluster, OperationHelpers.request(OperationKind.MOVE, "s2"));
 
         assertThat(cluster.runUntil(
-                        () -> ordered(cluster, SlotCommand.SetSlots.class).containsAll(others), 5000))
+                        () -> recipientsOf(cluster, SlotCommand.SetSlots.class).containsAll(others), 5000))
                 .isTrue();
         assertThat(cluster.runUntil(
-                        () -> ordered(cluster, SlotCommand.PurgeSlots.class).contains(source), 20))
+                        () -> recipientsOf(cluster, SlotCommand.PurgeSlots.class).contains(source), 20))
                 .isTrue();
     }
 
-    private static List<String> ordered(StagedCluster cluster, Class<? extends AgentCommand> command) {
+    private static List<String> recipientsOf(StagedCluster cluster, Class<? extends AgentCommand> command) {
         return cluster.sent(command).stream().map(Effect.Send::agent).toList();
     }
 
@@ -69,7 +69,7 @@ class MoveSpeedScenarioTest {
                 List.of(),
                 MoveSettings.DEFAULTS.withKeysPerSecond(keysPerSecond),
                 false);
-        AskedOperations.awaitEnd(cluster, AskedOperations.accepted(cluster, move));
+        OperationHelpers.awaitEnd(cluster, OperationHelpers.accepted(cluster, move));
         return cluster.sent(SlotCommand.CopySlots.class).stream()
                 .map(sent -> (SlotCommand.CopySlots) sent.command().command())
                 .filter(command -> command.step() == CopyStep.BEGIN)

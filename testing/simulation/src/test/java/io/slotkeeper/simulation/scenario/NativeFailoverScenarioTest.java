@@ -26,13 +26,13 @@ class NativeFailoverScenarioTest {
 
     @ParameterizedTest
     @ValueSource(longs = {1, 30, 200, 1500})
-    void theMapFollowsAndNothingIsRepaired(long unheardMillis) {
+    void theMapFollowsAndNothingIsRepaired(long gossipDelayMillis) {
         StagedCluster cluster = StagedCluster.formed(3, 1);
         FakeAgent winner = cluster.replicasOf("s1").get(0);
 
-        promoteUnheard(cluster, winner, unheardMillis, () -> {});
+        promoteWithDelayedGossip(cluster, winner, gossipDelayMillis, () -> {});
 
-        assertWhole(cluster);
+        assertHealthyWithAllKeys(cluster);
         assertThat(cluster.primaryOf("s1")).isEqualTo(winner);
         assertThat(cluster.sent(AgentCommand.Yield.class)).isEmpty();
         assertThat(cluster.sent(SlotCommand.DisownSlots.class)).isEmpty();
@@ -44,22 +44,22 @@ class NativeFailoverScenarioTest {
      */
     @ParameterizedTest
     @CsvSource({"1, 2100", "1, 4000", "3, 2050", "3, 2300", "3, 4000", "3, 9000"})
-    void noKeyIsLostIfItTakesLonger(int shards, long unheardMillis) {
+    void noKeyIsLostIfGossipTakesLonger(int shards, long gossipDelayMillis) {
         StagedCluster cluster = StagedCluster.formed(shards, 1);
 
-        promoteUnheard(cluster, cluster.replicasOf("s1").get(0), unheardMillis, () -> {});
+        promoteWithDelayedGossip(cluster, cluster.replicasOf("s1").get(0), gossipDelayMillis, () -> {});
 
-        assertWhole(cluster);
+        assertHealthyWithAllKeys(cluster);
     }
 
     @ParameterizedTest
     @ValueSource(longs = {30, 200, 1500})
-    void norUnderALeaderThatHasNotSeenItBegin(long unheardMillis) {
+    void noKeyIsLostIfTheLeaderChangesMeanwhile(long gossipDelayMillis) {
         StagedCluster cluster = StagedCluster.formed(3, 1);
 
-        promoteUnheard(cluster, cluster.replicasOf("s1").get(0), unheardMillis, cluster::changeLeader);
+        promoteWithDelayedGossip(cluster, cluster.replicasOf("s1").get(0), gossipDelayMillis, cluster::changeLeader);
 
-        assertWhole(cluster);
+        assertHealthyWithAllKeys(cluster);
     }
 
     /** In that case the old primary does not become the winner's replica. */
@@ -69,33 +69,33 @@ class NativeFailoverScenarioTest {
         FakeAgent winner = cluster.replicasOf("s1").get(0);
         FakeAgent former = cluster.primaryOf("s1");
 
-        promoteUnheard(cluster, winner, 1, () -> former.node()
+        promoteWithDelayedGossip(cluster, winner, 1, () -> former.node()
                 .own(former.node().slots().minus(SlotSet.parse("7"))));
 
-        assertWhole(cluster);
+        assertHealthyWithAllKeys(cluster);
         assertThat(cluster.primaryOf("s1")).isEqualTo(winner);
     }
 
     /** Valkey does this with {@code shutdown-on-sigterm failover}. */
     @ParameterizedTest
     @CsvSource({"1, false", "2, false", "1, true", "2, true"})
-    void theMapFollowsAWinnerWhosePrimaryIsGone(int replicas, boolean newLeader) {
+    void theMapFollowsAWinnerWhosePrimaryIsDown(int replicas, boolean newLeader) {
         StagedCluster cluster = StagedCluster.formed(3, replicas);
         FakeAgent winner = cluster.replicasOf("s1").get(0);
         FakeAgent former = cluster.primaryOf("s1");
 
-        takeOverAsItEnds(cluster, winner, newLeader ? cluster::changeLeader : () -> {});
+        takeOverAsThePrimaryExits(cluster, winner, newLeader ? cluster::changeLeader : () -> {});
 
         assertThat(cluster.primaryOf("s1")).isEqualTo(winner);
         assertThat(cluster.acceptsWrites(winner)).isTrue();
         assertThat(winner.node().syncHeld).as("full syncs from the winner are blocked").isFalse();
         cluster.start(former, false);
         cluster.run(15_000);
-        assertWhole(cluster);
+        assertHealthyWithAllKeys(cluster);
     }
 
     @Test
-    void butNotOneThatLacksWrites() {
+    void theMapDoesNotFollowAWinnerThatLacksWrites() {
         StagedCluster cluster = StagedCluster.formed(3, 1);
         FakeAgent winner = cluster.replicasOf("s1").get(0);
         FakeAgent former = cluster.primaryOf("s1");
@@ -103,14 +103,14 @@ class NativeFailoverScenarioTest {
         cluster.network().cutBothWays(former.name(), winner.name());
         assertThat(cluster.redis().write(former.node(), 1000)).isTrue();
 
-        takeOverAsItEnds(cluster, winner, () -> IntStream.range(0, 1000)
+        takeOverAsThePrimaryExits(cluster, winner, () -> IntStream.range(0, 1000)
                 .forEach(own -> cluster.redis().write(winner.node(), 10)));
 
         assertThat(cluster.primaryOf("s1")).isEqualTo(former);
         assertThat(cluster.acceptsWrites(winner)).isFalse();
     }
 
-    private static void takeOverAsItEnds(StagedCluster cluster, FakeAgent winner, Runnable meanwhile) {
+    private static void takeOverAsThePrimaryExits(StagedCluster cluster, FakeAgent winner, Runnable meanwhile) {
         cluster.run(5000);
         // The node's redis.conf blocks full syncs.
         winner.node().syncHeld = true;
@@ -121,7 +121,7 @@ class NativeFailoverScenarioTest {
         cluster.run(5000);
     }
 
-    private static void promoteUnheard(StagedCluster cluster, FakeAgent winner, long millis, Runnable meanwhile) {
+    private static void promoteWithDelayedGossip(StagedCluster cluster, FakeAgent winner, long millis, Runnable meanwhile) {
         cluster.run(5000);
         FakeAgent former = cluster.primaryOf("s1");
         cluster.agents().stream().filter(other -> !other.equals(former)).forEach(other -> cluster.network()
@@ -144,10 +144,10 @@ class NativeFailoverScenarioTest {
         cluster.run(15_000);
     }
 
-    private static void assertWhole(StagedCluster cluster) {
+    private static void assertHealthyWithAllKeys(StagedCluster cluster) {
         assertThat(cluster.primaryOf("s1").node().keys()).isEqualTo(KEYS);
         assertThat(cluster.replicasOf("s1")).allMatch(replica -> replica.node().keys() == KEYS);
         assertThat(cluster.acceptsWrites(cluster.primaryOf("s1"))).isTrue();
-        assertThat(cluster.isWell()).isTrue();
+        assertThat(cluster.isHealthy()).isTrue();
     }
 }

@@ -17,7 +17,7 @@ class NewAddressesScenarioTest {
         cluster.write("s1", 100);
         cluster.run(2000);
         keys = cluster.primaryOf("s1").node().keys();
-        cluster.moveAllAndDropPackets();
+        cluster.changeAllAddressesAndDropPackets();
     }
 
     @Test
@@ -50,7 +50,7 @@ class NewAddressesScenarioTest {
 
     private void assertHeals() {
         assertThat(cluster.runUntil(
-                        () -> cluster.agents().stream().allMatch(cluster::knowsEverybody) && cluster.isWell(), 25_000))
+                        () -> cluster.agents().stream().allMatch(cluster::isFullyConnected) && cluster.isHealthy(), 25_000))
                 .isTrue();
     }
 }

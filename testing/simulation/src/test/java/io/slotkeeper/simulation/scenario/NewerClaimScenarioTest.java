@@ -26,13 +26,13 @@ class NewerClaimScenarioTest {
      * ones.
      */
     @Test
-    void aPrimaryThatNobodyHasHeardOfDoesNotWinWhenItIsBack() {
-        StagedCluster cluster = claimsAreHighest(2, 2);
-        FakeAgent unheard = promoteUnheard(cluster);
+    void aFormerPrimaryWithAnUnseenClaimDoesNotWinWhenItReturns() {
+        StagedCluster cluster = formedWithoutRaisedEpochs(2, 2);
+        FakeAgent unseen = promoteWithoutGossip(cluster);
         FakeAgent successor = cluster.primaryOf("s1");
         cluster.healNetwork();
 
-        assertThat(cluster.runUntil(() -> cluster.isReady() && unheard.node().role() == NodeRole.REPLICA, 10_000))
+        assertThat(cluster.runUntil(() -> cluster.isReady() && unseen.node().role() == NodeRole.REPLICA, 10_000))
                 .isTrue();
         assertThat(cluster.primaryOf("s1")).isEqualTo(successor);
         assertThat(cluster.write("s1", 1)).isTrue();
@@ -40,11 +40,11 @@ class NewerClaimScenarioTest {
 
     @Test
     void aSuccessorWithoutTheNewerClaimGetsIt() {
-        StagedCluster cluster = claimsAreHighest(2, 2);
-        FakeAgent unheard = promoteUnheard(cluster);
+        StagedCluster cluster = formedWithoutRaisedEpochs(2, 2);
+        FakeAgent unseen = promoteWithoutGossip(cluster);
         FakeNode successor = cluster.primaryOf("s1").node();
 
-        assertThat(cluster.runUntil(() -> successor.configEpoch > unheard.node().configEpoch, 10_000))
+        assertThat(cluster.runUntil(() -> successor.configEpoch > unseen.node().configEpoch, 10_000))
                 .isTrue();
         assertThat(cluster.sent(AgentCommand.BumpEpoch.class)).isNotEmpty();
         cluster.healNetwork();
@@ -54,12 +54,12 @@ class NewerClaimScenarioTest {
 
     /** Otherwise a node that has seen the claim would pass it on to the successor, which would then delete its keys. */
     @Test
-    void aSuccessorMeetsAFormerPrimaryOnlyAfterItHasPassedTheClaimThatWasGivenUp() {
-        StagedCluster cluster = claimsAreHighest(2, 1);
+    void aSuccessorMeetsAFormerPrimaryOnlyAfterItsEpochExceedsTheOldClaim() {
+        StagedCluster cluster = formedWithoutRaisedEpochs(2, 1);
         FakeNode successor = cluster.primaryOf("s1").node();
         FakeAgent former = cluster.replicasOf("s1").get(0);
         cluster.redis().commands().forget(successor, former.node().id());
-        cluster.makeClaimant(former, 0, 20);
+        cluster.makeStalePrimary(former, 0, 20);
         long claim = former.node().configEpoch;
         cluster.bus().report(former);
         cluster.redis().gossipEvery(500_000);
@@ -74,14 +74,14 @@ class NewerClaimScenarioTest {
 
     /** Until the primary has the higher config epoch, another node that claims its slots would win. */
     @Test
-    void anOrderThatIsUnderWayDoesNotHoldUpTheNewerClaim() {
-        StagedCluster cluster = claimsAreHighest(1, 2);
+    void aPendingCommandDoesNotDelayTheEpochBump() {
+        StagedCluster cluster = formedWithoutRaisedEpochs(1, 2);
         FakeAgent primary = cluster.primaryOf("s1");
         cluster.redis().gossipEvery(100_000);
         cluster.delayNext(CommandType.CONFIGURE, 20_000);
         primary.node().configured = false;
         cluster.run(500);
-        cluster.makeClaimant(cluster.replicasOf("s1").get(0), 0, 1);
+        cluster.makeStalePrimary(cluster.replicasOf("s1").get(0), 0, 1);
         cluster.run(500);
 
         assertThat(cluster.sent(AgentCommand.BumpEpoch.class))
@@ -96,24 +96,24 @@ class NewerClaimScenarioTest {
      */
     @Test
     void aFormerPrimaryDoesNotWinByTheEpochOfAnotherShard() {
-        StagedCluster cluster = claimsAreHighest(2, 2);
+        StagedCluster cluster = formedWithoutRaisedEpochs(2, 2);
         cluster.crashTogether(List.of(cluster.primaryOf("s1"), cluster.primaryOf("s2")));
         assertThat(cluster.runUntil(() -> promoted(cluster).size() == 2, 100)).isTrue();
-        FakeAgent unheard = promoted(cluster).get(0);
-        String shard = cluster.map().shardOf(unheard.node().id()).orElseThrow().id();
-        assertThat(unheard.node().configEpoch)
+        FakeAgent unseen = promoted(cluster).get(0);
+        String shard = cluster.map().shardOf(unseen.node().id()).orElseThrow().id();
+        assertThat(unseen.node().configEpoch)
                 .isEqualTo(promoted(cluster).get(1).node().configEpoch);
-        cluster.crash(unheard);
-        assertThat(cluster.runUntil(() -> cluster.primaryOf(shard) != unheard && cluster.allActive(), 8000))
+        cluster.crash(unseen);
+        assertThat(cluster.runUntil(() -> cluster.primaryOf(shard) != unseen && cluster.allActive(), 8000))
                 .isTrue();
         FakeAgent successor = cluster.primaryOf(shard);
         cluster.run(1000);
         assertThat(cluster.write(shard, 7)).isTrue();
-        cluster.start(unheard, false);
+        cluster.start(unseen, false);
 
         assertThat(cluster.runUntil(() -> successor.node().role() == NodeRole.REPLICA, 5000))
                 .isFalse();
-        assertThat(unheard.node().role()).isEqualTo(NodeRole.REPLICA);
+        assertThat(unseen.node().role()).isEqualTo(NodeRole.REPLICA);
         assertThat(successor.node().keys()).isEqualTo(107);
     }
 
@@ -123,9 +123,9 @@ class NewerClaimScenarioTest {
      */
     @Test
     void aFormerPrimaryGetsNoNewerClaim() {
-        StagedCluster cluster = claimsAreHighest(2, 2);
+        StagedCluster cluster = formedWithoutRaisedEpochs(2, 2);
         FakeAgent old = cluster.primaryOf("s1");
-        FakeAgent successor = failOverToWhoDiesAtOnce(cluster);
+        FakeAgent successor = failOverTwice(cluster);
         cluster.bus().report(successor);
         cluster.bus().report(old);
         assertThat(old.node().role()).isEqualTo(NodeRole.PRIMARY);
@@ -148,18 +148,18 @@ class NewerClaimScenarioTest {
      */
     @Test
     void noReplicaTakesTheEpochOfItsPrimary() {
-        StagedCluster cluster = claimsAreHighest(2, 2);
-        FakeAgent unheard = failedOver(cluster, "s1");
-        cluster.crash(unheard);
-        List<FakeAgent> heirs = cluster.replicasOf("s2");
-        heirs.forEach(
-                heir -> cluster.agents().stream().filter(other -> other != heir).forEach(other -> cluster.network()
-                        .cutBothWays(heir.name(), other.name())));
-        FakeAgent successor = failedOver(cluster, "s2");
-        assertThat(successor.node().configEpoch).isEqualTo(unheard.node().configEpoch);
+        StagedCluster cluster = formedWithoutRaisedEpochs(2, 2);
+        FakeAgent unseen = crashAndFailOver(cluster, "s1");
+        cluster.crash(unseen);
+        List<FakeAgent> replicas = cluster.replicasOf("s2");
+        replicas.forEach(
+                replica -> cluster.agents().stream().filter(other -> other != replica).forEach(other -> cluster.network()
+                        .cutBothWays(replica.name(), other.name())));
+        FakeAgent successor = crashAndFailOver(cluster, "s2");
+        assertThat(successor.node().configEpoch).isEqualTo(unseen.node().configEpoch);
 
         assertThat(cluster.runUntil(
-                        () -> heirs.get(0).node().configEpoch == heirs.get(1).node().configEpoch, 500))
+                        () -> replicas.get(0).node().configEpoch == replicas.get(1).node().configEpoch, 500))
                 .isFalse();
         assertThat(cluster.sent(AgentCommand.BumpEpoch.class)).isNotEmpty();
     }
@@ -169,16 +169,16 @@ class NewerClaimScenarioTest {
      * they were promoted one after the other, the first would win against the second.
      */
     @Test
-    void replicasHelpTheirPrimaryOneAtATime() {
-        StagedCluster cluster = claimsAreHighest(2, 2);
-        FakeAgent unheard = failedOver(cluster, "s2");
+    void replicasRaiseTheirEpochsOneAtATime() {
+        StagedCluster cluster = formedWithoutRaisedEpochs(2, 2);
+        FakeAgent unseen = crashAndFailOver(cluster, "s2");
         cluster.replicasOf("s2").forEach(cluster::crash);
-        cluster.crash(unheard);
+        cluster.crash(unseen);
         FakeAgent old = cluster.primaryOf("s1");
         request(cluster, ElectionKind.SWITCHOVER, 1000);
         assertThat(cluster.runUntil(() -> cluster.primaryOf("s1") != old && cluster.allActive(), 5000))
                 .isTrue();
-        assertThat(cluster.primaryOf("s1").node().configEpoch).isEqualTo(unheard.node().configEpoch);
+        assertThat(cluster.primaryOf("s1").node().configEpoch).isEqualTo(unseen.node().configEpoch);
         List<FakeAgent> replicas = cluster.replicasOf("s1");
 
         assertThat(cluster.runUntil(
@@ -197,8 +197,8 @@ class NewerClaimScenarioTest {
      */
     @Test
     void twoFormerPrimariesThatMeetDoNotWinAgainstTheThird() {
-        StagedCluster cluster = claimsAreHighest(1, 2);
-        FakeAgent second = failOverToWhoDiesAtOnce(cluster);
+        StagedCluster cluster = formedWithoutRaisedEpochs(1, 2);
+        FakeAgent second = failOverTwice(cluster);
         FakeAgent first = cluster.replicasOf("s1").stream()
                 .filter(replica -> !replica.node().up)
                 .findFirst()
@@ -227,13 +227,13 @@ class NewerClaimScenarioTest {
      */
     @Test
     void thePrimaryBeforeTheFormerOneDoesNotWin() {
-        StagedCluster cluster = claimsAreHighest(1, 2);
+        StagedCluster cluster = formedWithoutRaisedEpochs(1, 2);
         FakeAgent first = cluster.primaryOf("s1");
         // A restarted replica loads this epoch from nodes.conf.
         FakeAgent third = cluster.replicasOf("s1").get(1);
         third.node().configEpoch = first.node().configEpoch;
         cluster.redis().gossipEvery(100_000);
-        FakeAgent second = failedOver(cluster, "s1");
+        FakeAgent second = crashAndFailOver(cluster, "s1");
         cluster.isolate(second);
         cluster.redis().gossipEvery(100);
         first.scheduleReaction(CommandType.YIELD, Reaction.LOST);
@@ -248,9 +248,9 @@ class NewerClaimScenarioTest {
 
     /** The primary repeatedly fails to meet a node that is down. Lifting its fence must not wait for that. */
     @Test
-    void whatCannotBeRepairedHoldsUpNothingElse() {
-        StagedCluster cluster = claimsAreHighest(1, 2);
-        FakeAgent successor = failOverToWhoDiesAtOnce(cluster);
+    void aFailingRepairDoesNotBlockOtherRepairs() {
+        StagedCluster cluster = formedWithoutRaisedEpochs(1, 2);
+        FakeAgent successor = failOverTwice(cluster);
         cluster.run(5000);
         assertThat(successor.node().known).hasSize(2);
         successor.node().fenced = true;
@@ -284,7 +284,7 @@ class NewerClaimScenarioTest {
      * Returns a cluster in which no replica has a higher config epoch than all primaries, as before the leader raises
      * one.
      */
-    private static StagedCluster claimsAreHighest(int shards, int replicas) {
+    private static StagedCluster formedWithoutRaisedEpochs(int shards, int replicas) {
         StagedCluster cluster = StagedCluster.formed(shards, replicas);
         cluster.redis().nodes().forEach(node -> {
             node.configEpoch = node.role() == NodeRole.PRIMARY ? node.configEpoch : 0;
@@ -293,7 +293,7 @@ class NewerClaimScenarioTest {
         return cluster;
     }
 
-    private static FakeAgent failedOver(StagedCluster cluster, String shard) {
+    private static FakeAgent crashAndFailOver(StagedCluster cluster, String shard) {
         FakeAgent old = cluster.primaryOf(shard);
         cluster.crash(old);
         assertThat(cluster.runUntil(() -> cluster.primaryOf(shard) != old, 1000))
@@ -302,18 +302,18 @@ class NewerClaimScenarioTest {
     }
 
     /** Fails over to a replica that dies before any other node has seen its claim. Returns the second successor. */
-    private static FakeAgent failOverToWhoDiesAtOnce(StagedCluster cluster) {
+    private static FakeAgent failOverTwice(StagedCluster cluster) {
         FakeAgent old = cluster.primaryOf("s1");
         request(cluster, ElectionKind.FAILOVER, 1000);
         List<FakeAgent> replicas = cluster.replicasOf("s1");
         assertThat(cluster.runUntil(() -> replicas.stream().anyMatch(promoted(cluster)::contains), 100))
                 .isTrue();
-        FakeAgent unheard = replicas.stream()
+        FakeAgent unseen = replicas.stream()
                 .filter(promoted(cluster)::contains)
                 .findFirst()
                 .orElseThrow();
-        cluster.crash(unheard);
-        assertThat(cluster.runUntil(() -> cluster.primaryOf("s1") != old && cluster.primaryOf("s1") != unheard, 8000))
+        cluster.crash(unseen);
+        assertThat(cluster.runUntil(() -> cluster.primaryOf("s1") != old && cluster.primaryOf("s1") != unseen, 8000))
                 .isTrue();
         return cluster.primaryOf("s1");
     }
@@ -325,20 +325,20 @@ class NewerClaimScenarioTest {
                 .toList();
     }
 
-    private static FakeAgent promoteUnheard(StagedCluster cluster) {
-        FakeAgent unheard = cluster.replicasOf("s1").get(0);
+    private static FakeAgent promoteWithoutGossip(StagedCluster cluster) {
+        FakeAgent unseen = cluster.replicasOf("s1").get(0);
         cluster.redis().gossipEvery(100_000);
-        cluster.agents().stream().filter(other -> other != unheard).forEach(other -> cluster.network()
-                .cutBothWays(unheard.name(), other.name()));
-        String id = unheard.node().id().hex();
+        cluster.agents().stream().filter(other -> other != unseen).forEach(other -> cluster.network()
+                .cutBothWays(unseen.name(), other.name()));
+        String id = unseen.node().id().hex();
         cluster.request(new PromotionRequest(ElectionKind.FAILOVER, "s1", Optional.of(id), 1000));
-        assertThat(cluster.runUntil(() -> cluster.primaryOf("s1") == unheard, 1000))
+        assertThat(cluster.runUntil(() -> cluster.primaryOf("s1") == unseen, 1000))
                 .isTrue();
         cluster.run(5000);
-        cluster.isolateFromCoordinators(unheard);
-        assertThat(cluster.runUntil(() -> cluster.primaryOf("s1") != unheard, 8000))
+        cluster.isolateFromCoordinators(unseen);
+        assertThat(cluster.runUntil(() -> cluster.primaryOf("s1") != unseen, 8000))
                 .isTrue();
-        return unheard;
+        return unseen;
     }
 
     private static void request(StagedCluster cluster, ElectionKind kind, long timeoutMillis) {

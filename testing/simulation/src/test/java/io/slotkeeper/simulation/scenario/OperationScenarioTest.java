@@ -1,12 +1,12 @@
 package io.slotkeeper.simulation.scenario;
 
-import static io.slotkeeper.simulation.scenario.AskedOperations.accepted;
-import static io.slotkeeper.simulation.scenario.AskedOperations.answer;
-import static io.slotkeeper.simulation.scenario.AskedOperations.awaitEnd;
-import static io.slotkeeper.simulation.scenario.AskedOperations.refused;
-import static io.slotkeeper.simulation.scenario.AskedOperations.request;
-import static io.slotkeeper.simulation.scenario.AskedOperations.spare;
-import static io.slotkeeper.simulation.scenario.AskedOperations.state;
+import static io.slotkeeper.simulation.scenario.OperationHelpers.accepted;
+import static io.slotkeeper.simulation.scenario.OperationHelpers.answer;
+import static io.slotkeeper.simulation.scenario.OperationHelpers.awaitEnd;
+import static io.slotkeeper.simulation.scenario.OperationHelpers.refused;
+import static io.slotkeeper.simulation.scenario.OperationHelpers.request;
+import static io.slotkeeper.simulation.scenario.OperationHelpers.addSpare;
+import static io.slotkeeper.simulation.scenario.OperationHelpers.state;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slotkeeper.core.map.Shard;
@@ -50,7 +50,7 @@ class OperationScenarioTest {
         "ADD_SHARD, '', NOT_ENOUGH_NODES",
         "REBALANCE, '', NOTHING_TO_DO"
     })
-    void whatCannotBeDoneIsRefusedAndNothingChanges(OperationKind kind, String shard, RefusalCode code) {
+    void anImpossibleOperationIsRefusedAndChangesNothing(OperationKind kind, String shard, RefusalCode code) {
         StagedCluster cluster = StagedCluster.formed(2, 1);
         SlotMap before = cluster.map();
         assertThat(refused(cluster, request(kind, shard))).isEqualTo(code);
@@ -87,38 +87,38 @@ class OperationScenarioTest {
      */
     @ParameterizedTest
     @CsvSource({"false, false, 0", "true, false, 1", "false, true, 0", "true, true, 1"})
-    void theSuccessorOfASourceGetsMarksOnlyIfKeysMayHaveLeft(boolean byHand, boolean anotherLeader, int marks) {
+    void theSuccessorOfASourceGetsSlotStatesOnlyIfKeysMayHaveLeft(boolean manual, boolean anotherLeader, int slotStates) {
         StagedCluster cluster = StagedCluster.formed(2, 1);
         FakeAgent source = cluster.primaryOf("s1");
-        if (byHand) {
+        if (manual) {
             cluster.openSlot(7, source, cluster.primaryOf("s2"), 1);
         } else {
             accepted(cluster, request(OperationKind.MOVE, "s2"));
         }
-        awaitWindow(cluster);
+        awaitBatch(cluster);
 
         if (anotherLeader) {
             cluster.changeLeader();
         }
         cluster.crash(source);
 
-        assertThat(marksOfSuccessor(cluster, "s1")).hasSize(marks);
+        assertThat(slotStatesOfSuccessor(cluster, "s1")).hasSize(slotStates);
     }
 
     @Test
-    void aNewLeaderThatHearsNeitherEndOfAWindowAssumesThatKeysHaveLeft() {
+    void aNewLeaderThatReachesNeitherSourceNorTargetAssumesThatKeysHaveLeft() {
         StagedCluster cluster = StagedCluster.formed(2, 1);
         accepted(cluster, request(OperationKind.MOVE, "s2"));
-        awaitWindow(cluster);
+        awaitBatch(cluster);
 
         cluster.isolate(cluster.primaryOf("s1"));
         cluster.isolate(cluster.primaryOf("s2"));
         cluster.changeLeader();
 
-        assertThat(marksOfSuccessor(cluster, "s1")).extracting(SlotStateChange::kind).containsExactly(SlotStateChange.Kind.MIGRATING);
+        assertThat(slotStatesOfSuccessor(cluster, "s1")).extracting(SlotStateChange::kind).containsExactly(SlotStateChange.Kind.MIGRATING);
     }
 
-    private static void awaitWindow(StagedCluster cluster) {
+    private static void awaitBatch(StagedCluster cluster) {
         assertThat(cluster.runUntil(() -> batches(cluster).findAny().isPresent(), 120_000))
                 .isTrue();
     }
@@ -128,7 +128,7 @@ class OperationScenarioTest {
     }
 
     /** Returns the slot states in a Promote command that is sent while the only slot batch is open. */
-    private static List<SlotStateChange> marksOfSuccessor(StagedCluster cluster, String shard) {
+    private static List<SlotStateChange> slotStatesOfSuccessor(StagedCluster cluster, String shard) {
         Supplier<Optional<AgentCommand.Promote>> promotion = () -> cluster.sent(AgentCommand.Promote.class).stream()
                 .filter(sent -> sent.command().guard().shard().equals(shard))
                 .map(sent -> (AgentCommand.Promote) sent.command().command())
@@ -139,7 +139,7 @@ class OperationScenarioTest {
     }
 
     @Test
-    void slotsThatAnOperationMovesArePromisedToNobodyElse() {
+    void slotsOfARunningMigrationCannotBeMovedElsewhere() {
         StagedCluster cluster = StagedCluster.formed(3, 0);
         Operation first = accepted(cluster, request(OperationKind.MOVE, "s2"));
         assertThat(refused(cluster, request(OperationKind.MOVE, "s3"))).isEqualTo(RefusalCode.OPERATION_IN_PROGRESS);
@@ -150,7 +150,7 @@ class OperationScenarioTest {
     }
 
     @Test
-    void nothingMovesFromOrToAShardOfWhichNoNodeAnswers() {
+    void noSlotsMoveFromOrToALostShard() {
         StagedCluster cluster = StagedCluster.formed(3, 0);
         cluster.crash(cluster.primaryOf("s2"));
         cluster.run(3000);
@@ -161,10 +161,10 @@ class OperationScenarioTest {
     }
 
     @Test
-    void aShardThatIsNeverFormedIsGoneWithItsOperation() {
+    void abortingAnAdditionRemovesTheUnformedShard() {
         StagedCluster cluster = StagedCluster.formed(2, 1);
-        FakeAgent first = spare(cluster);
-        FakeAgent second = spare(cluster);
+        FakeAgent first = addSpare(cluster);
+        FakeAgent second = addSpare(cluster);
         Operation adding = accepted(cluster, request(OperationKind.ADD_SHARD, "", second.name(), first.name()));
         assertThat(cluster.primaryOf("s3")).isEqualTo(second);
         cluster.crash(second);
@@ -185,22 +185,22 @@ class OperationScenarioTest {
     }
 
     @Test
-    void aClusterIsNotHandedBackBeforeItsOperationsHaveEnded() {
+    void aClusterIsNotReleasedWhileAnOperationRuns() {
         StagedCluster cluster = StagedCluster.formed(2, 0);
-        FakeAgent spare = spare(cluster);
+        FakeAgent spare = addSpare(cluster);
         Operation joining = accepted(cluster, request(OperationKind.ADD_REPLICA, "s1", spare.name()));
         cluster.crash(spare);
         cluster.run(1000);
         assertThat(state(cluster, joining).isLive()).isTrue();
-        long wish = cluster.wish(ManagementAction.RELEASE, false);
-        assertThat(cluster.runUntil(() -> cluster.told(wish).isPresent(), 1000)).isTrue();
-        assertThat(cluster.told(wish).orElseThrow())
+        long release = cluster.requestManagement(ManagementAction.RELEASE, false);
+        assertThat(cluster.runUntil(() -> cluster.managementAnswer(release).isPresent(), 1000)).isTrue();
+        assertThat(cluster.managementAnswer(release).orElseThrow())
                 .isInstanceOfSatisfying(Result.Refused.class, refusal -> assertThat(refusal.code())
                         .isEqualTo(RefusalCode.OPERATION_IN_PROGRESS));
     }
 
     @Test
-    void whatWasDecidedAboutAShardLeavesWithIt() {
+    void removingAShardRemovesItsPause() {
         StagedCluster cluster = StagedCluster.formed(3, 0);
         cluster.request(new MaintenanceRequest.Pause("s3", 600_000, ""));
         cluster.run(100);
@@ -216,7 +216,7 @@ class OperationScenarioTest {
      * turn.
      */
     @Test
-    void ofSeveralShardsThatLeaveEachSlotMovesOnce() {
+    void eachSlotMovesOnceWhenSeveralShardsAreRemoved() {
         StagedCluster cluster = StagedCluster.formed(6, 0);
         SlotMap before = cluster.map();
         int leaving = 0;
@@ -271,9 +271,9 @@ class OperationScenarioTest {
     @Test
     void theSecondOperationQueuesWithItsReasonAndKeepsItsNodes() {
         StagedCluster cluster = StagedCluster.formed(2, 1);
-        FakeAgent spare = spare(cluster);
+        FakeAgent spare = addSpare(cluster);
         Operation first = accepted(cluster, request(OperationKind.ADD_REPLICA, "s1", spare.name()));
-        FakeAgent other = spare(cluster);
+        FakeAgent other = addSpare(cluster);
         Operation second = accepted(cluster, request(OperationKind.ADD_REPLICA, "s2", other.name()));
         assertThat(second.state()).isEqualTo(OperationState.QUEUED);
         assertThat(second.status().text()).contains("queued behind operation " + first.id());

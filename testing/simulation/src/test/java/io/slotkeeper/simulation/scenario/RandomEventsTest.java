@@ -21,23 +21,23 @@ import org.junit.jupiter.api.Test;
  * cluster must recover afterwards. A failure prints its seed.
  */
 class RandomEventsTest {
-    private static final List<CommandType> ORDERS = List.of(CommandType.values());
+    private static final List<CommandType> COMMANDS = List.of(CommandType.values());
     private static final List<Reaction> REACTIONS = List.of(Reaction.values());
     private static final long REFUSES_WRITES_NANOS = 2_000_000_000;
 
     @Test
-    void anythingMayHappen() {
+    void theClusterRecoversFromRandomFaults() {
         Property.check(200, input -> {
             long seed = input.draw("seed", longs());
             Random random = new Random(seed);
             StagedCluster cluster = StagedCluster.formed(1 + random.nextInt(3), 1 + random.nextInt(2));
             List<FakeAgent> agents = List.copyOf(cluster.agents());
             for (int i = 0; i < 40; i++) {
-                fault(cluster, agents.get(random.nextInt(agents.size())), random);
+                injectFault(cluster, agents.get(random.nextInt(agents.size())), random);
                 cluster.run(random.nextInt(5) == 0 ? random.nextInt(3000) : random.nextInt(30));
             }
             heal(cluster, agents);
-            assertThat(heals(cluster))
+            assertThat(awaitRecovery(cluster))
                     .as(() -> "healed: "
                             + cluster.leader()
                                     .loop()
@@ -51,7 +51,7 @@ class RandomEventsTest {
      * Returns whether the cluster becomes ready. If the nodes of a shard have diverged, this method chooses a data set
      * with the command that the status suggests.
      */
-    private static boolean heals(StagedCluster cluster) {
+    private static boolean awaitRecovery(StagedCluster cluster) {
         for (int second = 0; second < 60; second++) {
             if (cluster.runUntil(cluster::isReady, 1000)) {
                 return true;
@@ -69,16 +69,16 @@ class RandomEventsTest {
         return false;
     }
 
-    private static void fault(StagedCluster cluster, FakeAgent agent, Random random) {
+    private static void injectFault(StagedCluster cluster, FakeAgent agent, Random random) {
         switch (random.nextInt(10)) {
             case 0, 1 -> crashOrStart(cluster, agent, random);
-            case 2 -> restartUnseen(cluster, agent, random);
+            case 2 -> restartUnnoticed(cluster, agent, random);
             case 3 -> stopOrRestart(cluster, agent, random);
             case 4 -> cluster.changeLeader();
             case 5 -> cluster.log().failNext(record -> true, random.nextBoolean());
             case 6 -> request(cluster, random);
             case 7 -> cluster.write("s1", 1 + random.nextInt(50));
-            default -> agent.scheduleReaction(any(ORDERS, random), any(REACTIONS, random));
+            default -> agent.scheduleReaction(any(COMMANDS, random), any(REACTIONS, random));
         }
     }
 
@@ -90,18 +90,18 @@ class RandomEventsTest {
         if (agent.node().isUp()) {
             cluster.crash(agent);
         } else {
-            withItsAgent(agent);
+            ensureAgentRuns(agent);
             cluster.start(agent, random.nextInt(4) == 0);
         }
     }
 
-    private static void restartUnseen(StagedCluster cluster, FakeAgent agent, Random random) {
-        withItsAgent(agent);
+    private static void restartUnnoticed(StagedCluster cluster, FakeAgent agent, Random random) {
+        ensureAgentRuns(agent);
         cluster.restartUnnoticed(agent, random.nextBoolean());
     }
 
     /** Starts the agent first, because no node starts without its agent (assumption A5 of docs/safety.md). */
-    private static void withItsAgent(FakeAgent agent) {
+    private static void ensureAgentRuns(FakeAgent agent) {
         if (!agent.isRunning()) {
             agent.restart();
         }
@@ -113,7 +113,7 @@ class RandomEventsTest {
         } else if (isAboutToFence(cluster, agent)) {
             return;
         } else if (random.nextBoolean()) {
-            cluster.depart(agent);
+            cluster.stopAndLeave(agent);
         } else {
             agent.stop();
         }
@@ -135,7 +135,7 @@ class RandomEventsTest {
 
     private static void heal(StagedCluster cluster, List<FakeAgent> agents) {
         for (FakeAgent agent : agents) {
-            withItsAgent(agent);
+            ensureAgentRuns(agent);
             if (!agent.node().isUp()) {
                 cluster.start(agent, false);
             }

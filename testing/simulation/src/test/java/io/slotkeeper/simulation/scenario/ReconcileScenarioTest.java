@@ -33,7 +33,7 @@ import org.junit.jupiter.api.Test;
 class ReconcileScenarioTest {
 
     @Test
-    void aSlotThatIsOpenedByHandIsClosedOnceItHasLasted() {
+    void aManuallyOpenedSlotIsClosedAfterADelay() {
         StagedCluster cluster = StagedCluster.formed(3, 1);
         FakeAgent from = cluster.primaryOf("s1");
         FakeAgent to = cluster.primaryOf("s2");
@@ -56,30 +56,30 @@ class ReconcileScenarioTest {
      * all their keys.
      */
     @Test
-    void whoHoldsOnToAFormerOwnerHearsThePresentOneFirst() {
+    void aStaleSlotOwnerIsCorrectedByRaisingTheCurrentOwnersEpochFirst() {
         StagedCluster cluster = StagedCluster.formed(3, 1);
         cluster.run(1000);
         SlotSet owned = cluster.primaryOf("s2").node().slots();
         SlotSet some = SlotSet.of(SlotRange.of(owned.first()));
         FakeAgent viewer = cluster.replicasOf("s3").get(0);
-        cluster.holdOnTo(viewer, some, "s1", "s2");
-        assertThat(cluster.isMistaken(viewer)).isTrue();
+        cluster.keepFormerSlotOwner(viewer, some, "s1", "s2");
+        assertThat(cluster.listsFormerSlotOwner(viewer)).isTrue();
 
-        assertThat(cluster.runUntil(() -> !cluster.isMistaken(viewer), 10_000)).isTrue();
+        assertThat(cluster.runUntil(() -> !cluster.listsFormerSlotOwner(viewer), 10_000)).isTrue();
         cluster.run(10_000);
         assertThat(cluster.primaryOf("s2").node().slots()).isEqualTo(owned);
         assertThat(texts(cluster, "OLD_VIEW")).hasSize(1);
     }
 
     @Test
-    void whatSomebodyDoesToAPausedShardIsLeftAlone() {
+    void externalChangesToAPausedShardAreLeftAlone() {
         StagedCluster cluster = StagedCluster.formed(3, 1);
         FakeAgent from = cluster.primaryOf("s1");
         FakeAgent to = cluster.primaryOf("s2");
         cluster.request(new MaintenanceRequest.Pause("s2", 600_000, ""));
         cluster.run(100);
         cluster.openSlot(7, from, to, 0);
-        moveByHand(cluster, SlotSet.parse("0-3"), "s1", "s2");
+        moveExternally(cluster, SlotSet.parse("0-3"), "s1", "s2");
         cluster.run(15_000);
         assertThat(cluster.sent(SlotCommand.CloseSlots.class)).isEmpty();
         assertThat(operations(cluster)).isEmpty();
@@ -106,7 +106,7 @@ class ReconcileScenarioTest {
     }
 
     @Test
-    void aMoveThatWasGivenUpIsFinishedAndUndone() {
+    void anAbandonedMigrationIsFinishedAndThenReverted() {
         StagedCluster cluster = StagedCluster.formed(3, 1);
         cluster.openSlot(7, cluster.primaryOf("s1"), cluster.primaryOf("s2"), 12);
 
@@ -120,7 +120,7 @@ class ReconcileScenarioTest {
     }
 
     @Test
-    void aMarkOnOneNodeAloneIsTakenAway() {
+    void aSlotThatIsOpenOnOnlyOneNodeIsClosed() {
         StagedCluster cluster = StagedCluster.formed(3, 1);
         FakeAgent from = cluster.primaryOf("s1");
         FakeAgent to = cluster.primaryOf("s2");
@@ -134,7 +134,7 @@ class ReconcileScenarioTest {
     }
 
     @Test
-    void whileANodeCannotSayWhatItHoldsNothingIsClosed() {
+    void noSlotIsClosedWhileItsKeysCannotBeCounted() {
         StagedCluster cluster = StagedCluster.formed(3, 1);
         FakeAgent from = cluster.primaryOf("s1");
         FakeAgent to = cluster.primaryOf("s2");
@@ -147,7 +147,7 @@ class ReconcileScenarioTest {
     }
 
     @Test
-    void theNextLeaderClosesWhatThisOneBegan() {
+    void aNewLeaderFinishesClosingASlot() {
         StagedCluster cluster = StagedCluster.formed(3, 1);
         FakeAgent from = cluster.primaryOf("s1");
         FakeAgent to = cluster.primaryOf("s2");
@@ -159,11 +159,11 @@ class ReconcileScenarioTest {
     }
 
     @Test
-    void theMapFollowsSlotsThatWereMovedByHandOnceThatHasSettled() {
+    void theMapAdoptsExternallyMovedSlotsOnceTheyAreStable() {
         StagedCluster cluster = StagedCluster.formed(ControlOptions.of(new ClusterSettings(2, 1))
                 .withPolicies(Policies.DEFAULTS.with(ForeignChangePolicy.ADOPT)));
         SlotSet moved = SlotSet.parse("0-99");
-        moveByHand(cluster, moved, "s1", "s2");
+        moveExternally(cluster, moved, "s1", "s2");
         cluster.run(2000);
         assertThat(cluster.shard("s1").slots().contains(0)).isTrue();
 
@@ -177,10 +177,10 @@ class ReconcileScenarioTest {
     }
 
     @Test
-    void slotsThatWereMovedByHandAreMovedBack() {
+    void externallyMovedSlotsAreMovedBack() {
         StagedCluster cluster = StagedCluster.formed(2, 1);
         SlotSet moved = SlotSet.parse("0-99");
-        moveByHand(cluster, moved, "s1", "s2");
+        moveExternally(cluster, moved, "s1", "s2");
 
         assertThat(cluster.runUntil(() -> !operations(cluster).isEmpty(), 5000)).isTrue();
         assertThat(cluster.shard("s2").slots().contains(0))
@@ -194,7 +194,7 @@ class ReconcileScenarioTest {
 
     /** A queued operation is going to migrate slots to a shard, and an external tool moves them there first. */
     @Test
-    void slotsThatAreWhereAnOperationWouldBringThemStay() {
+    void slotsMovedExternallyToTheTargetOfAQueuedOperationStay() {
         StagedCluster cluster = StagedCluster.formed(2, 1);
         SlotSet moved = SlotSet.parse("0-99");
         cluster.request(moveToS2(SlotSet.parse("100-4000")));
@@ -204,7 +204,7 @@ class ReconcileScenarioTest {
         cluster.request(moveToS2(moved));
         assertThat(cluster.runUntil(() -> operations(cluster).size() == 2, 1000))
                 .isTrue();
-        moveByHand(cluster, moved, "s1", "s2");
+        moveExternally(cluster, moved, "s1", "s2");
 
         assertThat(cluster.runUntil(() -> cluster.shard("s2").slots().contains(0), 8000))
                 .isTrue();
@@ -217,13 +217,13 @@ class ReconcileScenarioTest {
     }
 
     @Test
-    void slotsThatAreMovedByHandTwiceGoBackToTheFirstShard() {
+    void slotsMovedExternallyTwiceGoBackToTheFirstShard() {
         StagedCluster cluster = StagedCluster.formed(3, 1);
         SlotSet moved = SlotSet.parse("0-99");
-        moveByHand(cluster, moved, "s1", "s2");
+        moveExternally(cluster, moved, "s1", "s2");
         assertThat(cluster.runUntil(() -> cluster.shard("s2").slots().contains(0), 8000))
                 .isTrue();
-        moveByHand(cluster, moved, "s2", "s3");
+        moveExternally(cluster, moved, "s2", "s3");
         assertThat(cluster.runUntil(() -> cluster.shard("s1").slots().contains(0), 60_000))
                 .isTrue();
         assertThat(cluster.runUntil(() -> operations(cluster).stream().noneMatch(Operation::isLive), 60_000))
@@ -231,7 +231,7 @@ class ReconcileScenarioTest {
         assertThat(cluster.shard("s1").slots().containsAll(moved)).isTrue();
     }
 
-    static void moveByHand(StagedCluster cluster, SlotSet slots, String source, String target) {
+    static void moveExternally(StagedCluster cluster, SlotSet slots, String source, String target) {
         FakeNode from = cluster.primaryOf(source).node();
         FakeNode to = cluster.primaryOf(target).node();
         from.own(from.slots.minus(slots));
@@ -249,7 +249,7 @@ class ReconcileScenarioTest {
     }
 
     @Test
-    void slotsThatNobodyOwnsGoBackToTheirShard() {
+    void unownedSlotsGoBackToTheirShard() {
         StagedCluster cluster = StagedCluster.formed(2, 1);
         FakeNode node = cluster.primaryOf("s1").node();
         node.own(node.slots.minus(SlotSet.parse("5-7")));
@@ -262,13 +262,13 @@ class ReconcileScenarioTest {
     @Test
     void nodesOutsideTheMapAreForgotten() {
         StagedCluster cluster = StagedCluster.formed(2, 1);
-        FakeNode stranger = cluster.addStranger();
+        FakeNode unknownNode = cluster.addNodeWithoutAgent();
         cluster.run(1500);
         assertThat(cluster.sent(AgentCommand.Forget.class)).isEmpty();
 
         assertThat(cluster.runUntil(
                         () -> cluster.agents().stream()
-                                .noneMatch(agent -> agent.node().known.contains(stranger.id)),
+                                .noneMatch(agent -> agent.node().known.contains(unknownNode.id)),
                         2000))
                 .isTrue();
         cluster.run(500);
@@ -276,13 +276,13 @@ class ReconcileScenarioTest {
     }
 
     @Test
-    void aNodeThatComesBackElsewhereIsIntroducedToThoseThatLostIt() {
+    void aNodeWithANewAddressIsIntroducedToTheOtherNodes() {
         StagedCluster cluster = StagedCluster.formed(2, 1);
         FakeAgent moved = cluster.replicasOf("s1").get(0);
-        cluster.move(moved, "10.9.9.9");
+        cluster.changeAddress(moved, "10.9.9.9");
         assertThat(cluster.runUntil(() -> cluster.nodeOf(moved).host().equals("10.9.9.9"), 1000))
                 .isTrue();
-        assertThat(cluster.runUntil(() -> cluster.knowsEverybody(moved), 5000)).isTrue();
+        assertThat(cluster.runUntil(() -> cluster.isFullyConnected(moved), 5000)).isTrue();
         cluster.run(500);
 
         assertThat(texts(cluster, "ADDRESS_CHANGED")).isNotEmpty();
@@ -292,7 +292,7 @@ class ReconcileScenarioTest {
     @Test
     void repairsAreInTheHistoryWithTheirReason() {
         StagedCluster cluster = StagedCluster.formed(1, 1);
-        cluster.makeStray(cluster.replicasOf("s1").get(0));
+        cluster.resetReplica(cluster.replicasOf("s1").get(0));
         cluster.run(1000);
 
         assertThat(texts(cluster, "WRONG_PRIMARY"))
@@ -300,13 +300,13 @@ class ReconcileScenarioTest {
     }
 
     @Test
-    void aRepairThatDoesNotHelpIsTriedLessAndLess() {
+    void aFailingRepairIsRetriedWithBackoff() {
         StagedCluster cluster = StagedCluster.formed(1, 1);
         FakeAgent replica = cluster.replicasOf("s1").get(0);
         for (int i = 0; i < 200; i++) {
             replica.scheduleReaction(CommandType.FOLLOW, Reaction.FAIL);
         }
-        cluster.makeStray(replica);
+        cluster.resetReplica(replica);
         cluster.run(60_000);
 
         assertThat(cluster.sent(AgentCommand.Follow.class).size()).isBetween(10, 22);

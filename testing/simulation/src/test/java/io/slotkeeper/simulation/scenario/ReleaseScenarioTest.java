@@ -21,7 +21,7 @@ class ReleaseScenarioTest {
 
     /** The whole shard was down. The primary restarts first, with less data than the replica has on disk. */
     @Test
-    void notWhileARestartedPrimaryWaitsForItsReplica() {
+    void releaseIsRefusedWhileARestartedPrimaryWaitsForItsReplica() {
         long keys = replica.node().keys();
         replica.node().disk.save(replica.node());
         cluster.crash(replica);
@@ -37,7 +37,7 @@ class ReleaseScenarioTest {
     }
 
     @Test
-    void notWhileAPrimaryCannotBeAsked() {
+    void releaseIsRefusedWhileAPrimaryCannotBeQueried() {
         cluster.crash(replica);
         cluster.restartUnnoticed(primary, true);
         primary.problem(NodeProblem.WRONG_PASSWORD);
@@ -47,7 +47,7 @@ class ReleaseScenarioTest {
     }
 
     @Test
-    void notBeforeANewLeaderHasHeardEveryAgent() {
+    void releaseIsRefusedUntilANewLeaderHasHeartbeatsFromAllAgents() {
         primary.stop();
         cluster.restartUnnoticed(primary, true);
         cluster.restartCoordinators();
@@ -57,15 +57,15 @@ class ReleaseScenarioTest {
     }
 
     @Test
-    void notWhileAFormerPrimaryKeepsKeysThatItsSuccessorLacks() {
-        cluster.makeHoarder(replica, 100 * primary.node().keys());
+    void releaseIsRefusedWhileAFormerPrimaryHasKeysThatItsSuccessorLacks() {
+        cluster.makePrimaryWithoutSlots(replica, 100 * primary.node().keys());
         cluster.run(3000);
 
         assertThat(refusal()).contains("both act as the primary");
     }
 
     @Test
-    void aReplicaThatIsDownHoldsNothingUp() {
+    void aReplicaThatIsDownDoesNotBlockARelease() {
         cluster.crash(replica);
         cluster.run(3000);
 
@@ -73,7 +73,7 @@ class ReleaseScenarioTest {
     }
 
     @Test
-    void aPrimaryThatWasDownThenIsNotFencedWhenItIsBack() {
+    void aPrimaryThatWasDownDuringTheReleaseIsNotFencedWhenItReturns() {
         cluster.request(new MaintenanceRequest.Pause(Maintenance.CLUSTER, 600_000, ""));
         cluster.run(500);
         primary.node().disk.save(primary.node());
@@ -103,9 +103,9 @@ class ReleaseScenarioTest {
     }
 
     private ManagementResult answer() {
-        long id = cluster.wish(ManagementAction.RELEASE, false);
-        assertThat(cluster.runUntil(() -> cluster.told(id).isPresent(), 1000)).isTrue();
-        return cluster.told(id).orElseThrow();
+        long id = cluster.requestManagement(ManagementAction.RELEASE, false);
+        assertThat(cluster.runUntil(() -> cluster.managementAnswer(id).isPresent(), 1000)).isTrue();
+        return cluster.managementAnswer(id).orElseThrow();
     }
 
     private ManagementMode mode() {

@@ -1,8 +1,8 @@
 package io.slotkeeper.simulation.scenario;
 
-import static io.slotkeeper.simulation.scenario.AskedOperations.accepted;
-import static io.slotkeeper.simulation.scenario.AskedOperations.awaitEnd;
-import static io.slotkeeper.simulation.scenario.AskedOperations.request;
+import static io.slotkeeper.simulation.scenario.OperationHelpers.accepted;
+import static io.slotkeeper.simulation.scenario.OperationHelpers.awaitEnd;
+import static io.slotkeeper.simulation.scenario.OperationHelpers.request;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slotkeeper.core.operation.OperationKind;
@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 /** Tests what the history reports when a primary restarts and no other node has its data. */
 class RestartedPrimaryScenarioTest {
     @Test
-    void writesAfterItsDumpAreSaidToBeLostWhenNoReplicaHasThem() {
+    void writesAfterTheRdbAreReportedAsLostWhenNoReplicaHasThem() {
         StagedCluster cluster = StagedCluster.formed(1, 1);
         FakeAgent primary = cluster.primaryOf("s1");
         FakeAgent replica = cluster.replicasOf("s1").get(0);
@@ -44,7 +44,7 @@ class RestartedPrimaryScenarioTest {
     }
 
     @Test
-    void aShardWithoutReplicasIsToldOfAtEachRestart() {
+    void everyRestartOfAShardWithoutReplicasIsReported() {
         StagedCluster cluster = StagedCluster.formed(1, 0);
         FakeAgent primary = cluster.primaryOf("s1");
         assertThat(cluster.write(primary, 100)).isTrue();
@@ -61,7 +61,7 @@ class RestartedPrimaryScenarioTest {
     }
 
     @Test
-    void nothingIsSaidWhenAReplicaTakesOver() {
+    void noLossIsReportedWhenAReplicaTakesOver() {
         StagedCluster cluster = StagedCluster.formed(1, 1);
         FakeAgent primary = cluster.primaryOf("s1");
         FakeAgent replica = cluster.replicasOf("s1").get(0);
@@ -79,7 +79,7 @@ class RestartedPrimaryScenarioTest {
 
     /** This happens to a server without the boot guard, before its agent has connected. */
     @Test
-    void aReplicaThatHasCopiedTheEmptyPrimaryUnseenIsToldOf() {
+    void anUnnoticedFullSyncFromAnEmptyPrimaryIsReported() {
         StagedCluster cluster = StagedCluster.formed(1, 1);
         FakeAgent primary = cluster.primaryOf("s1");
         FakeAgent replica = cluster.replicasOf("s1").get(0);
@@ -96,7 +96,7 @@ class RestartedPrimaryScenarioTest {
     }
 
     @Test
-    void anEarlierRestartIsNotToldOfAgainWhenAnEmptyShardFailsOver() {
+    void anEarlierRestartIsNotReportedAgainWhenAnEmptyShardFailsOver() {
         StagedCluster cluster = StagedCluster.formed(1, 1);
         FakeAgent primary = cluster.primaryOf("s1");
         FakeAgent replica = cluster.replicasOf("s1").get(0);
@@ -116,7 +116,7 @@ class RestartedPrimaryScenarioTest {
     }
 
     @Test
-    void theKeysOfANodesFormerShardAreNotSaidToBeLost() {
+    void theKeysOfANodesFormerShardAreNotReportedAsLost() {
         StagedCluster cluster = StagedCluster.formed(2, 1);
         FakeAgent primary = cluster.primaryOf("s2");
         FakeAgent replica = cluster.replicasOf("s2").get(0);
@@ -138,21 +138,21 @@ class RestartedPrimaryScenarioTest {
     }
 
     @Test
-    void nothingIsSaidWhenOnlyTheAgentOfAPromotedNodeStartsAgain() {
+    void noLossIsReportedWhenOnlyTheAgentOfAPromotedNodeRestarts() {
         StagedCluster cluster = StagedCluster.formed(1, 1);
-        FakeAgent heir = cluster.replicasOf("s1").get(0);
+        FakeAgent successor = cluster.replicasOf("s1").get(0);
         assertThat(cluster.write(cluster.primaryOf("s1"), 100)).isTrue();
         cluster.run(2000);
         cluster.restartUnnoticed(cluster.primaryOf("s1"), true);
         cluster.run(10_000);
-        assertThat(cluster.primaryOf("s1")).isSameAs(heir);
+        assertThat(cluster.primaryOf("s1")).isSameAs(successor);
 
-        heir.stop();
-        heir.node().markAsJustStarted();
-        heir.restart();
+        successor.stop();
+        successor.node().markAsJustStarted();
+        successor.restart();
         cluster.run(10_000);
 
-        assertThat(heir.node().syncHeld).isFalse();
+        assertThat(successor.node().syncHeld).isFalse();
         assertThat(restarts(cluster)).isEmpty();
     }
 

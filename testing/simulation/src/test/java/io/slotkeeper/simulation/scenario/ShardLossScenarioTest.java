@@ -34,11 +34,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests both policies for a shard whose nodes are all down. */
 class ShardLossScenarioTest {
-    private static final long AFTER = 10_000;
+    private static final long REASSIGN_AFTER_MILLIS = 10_000;
 
     private static StagedCluster reassigning(int shards, int replicas) {
         return StagedCluster.formed(ControlOptions.of(new ClusterSettings(shards, replicas))
-                .withPolicies(Policies.DEFAULTS.with(new ShardLoss(true, AFTER))));
+                .withPolicies(Policies.DEFAULTS.with(new ShardLoss(true, REASSIGN_AFTER_MILLIS))));
     }
 
     private static List<FakeAgent> nodesOf(StagedCluster cluster, String shard) {
@@ -46,7 +46,7 @@ class ShardLossScenarioTest {
                 .toList();
     }
 
-    private static boolean isTaken(StagedCluster cluster) {
+    private static boolean areSlotsClaimed(StagedCluster cluster) {
         return cluster.log().state().maintenance().unclaimedSlots().isEmpty()
                 && cluster.map().shards().stream()
                         .filter(shard -> shard.state() == ShardState.ACTIVE)
@@ -73,13 +73,13 @@ class ShardLossScenarioTest {
     void slotsOfALostShardGoToTheOthers() {
         StagedCluster cluster = reassigning(3, 1);
         cluster.crashTogether(nodesOf(cluster, "s1"));
-        cluster.run(AFTER - 500);
+        cluster.run(REASSIGN_AFTER_MILLIS - 500);
         assertThat(cluster.shard("s1").state()).isEqualTo(ShardState.ACTIVE);
         assertThat(cluster.runUntil(() -> cluster.shard("s1").state() == ShardState.LOST, 1500))
                 .isTrue();
 
         assertThat(cluster.map().coversAllSlots()).isTrue();
-        assertThat(cluster.runUntil(() -> isTaken(cluster), 3000)).isTrue();
+        assertThat(cluster.runUntil(() -> areSlotsClaimed(cluster), 3000)).isTrue();
         assertThat(cluster.isReady()).isTrue();
         int fewest = cluster.map().shards().stream()
                 .map(Shard::slots)
@@ -92,7 +92,7 @@ class ShardLossScenarioTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void somebodyWhoKnowsThatTheDataIsGoneGivesTheSlotsAnOwner(boolean hostsToo) {
+    void theOperatorCanReassignTheSlotsOfALostShard(boolean hostsToo) {
         StagedCluster cluster = StagedCluster.formed(3, 1);
         List<FakeAgent> lost = nodesOf(cluster, "s1");
         if (hostsToo) {
@@ -105,9 +105,9 @@ class ShardLossScenarioTest {
         assertThat(reassign(cluster))
                 .isInstanceOfSatisfying(MaintenanceResult.Done.class, done -> assertThat(done.text())
                         .contains("without their keys"));
-        assertThat(cluster.runUntil(() -> blames(cluster) || isTaken(cluster), 3000))
+        assertThat(cluster.runUntil(() -> reportsExternalChange(cluster) || areSlotsClaimed(cluster), 3000))
                 .isTrue();
-        assertThat(text(cluster)).as("the reassignment is not an external change").doesNotContain("outside Slotkeeper");
+        assertThat(status(cluster)).as("the reassignment is not an external change").doesNotContain("outside Slotkeeper");
         assertThat(cluster.map().coversAllSlots()).isTrue();
         assertThat(cluster.isReady()).isTrue();
     }
@@ -117,7 +117,7 @@ class ShardLossScenarioTest {
      * returned.
      */
     @Test
-    void nodesWhoseAddressesOthersHaveGotAreForgottenWithTheirShard() {
+    void nodesWhoseAddressesWereReusedAreForgottenWithTheirShard() {
         StagedCluster cluster = StagedCluster.formed(3, 1);
         List<FakeAgent> lost = nodesOf(cluster, "s1");
         lost.forEach(agent -> {
@@ -132,8 +132,8 @@ class ShardLossScenarioTest {
                 .allSatisfy(node -> assertThat(node.process()).isEqualTo(ProcessState.UNKNOWN));
         assertThat(reassign(cluster)).isInstanceOf(MaintenanceResult.Done.class);
         cluster.run(3000);
-        assertThat(text(cluster)).contains("`slotkeeper remove-shard s1`").doesNotContain("heartbeats");
-        assertThat(end(cluster, OperationKind.REMOVE_SHARD, "s1", Map.of())).isEqualTo(OperationState.DONE);
+        assertThat(status(cluster)).contains("`slotkeeper remove-shard s1`").doesNotContain("heartbeats");
+        assertThat(runToEnd(cluster, OperationKind.REMOVE_SHARD, "s1", Map.of())).isEqualTo(OperationState.DONE);
 
         cluster.run(10_000);
         assertThat(cluster.leader().loop().overview(cluster.now()).nodes()).hasSize(4);
@@ -143,37 +143,37 @@ class ShardLossScenarioTest {
     }
 
     @Test
-    void theOnlyShardGivesItsSlotsToOneOfNewNodes() {
+    void theSlotsOfTheOnlyShardGoToANewShard() {
         StagedCluster cluster = StagedCluster.formed(1, 1);
         cluster.crashTogether(nodesOf(cluster, "s1"));
         cluster.addAgent();
         cluster.addAgent();
         cluster.run(3000);
-        assertThat(text(cluster)).contains("`slotkeeper add-shard`", "`slotkeeper reassign s1`");
+        assertThat(status(cluster)).contains("`slotkeeper add-shard`", "`slotkeeper reassign s1`");
         assertThat(reassign(cluster)).isInstanceOfSatisfying(Result.Refused.class, refused -> assertThat(refused.text())
                 .contains("`slotkeeper add-shard`"));
 
-        assertThat(end(cluster, OperationKind.ADD_SHARD, "", Map.of())).isEqualTo(OperationState.DONE);
-        assertThat(text(cluster)).contains("`slotkeeper reassign s1`").doesNotContain("add-shard");
+        assertThat(runToEnd(cluster, OperationKind.ADD_SHARD, "", Map.of())).isEqualTo(OperationState.DONE);
+        assertThat(status(cluster)).contains("`slotkeeper reassign s1`").doesNotContain("add-shard");
         assertThat(reassign(cluster)).isInstanceOf(MaintenanceResult.Done.class);
-        assertThat(cluster.runUntil(() -> isTaken(cluster), 3000)).isTrue();
+        assertThat(cluster.runUntil(() -> areSlotsClaimed(cluster), 3000)).isTrue();
         assertThat(cluster.isReady()).isTrue();
-        assertThat(text(cluster)).contains("`slotkeeper remove-shard s1`").doesNotContain("reassign");
-        assertThat(end(cluster, OperationKind.REMOVE_SHARD, "s1", Map.of())).isEqualTo(OperationState.DONE);
+        assertThat(status(cluster)).contains("`slotkeeper remove-shard s1`").doesNotContain("reassign");
+        assertThat(runToEnd(cluster, OperationKind.REMOVE_SHARD, "s1", Map.of())).isEqualTo(OperationState.DONE);
         cluster.run(3000);
-        assertThat(text(cluster)).isEqualTo("All 1 shards serve.");
+        assertThat(status(cluster)).isEqualTo("The shard is serving clients.");
     }
 
-    private static boolean blames(StagedCluster cluster) {
-        return text(cluster).contains("outside Slotkeeper");
+    private static boolean reportsExternalChange(StagedCluster cluster) {
+        return status(cluster).contains("outside Slotkeeper");
     }
 
-    private static String text(StagedCluster cluster) {
+    private static String status(StagedCluster cluster) {
         return cluster.leader().loop().overview(cluster.now()).text();
     }
 
     @Test
-    void slotsWhoseKeysMayBeThereStay() {
+    void reassignIsRefusedWhileANodeMayStillHaveTheKeys() {
         StagedCluster cluster = StagedCluster.formed(3, 1);
         cluster.replicasOf("s1").get(0).stop();
         cluster.crash(cluster.primaryOf("s1"));
@@ -195,29 +195,29 @@ class ShardLossScenarioTest {
      * of their keys.
      */
     @Test
-    void slotsThatSomebodyMovedByHandStayWhereTheyAre() {
+    void externallyMovedSlotsStayWhereTheyAre() {
         StagedCluster cluster = reassigning(3, 1);
         cluster.request(new MaintenanceRequest.Pause("s2", 600_000, ""));
         cluster.run(100);
         SlotSet moved = SlotSet.parse("0-99");
-        ReconcileScenarioTest.moveByHand(cluster, moved, "s1", "s2");
+        ReconcileScenarioTest.moveExternally(cluster, moved, "s1", "s2");
         cluster.run(10_000);
         assertThat(cluster.shard("s1").slots().containsAll(moved)).isTrue();
 
         cluster.crashTogether(nodesOf(cluster, "s1"));
-        assertThat(cluster.runUntil(() -> cluster.shard("s1").state() == ShardState.LOST, AFTER + 2000))
+        assertThat(cluster.runUntil(() -> cluster.shard("s1").state() == ShardState.LOST, REASSIGN_AFTER_MILLIS + 2000))
                 .isTrue();
         assertThat(cluster.shard("s2").slots().containsAll(moved)).isTrue();
         assertThat(cluster.map().coversAllSlots()).isTrue();
     }
 
     @Test
-    void nodesThatComeBackAreAnEmptyShardAndTakeNothingAway() {
+    void returningNodesFormAnEmptyShardAndTakeNoSlotsBack() {
         StagedCluster cluster = reassigning(3, 1);
         List<FakeAgent> lost = nodesOf(cluster, "s1");
         cluster.crashTogether(lost);
         assertThat(cluster.runUntil(
-                        () -> isTaken(cluster) && cluster.shard("s1").state() == ShardState.LOST, 15_000))
+                        () -> areSlotsClaimed(cluster) && cluster.shard("s1").state() == ShardState.LOST, 15_000))
                 .isTrue();
         cluster.write("s2", 5);
         lost.forEach(agent -> cluster.start(agent, false));
@@ -230,23 +230,23 @@ class ShardLossScenarioTest {
         assertThat(lost.get(0).node().role()).isEqualTo(NodeRole.PRIMARY);
         assertThat(lost.get(0).node().isFenced()).isFalse();
         assertThat(lost.get(1).node().primary()).contains(lost.get(0).node().id());
-        assertThat(isTaken(cluster)).isTrue();
+        assertThat(areSlotsClaimed(cluster)).isTrue();
     }
 
     @Test
-    void aShardThatNeverComesBackIsRemovedAndTheOthersGoOn() {
+    void aShardThatNeverReturnsCanBeRemoved() {
         StagedCluster cluster = reassigning(3, 1);
         cluster.crashTogether(nodesOf(cluster, "s1"));
         assertThat(cluster.runUntil(
-                        () -> isTaken(cluster) && cluster.shard("s1").state() == ShardState.LOST, 15_000))
+                        () -> areSlotsClaimed(cluster) && cluster.shard("s1").state() == ShardState.LOST, 15_000))
                 .isTrue();
-        assertThat(end(cluster, OperationKind.REBALANCE, "", Map.of("s2", 2.0))).isEqualTo(OperationState.DONE);
-        assertThat(end(cluster, OperationKind.REMOVE_SHARD, "s1", Map.of())).isEqualTo(OperationState.DONE);
+        assertThat(runToEnd(cluster, OperationKind.REBALANCE, "", Map.of("s2", 2.0))).isEqualTo(OperationState.DONE);
+        assertThat(runToEnd(cluster, OperationKind.REMOVE_SHARD, "s1", Map.of())).isEqualTo(OperationState.DONE);
         assertThat(cluster.map().shard("s1")).isEmpty();
         assertThat(cluster.map().coversAllSlots()).isTrue();
     }
 
-    private static OperationState end(
+    private static OperationState runToEnd(
             StagedCluster cluster, OperationKind kind, String shard, Map<String, Double> weights) {
         long id = cluster.request(new OperationRequest.Start(
                 kind, SlotSet.empty(), shard, Placement.BALANCED, weights, List.of(), MoveSettings.DEFAULTS, false));
@@ -259,7 +259,7 @@ class ShardLossScenarioTest {
     }
 
     @Test
-    void silenceIsNoLoss() {
+    void anUnreachableShardIsNotTreatedAsLost() {
         StagedCluster cluster = reassigning(3, 1);
         nodesOf(cluster, "s1").forEach(cluster::isolate);
         cluster.run(120_000);
@@ -267,11 +267,11 @@ class ShardLossScenarioTest {
     }
 
     @Test
-    void oneThatComesBackInTimeKeepsItsSlots() {
+    void aShardThatReturnsInTimeKeepsItsSlots() {
         StagedCluster cluster = reassigning(3, 1);
         List<FakeAgent> lost = nodesOf(cluster, "s1");
         cluster.crashTogether(lost);
-        cluster.run(AFTER - 1000);
+        cluster.run(REASSIGN_AFTER_MILLIS - 1000);
         cluster.start(lost.get(0), false);
         cluster.run(60_000);
         assertThat(cluster.shard("s1").slots().isEmpty()).isFalse();
@@ -279,7 +279,7 @@ class ShardLossScenarioTest {
     }
 
     @Test
-    void pauseAndTheLossOfAllReassignNothing() {
+    void nothingIsReassignedDuringAPauseOrWhenAllShardsAreLost() {
         StagedCluster cluster = reassigning(2, 1);
         cluster.request(new MaintenanceRequest.Pause(Maintenance.CLUSTER, 60_000, ""));
         cluster.crashTogether(nodesOf(cluster, "s1"));
@@ -291,12 +291,12 @@ class ShardLossScenarioTest {
     }
 
     @Test
-    void newLeaderFinishesIt() {
+    void aNewLeaderFinishesTheReassignment() {
         StagedCluster cluster = reassigning(3, 1);
         cluster.crashTogether(nodesOf(cluster, "s2"));
         assertThat(cluster.runUntil(() -> cluster.shard("s2").state() == ShardState.LOST, 15_000))
                 .isTrue();
         cluster.changeLeader();
-        assertThat(cluster.runUntil(() -> isTaken(cluster), 5000)).isTrue();
+        assertThat(cluster.runUntil(() -> areSlotsClaimed(cluster), 5000)).isTrue();
     }
 }

@@ -32,7 +32,7 @@ class SilentCandidateScenarioTest {
     void anotherReplicaTakesOver(boolean leaderChanges) {
         candidate.scheduleReaction(CommandType.PROMOTE, Reaction.LOST);
         cluster.crash(old);
-        awaitOrder();
+        awaitPromoteCommand();
         loseHost(candidate);
         if (leaderChanges) {
             cluster.changeLeader();
@@ -44,7 +44,7 @@ class SilentCandidateScenarioTest {
     }
 
     @Test
-    void theOldPrimaryGoesOnAndKeepsItsWritesWhenTheCandidateWasPromotedUnheard() {
+    void theOldPrimaryResumesAndKeepsItsWritesIfThePromotionWentUnnoticed() {
         candidate.scheduleReaction(CommandType.PROMOTE, Reaction.DONE_BUT_REPLY_LOST);
         List.of(old, other).forEach(node -> cluster.network().cutBothWays(candidate.name(), node.name()));
         cluster.coordinators().forEach(each -> cluster.network().cut(candidate.name(), each.name()));
@@ -58,7 +58,7 @@ class SilentCandidateScenarioTest {
         assertThat(cluster.write(old, 7)).isTrue();
 
         cluster.healNetwork();
-        assertThat(cluster.runUntil(cluster::isWell, 20_000)).as(cluster::trace).isTrue();
+        assertThat(cluster.runUntil(cluster::isHealthy, 20_000)).as(cluster::trace).isTrue();
         assertThat(cluster.primaryOf("s1").node().keys()).isEqualTo(107);
     }
 
@@ -67,7 +67,7 @@ class SilentCandidateScenarioTest {
         candidate.scheduleReaction(CommandType.PROMOTE, Reaction.DONE_BUT_REPLY_LOST);
         cluster.coordinators().forEach(each -> cluster.network().cut(candidate.name(), each.name()));
         cluster.crash(old);
-        awaitOrder();
+        awaitPromoteCommand();
         cluster.run(100);
         assertThat(cluster.write(candidate, 7)).isTrue();
         loseHost(candidate);
@@ -87,7 +87,7 @@ class SilentCandidateScenarioTest {
         cluster.run(20);
         candidate.scheduleReaction(CommandType.PROMOTE, Reaction.LOST);
         cluster.crash(old);
-        awaitOrder();
+        awaitPromoteCommand();
         cluster.coordinators().forEach(each -> cluster.network().cutBothWays(candidate.name(), each.name()));
 
         cluster.run(SOON_MILLIS);
@@ -97,10 +97,10 @@ class SilentCandidateScenarioTest {
     }
 
     @Test
-    void oneWhoseNodeAnswersIsNotGivenUp() {
+    void aCandidateWhoseNodeAnswersIsNotAbandoned() {
         candidate.scheduleReaction(CommandType.PROMOTE, Reaction.LOST);
         cluster.crash(old);
-        awaitOrder();
+        awaitPromoteCommand();
         candidate.stop();
 
         cluster.run(2 * SOON_MILLIS);
@@ -111,11 +111,11 @@ class SilentCandidateScenarioTest {
     }
 
     @Test
-    void theOnlyDataIsWaitedFor() {
+    void aCandidateWithTheOnlyCopyOfTheDataIsWaitedFor() {
         cluster.crash(other);
         candidate.scheduleReaction(CommandType.PROMOTE, Reaction.LOST);
         cluster.restartUnnoticed(old, true);
-        awaitOrder();
+        awaitPromoteCommand();
         cluster.isolate(candidate);
 
         assertThat(cluster.runUntil(() -> cluster.acceptsWrites(old), 30_000)).isFalse();
@@ -126,10 +126,10 @@ class SilentCandidateScenarioTest {
     }
 
     @Test
-    void aSwitchoverOfWhichBothNodesAreLostEndsInAFailover() {
+    void aSwitchoverThatLosesBothNodesEndsInAFailover() {
         candidate.scheduleReaction(CommandType.PROMOTE, Reaction.LOST);
         request(ElectionKind.SWITCHOVER);
-        awaitOrder();
+        awaitPromoteCommand();
         loseHost(candidate);
         loseHost(old);
 
@@ -141,7 +141,7 @@ class SilentCandidateScenarioTest {
         cluster.request(new PromotionRequest(kind, "s1", Optional.of(candidate.name()), 1000));
     }
 
-    private void awaitOrder() {
+    private void awaitPromoteCommand() {
         assertThat(cluster.runUntil(() -> !cluster.sent(AgentCommand.Promote.class).isEmpty(), 4000))
                 .isTrue();
         assertThat(cluster.sent(AgentCommand.Promote.class).get(0).agent()).isEqualTo(candidate.name());

@@ -29,23 +29,23 @@ class SlotHandoverScenarioTest {
         cluster.restartCoordinators();
         cluster.run(12_000);
 
-        Operation move = AskedOperations.accepted(cluster, AskedOperations.request(OperationKind.MOVE, "s2"));
+        Operation move = OperationHelpers.accepted(cluster, OperationHelpers.request(OperationKind.MOVE, "s2"));
 
-        assertThat(cluster.runUntil(this::hasSwitched, 5000)).isFalse();
+        assertThat(cluster.runUntil(this::hasCutOver, 5000)).isFalse();
         source.restart();
         cluster.start(source, false);
-        assertThat(AskedOperations.awaitEnd(cluster, move)).isEqualTo(OperationState.DONE);
+        assertThat(OperationHelpers.awaitEnd(cluster, move)).isEqualTo(OperationState.DONE);
     }
 
     /** Nodes that know the source's claim would reject the successor's, and the successor would then delete the keys. */
     @Test
     void theSuccessorInANewShardIsPromotedWithoutSlotsThatTheSourceStillClaims() {
-        FakeAgent first = AskedOperations.spare(cluster);
-        FakeAgent second = AskedOperations.spare(cluster);
+        FakeAgent first = OperationHelpers.addSpare(cluster);
+        FakeAgent second = OperationHelpers.addSpare(cluster);
         cluster.run(3000); // An agent refuses promotions right after it has started.
-        AskedOperations.accepted(
-                cluster, AskedOperations.request(OperationKind.ADD_SHARD, "s3", first.name(), second.name()));
-        await(this::hasSwitched, 20_000);
+        OperationHelpers.accepted(
+                cluster, OperationHelpers.request(OperationKind.ADD_SHARD, "s3", first.name(), second.name()));
+        await(this::hasCutOver, 20_000);
         List<FakeAgent> sources = List.of(source, cluster.primaryOf("s2"));
         for (FakeAgent agent : sources) {
             agent.scheduleReaction(CommandType.SWITCH_SLOTS, Reaction.LOST);
@@ -69,7 +69,7 @@ class SlotHandoverScenarioTest {
     void theNewOwnerIsNotAnnouncedUntilItsDataIsVerifiedAfterARestart() {
         FakeAgent target = cluster.primaryOf("s2");
         List.of("s1", "s2").forEach(shard -> cluster.replicasOf(shard).get(0).scheduleReaction(CommandType.SET_SLOTS, Reaction.FAIL));
-        Operation move = AskedOperations.accepted(cluster, AskedOperations.request(OperationKind.MOVE, "s2"));
+        Operation move = OperationHelpers.accepted(cluster, OperationHelpers.request(OperationKind.MOVE, "s2"));
         await(() -> announcements(target) > 0, 20_000);
         long sent = announcements(target);
 
@@ -80,7 +80,7 @@ class SlotHandoverScenarioTest {
         await(() -> !target.node().syncHeld, 10_000);
 
         assertThat(announcements(target)).isEqualTo(sent);
-        assertThat(AskedOperations.awaitEnd(cluster, move)).isEqualTo(OperationState.DONE);
+        assertThat(OperationHelpers.awaitEnd(cluster, move)).isEqualTo(OperationState.DONE);
     }
 
     /** Counts the commands that name the new owner to nodes other than the source and the target. */
@@ -91,7 +91,7 @@ class SlotHandoverScenarioTest {
                 .count();
     }
 
-    private boolean hasSwitched() {
+    private boolean hasCutOver() {
         return cluster.log().state().operations().batches().anyMatch(w -> w.state() == SlotBatch.State.SWITCHED);
     }
 

@@ -54,7 +54,7 @@ class SlotsGivenAwayScenarioTest {
                 List.of(),
                 MoveSettings.DEFAULTS,
                 false));
-        assertThat(cluster.runUntil(() -> hasSwitched(cluster), 20_000)).isTrue();
+        assertThat(cluster.runUntil(() -> hasCutOver(cluster), 20_000)).isTrue();
 
         source.node().configEpoch = target.node().configEpoch;
         cluster.crash(target);
@@ -72,8 +72,8 @@ class SlotsGivenAwayScenarioTest {
     void theTargetsSuccessorTakesNoSlotsThatASilentSourceStillClaims() {
         StagedCluster cluster = StagedCluster.formed(2, 1);
         FakeAgent source = cluster.primaryOf("s1");
-        cluster.request(AskedOperations.request(OperationKind.MOVE, "s2"));
-        assertThat(cluster.runUntil(() -> hasSwitched(cluster), 20_000)).isTrue();
+        cluster.request(OperationHelpers.request(OperationKind.MOVE, "s2"));
+        assertThat(cluster.runUntil(() -> hasCutOver(cluster), 20_000)).isTrue();
         source.scheduleReaction(CommandType.SWITCH_SLOTS, Reaction.LOST);
         cluster.isolate(source);
         cluster.run(700);
@@ -99,12 +99,12 @@ class SlotsGivenAwayScenarioTest {
      * lost.
      */
     @Test
-    void aSourceThatHasRestartedWithItsAgentTakesNoWritesBesideTheTarget() {
+    void aSourceThatRestartedWithItsAgentAcceptsNoWritesForMigratedSlots() {
         StagedCluster cluster = StagedCluster.formed(2, 1);
         FakeAgent source = cluster.primaryOf("s1");
-        cluster.request(AskedOperations.request(OperationKind.MOVE, "s2"));
+        cluster.request(OperationHelpers.request(OperationKind.MOVE, "s2"));
         source.scheduleReaction(CommandType.SWITCH_SLOTS, Reaction.LOST);
-        assertThat(cluster.runUntil(() -> hasSwitched(cluster), 20_000)).isTrue();
+        assertThat(cluster.runUntil(() -> hasCutOver(cluster), 20_000)).isTrue();
         cluster.run(10);
         cluster.loseLeader();
         source.stop();
@@ -127,15 +127,15 @@ class SlotsGivenAwayScenarioTest {
     @Test
     void noSlotLeavesWhileTwoFormerPrimariesAreDownWithOneEpoch() {
         StagedCluster cluster = StagedCluster.formed(2, 2);
-        List<FakeAgent> formers = List.of(cluster.primaryOf("s1"), cluster.primaryOf("s2"));
-        formers.get(0).node().configEpoch = formers.get(1).node().configEpoch;
-        cluster.bus().report(formers.get(0));
-        cluster.crashTogether(formers);
+        List<FakeAgent> formerPrimaries = List.of(cluster.primaryOf("s1"), cluster.primaryOf("s2"));
+        formerPrimaries.get(0).node().configEpoch = formerPrimaries.get(1).node().configEpoch;
+        cluster.bus().report(formerPrimaries.get(0));
+        cluster.crashTogether(formerPrimaries);
         cluster.run(8000);
-        cluster.request(AskedOperations.request(OperationKind.MOVE, "s2"));
+        cluster.request(OperationHelpers.request(OperationKind.MOVE, "s2"));
 
-        assertThat(cluster.runUntil(() -> hasSwitched(cluster), 20_000)).isFalse();
-        formers.forEach(former -> cluster.start(former, false));
+        assertThat(cluster.runUntil(() -> hasCutOver(cluster), 20_000)).isFalse();
+        formerPrimaries.forEach(former -> cluster.start(former, false));
         assertThat(cluster.runUntil(() -> !cluster.log().state().operations().hasLive(), 30_000))
                 .isTrue();
         assertThat(cluster.primaryOf("s2").node().slots().contains(0)).isTrue();
@@ -151,7 +151,7 @@ class SlotsGivenAwayScenarioTest {
         FakeAgent former = cluster.replicasOf("s1").get(0);
         cluster.request(new MaintenanceRequest.Pause("s1", 60_000, ""));
         cluster.run(100);
-        cluster.makeClaimant(former, 100, -1);
+        cluster.makeStalePrimary(former, 100, -1);
         cluster.redis()
                 .commands()
                 .forget(former.node(), cluster.primaryOf("s1").node().id());
@@ -159,15 +159,15 @@ class SlotsGivenAwayScenarioTest {
                 .commands()
                 .forget(node, former.node().id()));
         cluster.run(200);
-        cluster.request(AskedOperations.request(OperationKind.MOVE, "s2"));
+        cluster.request(OperationHelpers.request(OperationKind.MOVE, "s2"));
 
-        assertThat(cluster.runUntil(() -> hasSwitched(cluster), 3000))
+        assertThat(cluster.runUntil(() -> hasCutOver(cluster), 3000))
                 .as(cluster::trace)
                 .isFalse();
         assertThat(former.node().slots().isEmpty()).isFalse();
     }
 
-    private static boolean hasSwitched(StagedCluster cluster) {
+    private static boolean hasCutOver(StagedCluster cluster) {
         return cluster.log().state().operations().batches().anyMatch(w -> w.state() == SlotBatch.State.SWITCHED);
     }
 }

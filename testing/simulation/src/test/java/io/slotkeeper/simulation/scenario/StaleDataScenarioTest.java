@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 /** A node that has restarted with older data must not replace newer data on another node. */
 class StaleDataScenarioTest {
     /** Agents record the replication history in the data once a second. */
-    private static final long LINEAGE_UPDATE_MILLIS = 1200;
+    private static final long HISTORY_UPDATE_MILLIS = 1200;
 
     private static final long COMMAND_DELAY_MILLIS = 500;
 
@@ -48,7 +48,7 @@ class StaleDataScenarioTest {
         cluster.loseLeader();
         cluster.run(30_000);
         cluster.start(primary, false);
-        cluster.run(LINEAGE_UPDATE_MILLIS);
+        cluster.run(HISTORY_UPDATE_MILLIS);
         cluster.changeLeader();
         await(cluster, () -> status(cluster).contains("To keep the data of"), 10_000);
         int sent = cluster.sent(AgentCommand.AllowSync.class).size();
@@ -71,7 +71,7 @@ class StaleDataScenarioTest {
             agent.node().disk.save(agent.node());
         }
         assertThat(cluster.write(primary, 20)).isTrue();
-        cluster.run(LINEAGE_UPDATE_MILLIS);
+        cluster.run(HISTORY_UPDATE_MILLIS);
         cluster.delayNext(CommandType.PAUSE_WRITES, 300);
         long request = cluster.request(
                 new PromotionRequest(ElectionKind.SWITCHOVER, "s1", Optional.of(candidate.name()), 1000));
@@ -85,7 +85,7 @@ class StaleDataScenarioTest {
         assertThat(cluster.answer(request).orElseThrow())
                 .isInstanceOfSatisfying(Result.Refused.class, refused -> assertThat(refused.text())
                         .contains("the primary has restarted"));
-        await(cluster, cluster::isWell, 20_000);
+        await(cluster, cluster::isHealthy, 20_000);
         assertThat(cluster.primaryOf("s1").node().keys()).isEqualTo(120);
         cluster.dataInvariants().checkEnd();
     }
@@ -96,7 +96,7 @@ class StaleDataScenarioTest {
         StagedCluster cluster = StagedCluster.formed(1, 1);
         FakeAgent former = cluster.primaryOf("s1");
         FakeAgent successor = cluster.replicasOf("s1").get(0);
-        cluster.run(LINEAGE_UPDATE_MILLIS);
+        cluster.run(HISTORY_UPDATE_MILLIS);
         successor.node().disk.backUp(successor.node());
         cluster.dataInvariants().begin();
         cluster.crash(former);
@@ -116,7 +116,7 @@ class StaleDataScenarioTest {
                 5000);
         cluster.healNetwork();
 
-        await(cluster, cluster::isWell, 20_000);
+        await(cluster, cluster::isHealthy, 20_000);
         assertThat(cluster.primaryOf("s1")).as(cluster::trace).isSameAs(successor);
         assertThat(successor.node().keys()).isEqualTo(107);
         cluster.dataInvariants().checkEnd();
@@ -135,7 +135,7 @@ class StaleDataScenarioTest {
         assertThat(replica.node().keys()).isEqualTo(100);
 
         cluster.changeLeader();
-        await(cluster, () -> cluster.primaryOf("s1") == replica && cluster.isWell(), 20_000);
+        await(cluster, () -> cluster.primaryOf("s1") == replica && cluster.isHealthy(), 20_000);
         assertThat(replica.node().keys()).isEqualTo(100);
         cluster.dataInvariants().checkEnd();
     }

@@ -31,18 +31,18 @@ class StrictWritesScenarioTest {
         StagedCluster cluster = StagedCluster.formed(ControlOptions.of(new ClusterSettings(shards, replicas))
                 .withPolicies(Policies.DEFAULTS.with(WriteSafety.STRICT)));
         if (replicas > 0) {
-            cluster.map().shards().forEach(shard -> awaitNeed(cluster, shard.id(), 1));
+            cluster.map().shards().forEach(shard -> awaitRequiredReplicas(cluster, shard.id(), 1));
         }
         return cluster;
     }
 
-    private static void awaitNeed(StagedCluster cluster, String shard, int replicas) {
-        assertThat(cluster.runUntil(() -> need(cluster.primaryOf(shard)) == replicas, 5000))
+    private static void awaitRequiredReplicas(StagedCluster cluster, String shard, int replicas) {
+        assertThat(cluster.runUntil(() -> requiredReplicas(cluster.primaryOf(shard)) == replicas, 5000))
                 .as("%s needs %d replicas; %s", shard, replicas, cluster.trace())
                 .isTrue();
     }
 
-    private static int need(FakeAgent agent) {
+    private static int requiredReplicas(FakeAgent agent) {
         return agent.node().requiredReplicas();
     }
 
@@ -55,11 +55,11 @@ class StrictWritesScenarioTest {
     }
 
     @Test
-    void onlyThePrimaryNeedsAReplicaAndNothingChangesWhileAllIsWell() {
+    void onlyThePrimaryNeedsAReplicaAndNothingChangesWhileHealthy() {
         StagedCluster cluster = strict(3, 1);
         cluster.run(30_000);
 
-        assertThat(cluster.agents()).allSatisfy(agent -> assertThat(need(agent))
+        assertThat(cluster.agents()).allSatisfy(agent -> assertThat(requiredReplicas(agent))
                 .isEqualTo(agent.node().role() == NodeRole.PRIMARY ? 1 : 0));
         assertThat(codes(cluster, "s1")).containsExactly(NEEDED);
         assertThat(cluster.write("s1", 10)).isTrue();
@@ -71,26 +71,26 @@ class StrictWritesScenarioTest {
         cluster.agents().forEach(agent -> agent.node().requireReplicas(FenceValue.CUT_OVER));
         cluster.run(10_000);
 
-        assertThat(cluster.agents()).allMatch(agent -> need(agent) == FenceValue.CUT_OVER);
+        assertThat(cluster.agents()).allMatch(agent -> requiredReplicas(agent) == FenceValue.CUT_OVER);
         assertThat(cluster.leader().loop().overview(cluster.leader().now()).warnings())
                 .anyMatch(warning -> warning.code().equals("CUT_OVER_FENCE"));
 
         cluster.agents().forEach(agent -> agent.node().requireReplicas(0));
-        awaitNeed(cluster, "s1", 1);
+        awaitRequiredReplicas(cluster, "s1", 1);
     }
 
     @Test
-    void underLeaseNobodyTouchesTheSetting() {
+    void leaseModeLeavesTheSettingAlone() {
         StagedCluster cluster = StagedCluster.formed(2, 1);
         cluster.primaryOf("s1").node().requireReplicas(1);
         cluster.run(10_000);
 
-        assertThat(need(cluster.primaryOf("s1"))).isEqualTo(1);
+        assertThat(requiredReplicas(cluster.primaryOf("s1"))).isEqualTo(1);
         assertThat(cluster.sent(AgentCommand.RequireReplicas.class)).isEmpty();
     }
 
     @Test
-    void primaryThatIsCutOffTogetherWithTheDeathOfItsAgentStopsByItself() {
+    void isolatedPrimaryWithoutAnAgentRejectsWritesByItself() {
         StagedCluster cluster = strict(1, 1);
         FakeAgent old = cluster.primaryOf("s1");
         cluster.stopCoordinators();
@@ -106,7 +106,7 @@ class StrictWritesScenarioTest {
     }
 
     @Test
-    void underLeaseItWouldGoOn() {
+    void inLeaseModeAnIsolatedPrimaryWithoutAnAgentKeepsAcceptingWrites() {
         StagedCluster cluster = StagedCluster.formed(1, 1);
         FakeAgent old = cluster.primaryOf("s1");
         cluster.stopCoordinators();
@@ -128,7 +128,7 @@ class StrictWritesScenarioTest {
         assertThat(codes(cluster, "s1")).containsExactly(NEEDED, NOT_NEEDED);
         assertThat(codes(cluster, "s2")).containsExactly(NEEDED);
         cluster.start(replica, true);
-        awaitNeed(cluster, "s1", 1);
+        awaitRequiredReplicas(cluster, "s1", 1);
         assertThat(cluster.write("s1", 1)).isTrue();
     }
 
@@ -181,13 +181,13 @@ class StrictWritesScenarioTest {
         cluster.crash(old);
 
         assertThat(cluster.runUntil(() -> cluster.write("s1", 1), 200)).isTrue();
-        FakeAgent heir = cluster.primaryOf("s1");
-        awaitNeed(cluster, "s1", 1);
+        FakeAgent successor = cluster.primaryOf("s1");
+        awaitRequiredReplicas(cluster, "s1", 1);
         cluster.start(old, false);
         assertThat(cluster.runUntil(cluster::isReady, 10_000)).isTrue();
         cluster.run(3000);
-        assertThat(need(old)).isZero();
-        assertThat(need(heir)).isEqualTo(1);
+        assertThat(requiredReplicas(old)).isZero();
+        assertThat(requiredReplicas(successor)).isEqualTo(1);
     }
 
     @Test
@@ -203,12 +203,12 @@ class StrictWritesScenarioTest {
         assertThat(cluster.runUntil(cluster::isReady, 10_000)).isTrue();
         cluster.run(3000);
         assertThat(old.node().isFenced()).isFalse();
-        assertThat(need(old)).isZero();
-        awaitNeed(cluster, "s1", 1);
+        assertThat(requiredReplicas(old)).isZero();
+        awaitRequiredReplicas(cluster, "s1", 1);
     }
 
     @Test
-    void switchoverTakesTheNeedAlong() {
+    void switchoverMovesTheRequirementToTheNewPrimary() {
         StagedCluster cluster = strict(1, 1);
         FakeAgent old = cluster.primaryOf("s1");
         long request = cluster.request(new PromotionRequest(
@@ -218,12 +218,12 @@ class StrictWritesScenarioTest {
                 .isTrue();
         assertThat(cluster.answer(request)).containsInstanceOf(PromotionResult.Promoted.class);
         assertThat(cluster.write("s1", 1)).isTrue();
-        awaitNeed(cluster, "s1", 1);
-        assertThat(cluster.runUntil(() -> need(old) == 0, 3000)).isTrue();
+        awaitRequiredReplicas(cluster, "s1", 1);
+        assertThat(cluster.runUntil(() -> requiredReplicas(old) == 0, 3000)).isTrue();
     }
 
     @Test
-    void restartsOfAgentNodeAndLeaderKeepIt() {
+    void theRequirementSurvivesAgentRestartsAndLeaderChanges() {
         StagedCluster cluster = strict(1, 1);
         FakeAgent primary = cluster.primaryOf("s1");
         primary.stop();
@@ -232,7 +232,7 @@ class StrictWritesScenarioTest {
         cluster.run(3000);
         cluster.changeLeader();
         cluster.run(5000);
-        assertThat(need(primary)).isEqualTo(1);
+        assertThat(requiredReplicas(primary)).isEqualTo(1);
         assertThat(codes(cluster, "s1")).containsExactly(NEEDED);
 
         cluster.crash(cluster.replicasOf("s1").get(0));
@@ -242,7 +242,7 @@ class StrictWritesScenarioTest {
     }
 
     @Test
-    void replicaThatComesAndGoesDoesNotFillTheHistory() {
+    void flappingReplicaDoesNotFillTheHistory() {
         StagedCluster cluster = strict(1, 1);
         FakeAgent replica = cluster.replicasOf("s1").get(0);
         for (int i = 0; i < 20; i++) {

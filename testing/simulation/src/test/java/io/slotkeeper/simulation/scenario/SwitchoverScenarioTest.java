@@ -79,15 +79,15 @@ class SwitchoverScenarioTest {
      * promoted.
      */
     @Test
-    void blocksWritesNoLongerWhenTheCandidateHasTheHighestEpochThereIs() {
+    void writesAreBlockedOnlyBrieflyWhenTheCandidateHasTheHighestEpoch() {
         cluster.request(SWITCHOVER);
-        assertThat(cluster.runUntil(() -> cluster.primaryOf("s1") == replica && cluster.isWell(), 5000))
+        assertThat(cluster.runUntil(() -> cluster.primaryOf("s1") == replica && cluster.isHealthy(), 5000))
                 .isTrue();
         cluster.crash(old);
         cluster.start(old, true);
-        assertThat(cluster.runUntil(cluster::isWell, 20_000)).isTrue();
+        assertThat(cluster.runUntil(cluster::isHealthy, 20_000)).isTrue();
         cluster.changeLeader();
-        assertThat(cluster.runUntil(() -> cluster.acceptsWrites(replica) && cluster.isWell(), 5000))
+        assertThat(cluster.runUntil(() -> cluster.acceptsWrites(replica) && cluster.isHealthy(), 5000))
                 .isTrue();
         cluster.run(500);
         long request = cluster.request(SWITCHOVER);
@@ -103,7 +103,7 @@ class SwitchoverScenarioTest {
      * all the data.
      */
     @Test
-    void theOldPrimaryGoesOnWhenTheNewOneDiesUnheardOf() {
+    void theOldPrimaryResumesWhenTheNewOneDiesBeforeGossipSpreads() {
         cluster.redis().gossipEvery(100_000);
         cluster.request(SWITCHOVER);
         assertThat(cluster.runUntil(() -> replica.node().role() == NodeRole.PRIMARY, 1000))
@@ -239,7 +239,7 @@ class SwitchoverScenarioTest {
 
     @ParameterizedTest
     @EnumSource(names = {"LOST", "DONE_BUT_REPLY_LOST", "OBEY"})
-    void newLeaderEndsASwitchoverInItsPause(Reaction reaction) {
+    void newLeaderAbortsASwitchoverDuringThePause(Reaction reaction) {
         old.scheduleReaction(CommandType.PAUSE_WRITES, reaction);
         cluster.request(SWITCHOVER);
         assertThat(cluster.runUntil(() -> !cluster.sent(AgentCommand.PauseWrites.class).isEmpty(), 50))
@@ -255,7 +255,7 @@ class SwitchoverScenarioTest {
 
     @ParameterizedTest
     @EnumSource(names = {"LOST", "DONE_BUT_REPLY_LOST", "OBEY"})
-    void newLeaderEndsASwitchoverInItsPromotion(Reaction reaction) {
+    void newLeaderResolvesASwitchoverDuringThePromotion(Reaction reaction) {
         replica.scheduleReaction(CommandType.PROMOTE, reaction);
         cluster.request(SWITCHOVER);
         assertThat(cluster.runUntil(() -> !cluster.sent(AgentCommand.Promote.class).isEmpty(), 50))
@@ -270,7 +270,7 @@ class SwitchoverScenarioTest {
     }
 
     @Test
-    void newLeaderEndsASwitchoverInItsResumption() {
+    void newLeaderCompletesASwitchoverWhileWritesResume() {
         old.scheduleReaction(CommandType.RESUME_WRITES, Reaction.LOST);
         cluster.request(SWITCHOVER);
         assertThat(cluster.runUntil(
@@ -327,7 +327,7 @@ class SwitchoverScenarioTest {
     }
 
     @Test
-    void everyOrderIsSentOnce() {
+    void everyCommandIsSentOnce() {
         cluster.request(SWITCHOVER);
         cluster.run(5000);
 

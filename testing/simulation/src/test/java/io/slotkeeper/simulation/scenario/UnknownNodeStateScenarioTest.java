@@ -1,7 +1,7 @@
 package io.slotkeeper.simulation.scenario;
 
-import static io.slotkeeper.simulation.scenario.AskedOperations.refused;
-import static io.slotkeeper.simulation.scenario.AskedOperations.request;
+import static io.slotkeeper.simulation.scenario.OperationHelpers.refused;
+import static io.slotkeeper.simulation.scenario.OperationHelpers.request;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slotkeeper.core.request.RefusalCode;
@@ -104,10 +104,10 @@ class UnknownNodeStateScenarioTest {
         StagedCluster cluster = StagedCluster.formed(1, 1);
         restartPrimaryEmptyAndSlow(cluster);
 
-        long id = cluster.wish(ManagementAction.RELEASE, false);
+        long id = cluster.requestManagement(ManagementAction.RELEASE, false);
 
-        assertThat(cluster.runUntil(() -> cluster.told(id).isPresent(), 1000)).isTrue();
-        assertThat(cluster.told(id).orElseThrow())
+        assertThat(cluster.runUntil(() -> cluster.managementAnswer(id).isPresent(), 1000)).isTrue();
+        assertThat(cluster.managementAnswer(id).orElseThrow())
                 .isInstanceOfSatisfying(
                         Result.Refused.class,
                         refusal -> assertThat(refusal.text()).contains("is unknown"));
@@ -153,7 +153,7 @@ class UnknownNodeStateScenarioTest {
     }
 
     private static void assertReplicaServesAllKeys(StagedCluster cluster, FakeAgent replica) {
-        assertThat(cluster.runUntil(() -> cluster.acceptsWrites(replica) && cluster.isWell(), 20_000))
+        assertThat(cluster.runUntil(() -> cluster.acceptsWrites(replica) && cluster.isHealthy(), 20_000))
                 .as(cluster::trace)
                 .isTrue();
         assertThat(cluster.agents()).extracting(agent -> agent.node().keys()).containsOnly(ALL_KEYS);

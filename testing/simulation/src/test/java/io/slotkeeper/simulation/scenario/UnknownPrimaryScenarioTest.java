@@ -17,7 +17,7 @@ class UnknownPrimaryScenarioTest {
         FakeAgent primary = cluster.primaryOf("s1");
         FakeAgent former = cluster.replicasOf("s1").get(0);
         FakeAgent replica = cluster.replicasOf("s1").get(1);
-        cluster.makeClaimant(former, 100, 0);
+        cluster.makeStalePrimary(former, 100, 0);
         // The former primary keeps its claim for the whole test.
         for (int i = 0; i < 100; i++) {
             former.scheduleReaction(CommandType.YIELD, Reaction.FAIL);

@@ -1,8 +1,8 @@
 package io.slotkeeper.simulation.scenario;
 
-import static io.slotkeeper.simulation.scenario.AskedOperations.accepted;
-import static io.slotkeeper.simulation.scenario.AskedOperations.awaitEnd;
-import static io.slotkeeper.simulation.scenario.AskedOperations.request;
+import static io.slotkeeper.simulation.scenario.OperationHelpers.accepted;
+import static io.slotkeeper.simulation.scenario.OperationHelpers.awaitEnd;
+import static io.slotkeeper.simulation.scenario.OperationHelpers.request;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slotkeeper.core.context.Effect;
@@ -37,7 +37,7 @@ class ValkeyScenarioTest {
     private final StagedCluster cluster = StagedCluster.formed(3, 2);
 
     @BeforeEach
-    void beValkey() {
+    void useValkey() {
         cluster.redis().release(Release.VALKEY);
     }
 
@@ -51,11 +51,11 @@ class ValkeyScenarioTest {
         "VALKEY,    s3, 10,   DONE",
         "REDIS_7_2, s2, 5,    DONE"
     })
-    void aMoveWaitsForWhoeverCouldTakeSlotsByItself(
+    void aMigrationWaitsForANodeThatCouldTakeSlotsByItself(
             Release release, String shard, String imported, OperationState meanwhile) {
         cluster.redis().release(release);
         FakeAgent former = cluster.primaryOf(shard);
-        mark(former, imported);
+        setImporting(former, imported);
         crash(former);
 
         Operation move = move();
@@ -77,7 +77,7 @@ class ValkeyScenarioTest {
     }
 
     @Test
-    void aNodeOfWhichItsNewAgentKnowsNothingIsWaitedFor() {
+    void aNodeWithAnUnknownStateIsWaitedFor() {
         FakeAgent former = cluster.primaryOf("s2");
         crash(former);
         former.stop();
@@ -89,7 +89,7 @@ class ValkeyScenarioTest {
     }
 
     @Test
-    void slotsMoveOnceItIsTakenOut() {
+    void slotsMigrateOnceTheNodeIsRemoved() {
         FakeAgent former = cluster.primaryOf("s2");
         crash(former);
         Operation move = move();
@@ -150,7 +150,7 @@ class ValkeyScenarioTest {
 
     /** Simulated nodes keep their IMPORTING state through a purge, so the test clears it. */
     @Test
-    void aFormerSourceKeepsItsClaimUntilNobodyImportsFromIt() {
+    void aFormerSourceKeepsItsClaimUntilNoNodeImportsFromIt() {
         FakeAgent former = cluster.replicasOf("s1").get(0);
         FakeAgent target = cluster.primaryOf("s2");
         target.scheduleReaction(CommandType.PURGE_SLOTS, Reaction.LOST);
@@ -159,7 +159,7 @@ class ValkeyScenarioTest {
         target.node().openSlots = List.of(new OpenSlotGroup(
                 OpenSlotGroup.Direction.IMPORTING, former.node().id(), SlotSet.parse("0-9")));
         cluster.run(500);
-        cluster.makeClaimant(former, 0, -1);
+        cluster.makeStalePrimary(former, 0, -1);
         cluster.redis().nodes().stream().filter(node -> node != former.node()).forEach(node -> {
             cluster.redis().commands().forget(node, former.node().id());
             cluster.redis().commands().forget(former.node(), node.id());
@@ -190,7 +190,7 @@ class ValkeyScenarioTest {
             cluster.run(2000);
         }
 
-        assertThat(cluster.effects(Effect.ReportEvent.class).filter(note -> note.code().equals("NODE_MISSING")))
+        assertThat(cluster.effects(Effect.ReportEvent.class).filter(event -> event.code().equals("NODE_MISSING")))
                 .hasSize(1);
     }
 
@@ -207,13 +207,13 @@ class ValkeyScenarioTest {
         cluster.primaryOf("s2").node().known.add(former.node().id());
         cluster.bus().report(cluster.primaryOf("s2"));
         cluster.run(1);
-        long asked = cluster.request(new PromotionRequest(
+        long switchover = cluster.request(new PromotionRequest(
                 ElectionKind.SWITCHOVER,
                 "s2",
                 Optional.of(cluster.nodeOf(former).agent()),
                 2000));
         cluster.run(100);
-        assertThat(cluster.answer(asked)).containsInstanceOf(Result.Refused.class);
+        assertThat(cluster.answer(switchover)).containsInstanceOf(Result.Refused.class);
 
         cluster.crashTogether(List.of(
                 cluster.primaryOf("s2"),
@@ -231,7 +231,7 @@ class ValkeyScenarioTest {
     }
 
     @Test
-    void aRemovedNodeHasJoinedAgainOnlyWhenNobodyForgetsItAnyMore() {
+    void aRemovedNodeRejoinsOnlyAfterItsBanHasExpired() {
         String name = cluster.nodeOf(cluster.replicasOf("s2").get(0)).agent();
         awaitEnd(cluster, accepted(cluster, request(OperationKind.REMOVE_REPLICA, "", name)));
 
@@ -243,9 +243,9 @@ class ValkeyScenarioTest {
     }
 
     @Test
-    void marksThatOnlyAReplicaHasAreClosedByItsPrimary() {
+    void slotsOpenOnlyOnAReplicaAreClosedByItsPrimary() {
         FakeAgent replica = cluster.replicasOf("s2").get(0);
-        mark(replica, "100-199");
+        setImporting(replica, "100-199");
 
         assertThat(cluster.runUntil(() -> replica.node().openSlots().isEmpty(), 5000))
                 .isTrue();
@@ -253,18 +253,18 @@ class ValkeyScenarioTest {
     }
 
     @Test
-    void marksThatThePrimaryNeedsStay() {
+    void slotsThatThePrimaryIsImportingStayOpen() {
         cluster.openSlot(7, cluster.primaryOf("s1"), cluster.primaryOf("s2"), 12);
-        mark(cluster.replicasOf("s2").get(0), "7");
+        setImporting(cluster.replicasOf("s2").get(0), "7");
         cluster.run(4000);
 
         assertThat(cluster.sent(SlotCommand.CloseSlots.class)).isEmpty();
     }
 
     @Test
-    void marksStayInAPause() {
+    void slotsStayOpenDuringAPause() {
         cluster.request(new MaintenanceRequest.Pause("s2", 60_000, ""));
-        mark(cluster.replicasOf("s2").get(0), "7");
+        setImporting(cluster.replicasOf("s2").get(0), "7");
         cluster.run(10_000);
 
         assertThat(cluster.sent(SlotCommand.CloseSlots.class)).isEmpty();
@@ -274,7 +274,7 @@ class ValkeyScenarioTest {
         return accepted(cluster, request(OperationKind.MOVE, "s2"));
     }
 
-    private void mark(FakeAgent agent, String imported) {
+    private void setImporting(FakeAgent agent, String imported) {
         if (!imported.isEmpty()) {
             SlotSet slots = SlotSet.parse(imported);
             agent.node().openSlots = List.of(new OpenSlotGroup(

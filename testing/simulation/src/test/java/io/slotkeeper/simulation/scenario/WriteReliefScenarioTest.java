@@ -24,7 +24,7 @@ class WriteReliefScenarioTest {
     void aReplicaTakesOverWithoutLossAndKeepsTheShard(WriteObstacle obstacle) {
         StagedCluster cluster = StagedCluster.formed(2, 1);
         FakeAgent old = cluster.primaryOf("s1");
-        tell(old, Optional.of(obstacle));
+        reportObstacle(old, Optional.of(obstacle));
         assertThat(cluster.isReady()).isFalse();
         assertThat(cluster.runUntil(() -> !cluster.primaryOf("s1").equals(old), 4000))
                 .isTrue();
@@ -35,35 +35,35 @@ class WriteReliefScenarioTest {
                 .extracting(HistoryEntry::code)
                 .containsSubsequence("PRIMARY_REFUSES_WRITES", "PRIMARY_REFUSES_WRITES", "RECOVERED");
 
-        tell(cluster.primaryOf("s1"), Optional.of(obstacle));
+        reportObstacle(cluster.primaryOf("s1"), Optional.of(obstacle));
         cluster.run(60_000);
         assertThat(cluster.primaryOf("s1")).as("the old primary has the same problem").isNotEqualTo(old);
         assertThat(cluster.leader().loop().overview(cluster.now()).text()).contains(obstacle.text(), obstacle.remedy());
 
-        tell(old, Optional.empty());
+        reportObstacle(old, Optional.empty());
         assertThat(cluster.runUntil(() -> cluster.primaryOf("s1").equals(old), 60_000))
                 .isTrue();
     }
 
     @Test
-    void nobodyTakesOverWhoseMemoryIsAsFull() {
+    void fullMemoryCausesNoSwitchover() {
         StagedCluster cluster = StagedCluster.formed(1, 1);
-        tell(cluster.primaryOf("s1"), Optional.of(WriteObstacle.MEMORY_FULL));
+        reportObstacle(cluster.primaryOf("s1"), Optional.of(WriteObstacle.MEMORY_FULL));
         cluster.run(30_000);
         assertThat(cluster.sent(AgentCommand.PauseWrites.class)).isEmpty();
         assertThat(cluster.isReady()).isFalse();
     }
 
     @Test
-    void aPauseIsKept() {
+    void aPausePreventsTheSwitchover() {
         StagedCluster cluster = StagedCluster.formed(1, 1);
         cluster.request(new MaintenanceRequest.Pause(Maintenance.CLUSTER, 600_000, ""));
-        tell(cluster.primaryOf("s1"), Optional.of(WriteObstacle.LOG_FAILS));
+        reportObstacle(cluster.primaryOf("s1"), Optional.of(WriteObstacle.LOG_FAILS));
         cluster.run(30_000);
         assertThat(cluster.sent(AgentCommand.PauseWrites.class)).isEmpty();
     }
 
-    private static void tell(FakeAgent agent, Optional<WriteObstacle> obstacle) {
+    private static void reportObstacle(FakeAgent agent, Optional<WriteObstacle> obstacle) {
         NodeCondition condition = NodeCondition.of(
                 agent.name(), agent.identity().instance(), obstacle, Optional.empty(), Optional.empty());
         agent.reportCondition(condition);

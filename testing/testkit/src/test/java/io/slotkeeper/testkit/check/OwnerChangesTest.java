@@ -61,7 +61,7 @@ class OwnerChangesTest {
 
     /** The count never exceeds the real number of owner changes, however the clients pause and overlap. */
     @Test
-    void turnsAreNeverOvercounted() {
+    void changesAreNeverOvercounted() {
         Property.check(200, input -> {
             int turns = input.draw("turns", ints(0, 8));
             long seed = input.draw("seed", longs());
@@ -81,7 +81,7 @@ class OwnerChangesTest {
     /** If no write takes long, every owner change is found. */
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 2, 3, 4, 5, 6, 7, 8})
-    void turnsOfPromptWritesAreAllFound(int turns) {
+    void allChangesAreFoundIfWritesAreFast(int turns) {
         List<Ack> acks = new ArrayList<>();
         for (int turn = 0; turn <= turns; turn++) {
             long begin = turn * 10L;

@@ -61,7 +61,7 @@ class TestNetworkIT {
     @AfterEach
     void heal() {
         network.heal();
-        assertThat(arrows()).isEqualTo(without());
+        assertThat(reachablePairs()).isEqualTo(allPairsExcept());
     }
 
     /** A new address on the machine would make the browsers of other tests lose requests. */
@@ -73,39 +73,39 @@ class TestNetworkIT {
     }
 
     @Test
-    void aHostThatIsCutIsAlone() {
+    void aCutHostIsIsolated() {
         network.cut(a());
-        assertThat(arrows()).isEqualTo(without("ab", "ac", "ba", "ca", "oa"));
+        assertThat(reachablePairs()).isEqualTo(allPairsExcept("ab", "ac", "ba", "ca", "oa"));
     }
 
     @Test
     void anIslandKeepsItsOwnTraffic() {
         network.island(List.of(a(), b()));
-        assertThat(arrows()).isEqualTo(without("ac", "bc", "ca", "cb", "oa", "ob"));
+        assertThat(reachablePairs()).isEqualTo(allPairsExcept("ac", "bc", "ca", "cb", "oa", "ob"));
     }
 
     @Test
     void twoGroupsLoseEachOtherOnly() {
         network.cutBetween(List.of(a()), List.of(b(), network.outside()));
-        assertThat(arrows()).isEqualTo(without("ab", "ba", "oa"));
+        assertThat(reachablePairs()).isEqualTo(allPairsExcept("ab", "ba", "oa"));
     }
 
     /** A connection needs both directions, so the test counts the packets at each end to see which direction is cut. */
     @Test
-    void oneWayIsOneWay() {
+    void aOneWayCutBlocksOnlyOneDirection() {
         network.cutIn(a());
-        assertThat(arrows()).isEqualTo(without("ab", "ac", "ba", "ca", "oa"));
-        assertThat(heard(b(), a())).as("b receives from a").isTrue();
-        assertThat(heard(a(), b())).as("a receives from b").isFalse();
+        assertThat(reachablePairs()).isEqualTo(allPairsExcept("ab", "ac", "ba", "ca", "oa"));
+        assertThat(receivesFrom(b(), a())).as("b receives from a").isTrue();
+        assertThat(receivesFrom(a(), b())).as("a receives from b").isFalse();
         network.heal();
         network.cutOut(a());
-        assertThat(heard(b(), a())).as("b receives from a").isFalse();
-        assertThat(heard(a(), b())).as("a receives from b").isTrue();
+        assertThat(receivesFrom(b(), a())).as("b receives from a").isFalse();
+        assertThat(receivesFrom(a(), b())).as("a receives from b").isTrue();
         network.heal();
         network.cutTowards(List.of(a()), List.of(b()));
-        assertThat(heard(b(), a())).as("b receives from a").isFalse();
-        assertThat(heard(a(), b())).as("a receives from b").isTrue();
-        assertThat(heard(c(), a())).as("c receives from a").isTrue();
+        assertThat(receivesFrom(b(), a())).as("b receives from a").isFalse();
+        assertThat(receivesFrom(a(), b())).as("a receives from b").isTrue();
+        assertThat(receivesFrom(c(), a())).as("c receives from a").isTrue();
     }
 
     @Test
@@ -131,13 +131,13 @@ class TestNetworkIT {
     }
 
     @Test
-    void aHostLosesTheShareOfPacketsThatItIsToLose() {
+    void aHostLosesTheConfiguredShareOfPackets() {
         assumeThat(NetworkSupport.nftablesMissing()).as("nftables").isEmpty();
         network.lose(100, List.of(a()));
-        assertThat(heard(a(), b())).as("a receives from b").isFalse();
-        assertThat(heard(b(), a())).as("b receives from a").isTrue();
+        assertThat(receivesFrom(a(), b())).as("a receives from b").isFalse();
+        assertThat(receivesFrom(b(), a())).as("b receives from a").isTrue();
         network.heal();
-        assertThat(heard(a(), b())).as("a receives from b").isTrue();
+        assertThat(receivesFrom(a(), b())).as("a receives from b").isTrue();
     }
 
     @Test
@@ -152,7 +152,7 @@ class TestNetworkIT {
     }
 
     @Test
-    void whatAKilledJvmLeavesIsSweptByTheNextNetwork() throws IOException {
+    void theNextNetworkCleansUpAfterAKilledJvm() throws IOException {
         Process owner = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                         "-cp",
@@ -208,7 +208,7 @@ class TestNetworkIT {
     /**
      * Returns the pairs of hosts in which the first can connect to the second. Each host is named by its first letter.
      */
-    private static Set<String> arrows() {
+    private static Set<String> reachablePairs() {
         List<Host> from = new ArrayList<>(network.hosts());
         from.add(network.outside());
         List<Pair> pairs = from.stream()
@@ -221,7 +221,7 @@ class TestNetworkIT {
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 
-    private static Set<String> without(String... cut) {
+    private static Set<String> allPairsExcept(String... cut) {
         Set<String> all = new TreeSet<>(Set.of("ab", "ac", "ba", "bc", "ca", "cb", "oa", "ob", "oc"));
         all.removeAll(Set.of(cut));
         return all;
@@ -237,10 +237,10 @@ class TestNetworkIT {
      * Returns whether packets from the sender arrive at the receiver. The sender tries to connect, and the result is
      * ignored.
      */
-    private static boolean heard(Host by, Host sender) {
-        long before = received(by);
-        reaches(sender, by);
-        return received(by) > before;
+    private static boolean receivesFrom(Host receiver, Host sender) {
+        long before = received(receiver);
+        reaches(sender, receiver);
+        return received(receiver) > before;
     }
 
     /** Returns the number of TCP segments that the host has received. */

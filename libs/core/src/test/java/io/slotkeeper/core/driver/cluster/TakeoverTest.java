@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class TakeoverTest {
     /** The shard owns slots 0-99, and other shards own 100-199. */
-    private static final AgentCommand.Promote ORDER = new AgentCommand.Promote(
+    private static final AgentCommand.Promote COMMAND = new AgentCommand.Promote(
             SlotSet.parse("0-99"), SlotSet.parse("100-199"), 0, "", "", LeaseTiming.defaults(), List.of(), List.of());
 
     @ParameterizedTest(name = "{0}")
@@ -30,31 +30,31 @@ class TakeoverTest {
             and their owner has other slots too     | -       | -     | 0-199         | -       | -     | -        | true
             the replica lists no primary            |         | -     | 0-99 100-199  | -       | -     | -        | true
             """)
-    void slotsOfAPromotedReplica(
+    void computesTheSlotsOfAPromotedReplica(
             String name,
             String primary,
             String upper,
             String claims,
             String foreign,
             String added,
-            String disowned,
-            boolean inVain) {
+            String unassigned,
+            boolean gainsNoSlots) {
         Takeover takeover = new Takeover(
-                ORDER,
+                COMMAND,
                 Optional.ofNullable(primary).map(TakeoverTest::slots),
                 slots(upper),
                 Stream.of(claims.split(" ", -1)).map(SlotSet::parse).toList());
 
         assertThat(takeover.foreignSlots()).isEqualTo(slots(foreign));
         assertThat(takeover.slotsToAdd()).isEqualTo(slots(added));
-        assertThat(takeover.slotsToUnassign()).isEqualTo(slots(disowned));
-        assertThat(takeover.gainsNoSlots()).isEqualTo(inVain);
+        assertThat(takeover.slotsToUnassign()).isEqualTo(slots(unassigned));
+        assertThat(takeover.gainsNoSlots()).isEqualTo(gainsNoSlots);
     }
 
     @ParameterizedTest
     @CsvSource({"0-99,false", "0-49,true", "-,false"})
-    void aTakeoverIsPartialWhileSomeSlotsAreUnheardOf(String primary, boolean partial) {
-        Takeover takeover = new Takeover(ORDER, Optional.of(slots(primary)), SlotSet.empty(), List.of(slots(primary)));
+    void aTakeoverIsPartialWhileSomeSlotsHaveNoKnownOwner(String primary, boolean partial) {
+        Takeover takeover = new Takeover(COMMAND, Optional.of(slots(primary)), SlotSet.empty(), List.of(slots(primary)));
 
         assertThat(takeover.isPartial()).isEqualTo(partial);
     }
@@ -69,13 +69,13 @@ class TakeoverTest {
             the primary has claimed them too    | IMPORTING | 50-99   | 0-99    | -     | -       | 0
             the log gives them to another shard | IMPORTING | 100-149 | 0-99    | -     | -       | 1
             """)
-    void slotsOnTheirWay(
-            String name, SlotStateChange.Kind kind, String window, String primary, String added, String awaited, int marks) {
-        Takeover takeover = marking(kind, window, primary);
+    void handlesSlotsUnderMigration(
+            String name, SlotStateChange.Kind kind, String batch, String primary, String added, String awaited, int slotStates) {
+        Takeover takeover = withSlotState(kind, batch, primary);
 
         assertThat(takeover.slotsToAdd()).isEqualTo(slots(added));
         assertThat(takeover.awaitedSlots()).isEqualTo(slots(awaited));
-        assertThat(takeover.slotStates()).hasSize(marks);
+        assertThat(takeover.slotStates()).hasSize(slotStates);
         assertThat(takeover.gainsNoSlots()).isFalse();
     }
 
@@ -88,16 +88,16 @@ class TakeoverTest {
             the takeover gains some      | IMPORTING | 0-119   | -       | 120-149
             the shard has released them  | NODE      | 0-99    | -       | -
             """)
-    void slotsWhoseKeysComeOneByOne(String name, SlotStateChange.Kind kind, String primary, String open, String unmarked) {
-        Takeover takeover = marking(kind, "100-149", primary);
+    void findsMissingSlotStatesOfAKeyByKeyMigration(String name, SlotStateChange.Kind kind, String primary, String open, String missing) {
+        Takeover takeover = withSlotState(kind, "100-149", primary);
 
-        assertThat(takeover.slotsWithoutState(slots(open))).isEqualTo(slots(unmarked));
+        assertThat(takeover.slotsWithoutState(slots(open))).isEqualTo(slots(missing));
     }
 
-    private static Takeover marking(SlotStateChange.Kind kind, String window, String primary) {
-        SlotStateChange mark = new SlotStateChange(kind, slots(window), new NodeId("a".repeat(40)));
+    private static Takeover withSlotState(SlotStateChange.Kind kind, String batch, String primary) {
+        SlotStateChange change = new SlotStateChange(kind, slots(batch), new NodeId("a".repeat(40)));
         AgentCommand.Promote command = new AgentCommand.Promote(
-                ORDER.slots(), ORDER.otherShardsSlots(), 0, "", "", LeaseTiming.defaults(), List.of(mark), List.of());
+                COMMAND.slots(), COMMAND.otherShardsSlots(), 0, "", "", LeaseTiming.defaults(), List.of(change), List.of());
         SlotSet own = slots(primary);
         return new Takeover(
                 command,
