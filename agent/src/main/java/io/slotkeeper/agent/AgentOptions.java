@@ -46,7 +46,8 @@ public record AgentOptions(
     public record Announce(String host, int port, int busPort) {
         public Announce {
             if (host.isBlank() || port < 1 || port > 65_535 || busPort < 0 || busPort > 65_535) {
-                throw new IllegalArgumentException("the announced address '" + host + ":" + port + "' with bus port " + busPort + " is invalid; give a host and ports from 1 to 65535");
+                throw new IllegalArgumentException("the announced address '" + host + ":" + port + "' with bus port "
+                        + busPort + " is invalid; give a host and ports from 1 to 65535");
             }
         }
     }
@@ -58,7 +59,8 @@ public record AgentOptions(
         }
         Objects.requireNonNull(redis);
         if (announce.isEmpty() && redis.isUnix()) {
-            throw new IllegalArgumentException("the node at " + redis + " has no TCP address for clients and other nodes; set the announced host and port");
+            throw new IllegalArgumentException("the node at " + redis
+                    + " has no TCP address for clients and other nodes; set the announced host and port");
         }
         Objects.requireNonNull(outside);
         Objects.requireNonNull(zone);
@@ -116,7 +118,8 @@ public record AgentOptions(
 
     /** Returns a copy with the given credentials. */
     public AgentOptions withCredentials(Credentials other) {
-        return new AgentOptions(name, redis, announce, outside, zone, Optional.of(other), tls, timing, endpoints, drills);
+        return new AgentOptions(
+                name, redis, announce, outside, zone, Optional.of(other), tls, timing, endpoints, drills);
     }
 
     /** Returns a copy that uses TLS for connections to nodes. */
@@ -128,7 +131,16 @@ public record AgentOptions(
     /** Returns a copy that serves HTTP on the given port. */
     public AgentOptions withHealthPort(int other) {
         return new AgentOptions(
-                name, redis, announce, outside, zone, credentials, tls, timing, endpoints.withHealthPort(other), drills);
+                name,
+                redis,
+                announce,
+                outside,
+                zone,
+                credentials,
+                tls,
+                timing,
+                endpoints.withHealthPort(other),
+                drills);
     }
 
     /** Returns a copy with the given intervals and timeouts. */

@@ -31,7 +31,8 @@ public record AgentTiming(
         requireMillis("busy-after", busyAfter);
         requireMillis("answer timeout", answerTimeout);
         if (hangAfter.compareTo(busyAfter) >= 0) {
-            throw new IllegalArgumentException("hang-after is " + hangAfter + " and busy-after is " + busyAfter + "; busy-after must be longer than hang-after: raise --busy-after");
+            throw new IllegalArgumentException("hang-after is " + hangAfter + " and busy-after is " + busyAfter
+                    + "; busy-after must be longer than hang-after: raise --busy-after");
         }
     }
 

@@ -58,8 +58,7 @@ final class CertificateRenewal {
                 .compose(contents -> contents.equals(loadedContents)
                         ? Future.succeededFuture()
                         : vertx.executeBlocking(() -> CertificateValidator.findProblem(tls), false)
-                                .compose(problem -> problem
-                                        .<Future<Void>>map(Future::failedFuture)
+                                .compose(problem -> problem.<Future<Void>>map(Future::failedFuture)
                                         .orElseGet(this::renew))
                                 .onSuccess(renewed -> loadedContents = contents))
                 .onFailure(this::logFailure);

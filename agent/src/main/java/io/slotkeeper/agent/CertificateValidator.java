@@ -49,10 +49,11 @@ final class CertificateValidator {
             validate(chain, read(tls.caFile()));
             return Optional.empty();
         } catch (CertificateExpiredException | CertificateNotYetValidException e) {
-            return Optional.of(
-                    "the other nodes would reject " + file + ": it has expired or is not valid yet (" + e.getMessage() + ")");
+            return Optional.of("the other nodes would reject " + file + ": it has expired or is not valid yet ("
+                    + e.getMessage() + ")");
         } catch (CertPathValidatorException e) {
-            return Optional.of("the other nodes would reject " + file + ", which is not trusted by the CA in " + tls.caFile() + ": " + e.getMessage());
+            return Optional.of("the other nodes would reject " + file + ", which is not trusted by the CA in "
+                    + tls.caFile() + ": " + e.getMessage());
         } catch (GeneralSecurityException e) {
             return Optional.of(file + " or " + tls.caFile() + " cannot be read: " + e.getMessage());
         }

@@ -11,12 +11,12 @@ import io.slotkeeper.core.detect.HeartbeatPacer;
 import io.slotkeeper.core.map.Address;
 import io.slotkeeper.core.protocol.AgentReport;
 import io.slotkeeper.core.protocol.DataReport;
+import io.slotkeeper.core.protocol.ExternalAddressReport;
 import io.slotkeeper.core.protocol.FeatureLevel;
 import io.slotkeeper.core.protocol.Heartbeat;
 import io.slotkeeper.core.protocol.NodeCondition;
 import io.slotkeeper.core.protocol.NodeLoad;
 import io.slotkeeper.core.protocol.ReportedNodeState;
-import io.slotkeeper.core.protocol.ExternalAddressReport;
 import io.slotkeeper.core.protocol.ServerCapabilities;
 import io.slotkeeper.core.protocol.ServerRelease;
 import io.vertx.core.Future;
@@ -74,7 +74,8 @@ final class HeartbeatSender {
 
     void start() {
         guard.onCpuLimitChange(this::report);
-        ticker = Optional.of(PeriodicTimer.start(vertx, () -> schedule.intervalMillis(guard.timing(), System.nanoTime()), this::probeAndSend));
+        ticker = Optional.of(PeriodicTimer.start(
+                vertx, () -> schedule.intervalMillis(guard.timing(), System.nanoTime()), this::probeAndSend));
     }
 
     void stop() {
@@ -110,7 +111,8 @@ final class HeartbeatSender {
         boolean same = now.process() == before.process() && now.problem() == before.problem();
         return same
                 && now.view()
-                        .map(view -> before.view().filter(view::isUnchangedSince).isPresent())
+                        .map(view ->
+                                before.view().filter(view::isUnchangedSince).isPresent())
                         .orElse(before.view().isEmpty());
     }
 
@@ -154,9 +156,9 @@ final class HeartbeatSender {
      */
     private Optional<ExternalAddressReport> outsideReport() {
         return node.clusterNodes()
-                .map(nodes ->
-                        new ExternalAddressReport(options.name(), options.outside().or(() -> Optional.of(
-                                        nodes.myself().hostname())
+                .map(nodes -> new ExternalAddressReport(
+                        options.name(),
+                        options.outside().or(() -> Optional.of(nodes.myself().hostname())
                                 .filter(name -> !name.isEmpty())
                                 .map(name ->
                                         new Address(name, options.announced().port())))));

@@ -94,13 +94,15 @@ final class PasswordRenewal {
     private void updateMasterauth() {
         node.run(NodeRequests.configSet("masterauth", credentials.password().reveal()))
                 .onSuccess(this::onMasterauthReply)
-                .onFailure(lost -> LOG.debug("The node is unreachable; masterauth will be set when the node is configured"));
+                .onFailure(lost ->
+                        LOG.debug("The node is unreachable; masterauth will be set when the node is configured"));
     }
 
     private void onMasterauthReply(NodeReply reply) {
         if (reply.isError()) {
             // Do not log the reply: it can contain the password.
-            LOG.warn("The node rejected the new masterauth; set it manually, or the node cannot replicate from its primary");
+            LOG.warn(
+                    "The node rejected the new masterauth; set it manually, or the node cannot replicate from its primary");
         }
     }
 }

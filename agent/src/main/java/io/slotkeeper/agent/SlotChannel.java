@@ -48,7 +48,8 @@ final class SlotChannel {
 
     private Future<byte[]> publish(byte[] frame) {
         String text = new String(frame, StandardCharsets.UTF_8);
-        return TimeLimit.within(vertx, PUBLISH_TIMEOUT_MILLIS, node.run(List.of(NodeRequests.of("PUBLISH", NAME, text))))
+        return TimeLimit.within(
+                        vertx, PUBLISH_TIMEOUT_MILLIS, node.run(List.of(NodeRequests.of("PUBLISH", NAME, text))))
                 // Close the connection: a blocked PUBLISH would otherwise still run after another agent has published.
                 // Closing also avoids a second reconnect to a node that dies.
                 .eventually(node::close)

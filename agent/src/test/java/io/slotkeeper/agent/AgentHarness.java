@@ -4,20 +4,20 @@ import io.slotkeeper.bus.Heartbeats;
 import io.slotkeeper.bus.line.ConnectionManager;
 import io.slotkeeper.bus.line.MessageTransport;
 import io.slotkeeper.core.map.NodeId;
+import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.AgentReport;
 import io.slotkeeper.core.protocol.CommandReply;
 import io.slotkeeper.core.protocol.DataReport;
-import io.slotkeeper.core.protocol.LeasePeer;
 import io.slotkeeper.core.protocol.Endpoint;
 import io.slotkeeper.core.protocol.Guard;
 import io.slotkeeper.core.protocol.GuardedCommand;
 import io.slotkeeper.core.protocol.Heartbeat;
 import io.slotkeeper.core.protocol.LeaseGrant;
+import io.slotkeeper.core.protocol.LeasePeer;
 import io.slotkeeper.core.protocol.LeaseTiming;
 import io.slotkeeper.core.protocol.NodeCondition;
 import io.slotkeeper.core.protocol.NodeConfig;
 import io.slotkeeper.core.protocol.ReportedNodeState;
-import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.SlotCommand;
 import io.slotkeeper.core.slot.SlotSet;
 import io.slotkeeper.local.RedisBinary;
@@ -136,7 +136,8 @@ final class AgentHarness implements AutoCloseable {
     /** Returns a server binary of the given kind, or skips the test if none is installed. */
     static RedisBinary serverOrSkip(String name, Predicate<RedisBinary> kind) {
         return RedisBinary.find(kind)
-                .orElseGet(() -> Assumptions.abort("needs " + name + ": name it in " + RedisBinary.EXTRA_SERVERS_VARIABLE));
+                .orElseGet(() ->
+                        Assumptions.abort("needs " + name + ": name it in " + RedisBinary.EXTRA_SERVERS_VARIABLE));
     }
 
     AgentOptions options(int index) {
@@ -229,7 +230,8 @@ final class AgentHarness implements AutoCloseable {
     CommandReply expectDone(int index, AgentCommand command) {
         CommandReply reply = execute(index, command);
         if (reply.result() != CommandReply.Result.DONE) {
-            throw new AssertionError(command.type() + " to agent " + index + ": " + reply.result() + " " + reply.text());
+            throw new AssertionError(
+                    command.type() + " to agent " + index + ": " + reply.result() + " " + reply.text());
         }
         return reply;
     }
@@ -264,7 +266,8 @@ final class AgentHarness implements AutoCloseable {
 
     Future<CommandReply> send(int index, AgentCommand command, Guard guard) {
         byte[] body = new GuardedCommand(commandIds.incrementAndGet(), guard, command).encode();
-        return transport.request(agents.get(index).identity().commandAddress(), body, REPLY_TIMEOUT_MILLIS)
+        return transport
+                .request(agents.get(index).identity().commandAddress(), body, REPLY_TIMEOUT_MILLIS)
                 .map(CommandReply::decode)
                 .onSuccess(reply -> received.add(new ReceivedReport(reply.report(), System.nanoTime())));
     }

@@ -3,15 +3,15 @@ package io.slotkeeper.agent;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.AgentReport;
 import io.slotkeeper.core.protocol.CommandReply;
 import io.slotkeeper.core.protocol.CommandReply.Result;
 import io.slotkeeper.core.protocol.Guard;
 import io.slotkeeper.core.protocol.LeaseTiming;
 import io.slotkeeper.core.protocol.NodeRole;
-import io.slotkeeper.core.protocol.ReportedNodeState;
-import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.ProcessState;
+import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.slotkeeper.core.protocol.SlotCommand;
 import io.slotkeeper.core.slot.SlotSet;
 import io.slotkeeper.local.RedisBinary;
@@ -49,7 +49,9 @@ class AgentIT {
             // Every command can be repeated.
             harness.expectDone(0, new SlotCommand.AssignSlots(SlotSet.all(), 1));
             harness.expectDone(1, new AgentCommand.Follow(harness.id(0)));
-            assertThat(harness.execute(0, new AgentCommand.Follow(harness.id(1))).text()).contains("owns slots 0-16383");
+            assertThat(harness.execute(0, new AgentCommand.Follow(harness.id(1)))
+                            .text())
+                    .contains("owns slots 0-16383");
         }
     }
 
@@ -79,7 +81,8 @@ class AgentIT {
             assertThat(gone.report().nodeState()).isPresent();
             assertThat(promoted.report().nodeState().orElseThrow().role()).isEqualTo(NodeRole.PRIMARY);
             assertThat(promoted.report().nodeState().orElseThrow().slots()).isEqualTo(SlotSet.all());
-            assertThat(promoted.report().nodeState().orElseThrow().configEpoch()).isGreaterThan(epochBefore);
+            assertThat(promoted.report().nodeState().orElseThrow().configEpoch())
+                    .isGreaterThan(epochBefore);
             assertThat(harness.promote(1, "").result()).isEqualTo(Result.DONE);
 
             harness.redis.server(0).restart();
@@ -156,8 +159,9 @@ class AgentIT {
             Guard ofNextEpoch = new Guard(1, "s1", 2, Long.MAX_VALUE);
             // The agent refuses Unfence while the node has no lease.
             Awaitility.await()
-                    .until(() ->
-                            harness.execute(0, new AgentCommand.Unfence(), ofNextEpoch).result() == Result.DONE);
+                    .until(() -> harness.execute(0, new AgentCommand.Unfence(), ofNextEpoch)
+                                    .result()
+                            == Result.DONE);
             Awaitility.await()
                     .until(() ->
                             primary.command("INFO", "replication").toString().contains("state=online"));
@@ -174,23 +178,29 @@ class AgentIT {
             harness.redis.server(0).restart();
             harness.awaitState(0, state -> !state.runId().equals(runId));
 
-            assertThat(harness.execute(0, new AgentCommand.AllowSync(), late).result()).isEqualTo(Result.FAILED);
+            assertThat(harness.execute(0, new AgentCommand.AllowSync(), late).result())
+                    .isEqualTo(Result.FAILED);
             assertThat(harness.state(0).fullSyncBlocked()).isTrue();
-            assertThat(harness.execute(0, new AgentCommand.AllowSync(), allowSyncGuard(harness)).result())
+            assertThat(harness.execute(0, new AgentCommand.AllowSync(), allowSyncGuard(harness))
+                            .result())
                     .isEqualTo(Result.DONE);
         }
     }
 
     private static Guard allowSyncGuard(AgentHarness harness) {
-        long reported = harness.expectDone(0, new AgentCommand.Report()).report().sentNanos();
+        long reported =
+                harness.expectDone(0, new AgentCommand.Report()).report().sentNanos();
         return new Guard(1, "s1", 1, reported + AgentCommand.AllowSync.VALIDITY_NANOS);
     }
 
     private static void switchOver(AgentHarness harness, int from, int to) {
         long start = System.nanoTime();
-        long offset = harness.expectDone(from, new AgentCommand.PauseWrites(1000)).offset();
+        long offset =
+                harness.expectDone(from, new AgentCommand.PauseWrites(1000)).offset();
         harness.expectDone(
-                to, new AgentCommand.Promote(SlotSet.all(), offset, harness.state(from).runId(), LeaseTiming.defaults()));
+                to,
+                new AgentCommand.Promote(
+                        SlotSet.all(), offset, harness.state(from).runId(), LeaseTiming.defaults()));
         long promoted = System.nanoTime();
         CommandReply resumed = harness.expectDone(from, new AgentCommand.ResumeWrites(true));
         System.out.println("switchover " + (promoted - start) / 1000 + " us to promotion, "
@@ -216,7 +226,8 @@ class AgentIT {
                 harness.expectDone(0, new AgentCommand.Fence());
                 assertThat(probe.config("min-replicas-to-write")).isEqualTo("255");
                 // A command with the same epoch as the fence was sent before the fence.
-                assertThat(harness.execute(0, new AgentCommand.Unfence()).result()).isEqualTo(Result.FAILED);
+                assertThat(harness.execute(0, new AgentCommand.Unfence()).result())
+                        .isEqualTo(Result.FAILED);
                 assertThat(probe.config("min-replicas-to-write")).isEqualTo("255");
                 assertThat(harness.execute(0, new AgentCommand.Unfence(), new Guard(1, "s1", 2, Long.MAX_VALUE))
                                 .report()
@@ -310,7 +321,8 @@ class AgentIT {
                 // does.
                 replica.command("CONFIG", "SET", "masterauth", "not yet");
                 harness.redis.server(0).restartEmpty();
-                harness.awaitState(0, state -> state.role() == NodeRole.PRIMARY && state.keys() == 0 && state.fullSyncBlocked());
+                harness.awaitState(
+                        0, state -> state.role() == NodeRole.PRIMARY && state.keys() == 0 && state.fullSyncBlocked());
                 replica.command("CONFIG", "SET", "masterauth", "");
                 // The replica can log in again and requests a full sync, which the primary blocks.
                 harness.awaitState(1, state -> !state.linkUp());

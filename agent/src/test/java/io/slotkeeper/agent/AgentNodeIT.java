@@ -7,13 +7,13 @@ import io.slotkeeper.bus.BusOptions;
 import io.slotkeeper.bus.ClusterBus;
 import io.slotkeeper.bus.HazelcastBus;
 import io.slotkeeper.bus.Heartbeats;
+import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.AgentReport;
 import io.slotkeeper.core.protocol.Capability;
 import io.slotkeeper.core.protocol.CommandReply;
 import io.slotkeeper.core.protocol.Guard;
 import io.slotkeeper.core.protocol.GuardedCommand;
 import io.slotkeeper.core.protocol.Heartbeat;
-import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.ProcessState;
 import io.slotkeeper.local.FreePorts;
 import io.slotkeeper.local.RedisBinary;
@@ -47,9 +47,10 @@ class AgentNodeIT {
             Awaitility.await().atMost(Duration.ofSeconds(20)).until(() -> Optional.ofNullable(reports.poll())
                     .filter(report -> report.process() == ProcessState.UP)
                     .isPresent());
-            byte[] command = new GuardedCommand(1, new Guard(1, "", 0, Long.MAX_VALUE), new AgentCommand.Report()).encode();
-            CommandReply reply = CommandReply.decode(
-                    AgentHarness.get(coordinator.transport().request(agent.identity().commandAddress(), command, 5_000)));
+            byte[] command =
+                    new GuardedCommand(1, new Guard(1, "", 0, Long.MAX_VALUE), new AgentCommand.Report()).encode();
+            CommandReply reply = CommandReply.decode(AgentHarness.get(
+                    coordinator.transport().request(agent.identity().commandAddress(), command, 5_000)));
             assertThat(reply.result()).isEqualTo(CommandReply.Result.DONE);
             AgentHarness.get(agent.stop());
             AgentHarness.get(bus.close());

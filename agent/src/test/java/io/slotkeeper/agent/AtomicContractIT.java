@@ -38,7 +38,8 @@ class AtomicContractIT {
     private final AgentHarness harness = new AgentHarness(RedisBinary.find(), 2, UnaryOperator.identity());
     private final RedisProbe source = new RedisProbe(harness.redis.addresses().get(0));
     private final RedisProbe target = new RedisProbe(harness.redis.addresses().get(1));
-    private final ScriptedProxy proxy = new ScriptedProxy(harness.redis.addresses().get(0), this::answer);
+    private final ScriptedProxy proxy =
+            new ScriptedProxy(harness.redis.addresses().get(0), this::answer);
     private final List<String> received = new CopyOnWriteArrayList<>();
     private volatile Optional<String> refusal = Optional.empty();
     /** The state and the message of each migration that the server lists. */
@@ -146,7 +147,8 @@ class AtomicContractIT {
     @Test
     void serverErrorsArePassedOn() {
         refusal = Optional.of("ERR I am already migrating slot 100.");
-        assertThat(migrate().text()).contains("the source refused the server-side slot migration", "already migrating slot 100");
+        assertThat(migrate().text())
+                .contains("the source refused the server-side slot migration", "already migrating slot 100");
         refusal = Optional.empty();
         migrations = List.of(List.of("failed", "Received error during handshake to target"));
         assertThat(migrate().text()).contains("but the target does not own the slots: Received error during handshake");

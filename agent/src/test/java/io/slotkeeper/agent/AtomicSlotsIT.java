@@ -2,10 +2,10 @@ package io.slotkeeper.agent;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.CommandReply;
 import io.slotkeeper.core.protocol.CommandReply.Result;
 import io.slotkeeper.core.protocol.MoveStats;
-import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.SlotCommand;
 import io.slotkeeper.core.slot.SlotSet;
 import io.slotkeeper.local.RedisBinary;
@@ -36,7 +36,8 @@ class AtomicSlotsIT {
     @BeforeEach
     void form() {
         RedisBinary binary = AgentHarness.serverOrSkip("Valkey 9", server -> server.isValkey() && server.major() >= 9);
-        harness = TopologyAnomaliesIT.formClusterWithReplicas(binary, options -> options.withLine("enable-debug-command yes"));
+        harness = TopologyAnomaliesIT.formClusterWithReplicas(
+                binary, options -> options.withLine("enable-debug-command yes"));
         assertThat(harness.expectDone(1, new SlotCommand.CountKeys(SLOTS)).stats())
                 .containsEntry(SlotCommand.CountKeys.ATOMIC, 1L);
     }
@@ -61,7 +62,8 @@ class AtomicSlotsIT {
             assertThat(isTakenByTarget(1, false)).isTrue();
             assertThat(isTakenByTarget(0, false)).isTrue();
             assertThat(isTakenByTarget(2, false)).isTrue();
-            assertThat(CopySlotsIT.runCommand(harness, 1, "FCALL", "answer", "0")).isEqualTo(42L);
+            assertThat(CopySlotsIT.runCommand(harness, 1, "FCALL", "answer", "0"))
+                    .isEqualTo(42L);
             client.stop();
             assertThat(client.wrong()).as(client.toString()).isEmpty();
             assertThat(client.unexpected()).as(client.toString()).isEmpty();

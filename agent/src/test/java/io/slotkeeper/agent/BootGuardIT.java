@@ -3,9 +3,9 @@ package io.slotkeeper.agent;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.BootGuard;
 import io.slotkeeper.core.protocol.ReportedNodeState;
-import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.SyncGuard;
 import io.slotkeeper.local.RedisBinary;
 import io.slotkeeper.testkit.RedisProbe;
@@ -80,9 +80,10 @@ class BootGuardIT {
                 RedisProbe node = new RedisProbe(harness.redis.server(0).address())) {
             harness.awaitState(0, state -> true);
 
-            assertThat(harness.received(0))
-                    .allMatch(received ->
-                            received.report().nodeState().filter(ReportedNodeState::isElected).isEmpty());
+            assertThat(harness.received(0)).allMatch(received -> received.report()
+                    .nodeState()
+                    .filter(ReportedNodeState::isElected)
+                    .isEmpty());
             Awaitility.await().atMost(SOON).until(() -> node.config(SyncGuard.SETTING)
                     .equals("999999999"));
         }

@@ -3,8 +3,8 @@ package io.slotkeeper.agent;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.slotkeeper.core.protocol.AgentCommand;
+import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.slotkeeper.core.protocol.SlotCommand;
 import io.slotkeeper.core.slot.SlotSet;
 import io.slotkeeper.local.RedisBinary;

@@ -2,10 +2,10 @@ package io.slotkeeper.agent;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.CommandReply;
 import io.slotkeeper.core.protocol.LeaseTiming;
 import io.slotkeeper.core.protocol.NodeRole;
-import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.slot.SlotSet;
 import io.slotkeeper.local.RedisBinary;
 import java.util.List;
@@ -24,8 +24,8 @@ class ChosenProcessIT {
             harness.redis.server(0).kill9();
             harness.redis.server(1).kill9();
             harness.redis.server(1).restart();
-            String current =
-                    harness.awaitState(1, state -> !state.runId().equals(chosen)).runId();
+            String current = harness.awaitState(1, state -> !state.runId().equals(chosen))
+                    .runId();
 
             CommandReply refused = promote(harness, chosen);
 

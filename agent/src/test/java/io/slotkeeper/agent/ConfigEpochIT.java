@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slotkeeper.agent.node.InfoReply;
 import io.slotkeeper.core.map.NodeId;
+import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.CommandReply.Result;
 import io.slotkeeper.core.protocol.FormerPrimary;
 import io.slotkeeper.core.protocol.LeaseTiming;
 import io.slotkeeper.core.protocol.NodeRole;
-import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.ProcessState;
 import io.slotkeeper.core.protocol.SlotCommand;
 import io.slotkeeper.core.slot.SlotSet;
@@ -133,7 +133,8 @@ class ConfigEpochIT {
             harness.expectDone(0, new SlotCommand.CutOverSlots(slots, harness.endpoint(1), false));
             assertThat(epoch(target)).isGreaterThan(epoch(source));
             harness.awaitState(1, state -> state.slots().equals(slots));
-            harness.awaitState(2, state -> state.viewDigest() == harness.state(1).viewDigest());
+            harness.awaitState(
+                    2, state -> state.viewDigest() == harness.state(1).viewDigest());
             assertThat(harness.state(1).slots()).isEqualTo(slots);
         }
     }

@@ -2,14 +2,14 @@ package io.slotkeeper.agent;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.CommandReply;
 import io.slotkeeper.core.protocol.CommandReply.Result;
 import io.slotkeeper.core.protocol.CopyStep;
-import io.slotkeeper.core.protocol.MoveStats;
 import io.slotkeeper.core.protocol.MoveLimits;
-import io.slotkeeper.core.protocol.AgentCommand;
-import io.slotkeeper.core.protocol.SlotStateChange;
+import io.slotkeeper.core.protocol.MoveStats;
 import io.slotkeeper.core.protocol.SlotCommand;
+import io.slotkeeper.core.protocol.SlotStateChange;
 import io.slotkeeper.core.slot.SlotSet;
 import java.util.List;
 import java.util.stream.Stream;
@@ -30,7 +30,10 @@ record CopyCommands(SlotSet slots, int replicas) {
 
     /** Sets the slots to IMPORTING on the target. */
     void prepare(AgentHarness harness) {
-        harness.expectDone(1, new SlotCommand.SetSlots(List.of(new SlotStateChange(SlotStateChange.Kind.IMPORTING, slots, harness.id(0)))));
+        harness.expectDone(
+                1,
+                new SlotCommand.SetSlots(
+                        List.of(new SlotStateChange(SlotStateChange.Kind.IMPORTING, slots, harness.id(0)))));
     }
 
     AgentCommand command(AgentHarness harness, CopyStep step) {

@@ -56,7 +56,9 @@ class CopyLimitsIT {
             target.command("CONFIG", "SET", "maxmemory-policy", "allkeys-random");
             target.command("CONFIG", "SET", "maxmemory", Long.toString(limit));
             COPY.prepare(harness);
-            assertThat(harness.expectDone(1, new SlotCommand.CountKeys(SLOTS)).stats().get(SlotCommand.CountKeys.MEMORY_LEFT))
+            assertThat(harness.expectDone(1, new SlotCommand.CountKeys(SLOTS))
+                            .stats()
+                            .get(SlotCommand.CountKeys.MEMORY_LEFT))
                     .isBetween(1L << 20, 8L << 20);
 
             assertThat(firstFailure(harness))
@@ -83,7 +85,10 @@ class CopyLimitsIT {
             source.command("SET", TAG, "small");
             target.command("CONFIG", "SET", "maxmemory-policy", "allkeys-random");
             target.command(
-                    "CONFIG", "SET", "maxmemory", Long.toString(infoValue(target, "memory", "used_memory") + (8 << 20)));
+                    "CONFIG",
+                    "SET",
+                    "maxmemory",
+                    Long.toString(infoValue(target, "memory", "used_memory") + (8 << 20)));
             COPY.prepare(harness);
             COPY.catchUp(harness);
 
@@ -150,7 +155,8 @@ class CopyLimitsIT {
     @Test
     void aFlushedSlotOrAKeyInAnotherDatabaseFailsTheCopy() {
         RedisBinary valkey = AgentHarness.serverOrSkip("Valkey 9", server -> server.isValkey() && server.major() >= 9);
-        try (AgentHarness harness = TopologyAnomaliesIT.formCluster(valkey, 2, options -> options.withLine("cluster-databases 4"));
+        try (AgentHarness harness =
+                        TopologyAnomaliesIT.formCluster(valkey, 2, options -> options.withLine("cluster-databases 4"));
                 RedisProbe source = new RedisProbe(harness.redis.addresses().get(0));
                 RedisProbe target = new RedisProbe(harness.redis.addresses().get(1))) {
             String slot = Integer.toString(KeySlot.of(TAG.getBytes(StandardCharsets.US_ASCII)));

@@ -3,13 +3,13 @@ package io.slotkeeper.agent;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.CommandReply;
 import io.slotkeeper.core.protocol.CommandReply.Result;
 import io.slotkeeper.core.protocol.CopyStep;
 import io.slotkeeper.core.protocol.MoveStats;
-import io.slotkeeper.core.protocol.AgentCommand;
-import io.slotkeeper.core.protocol.SlotStateChange;
 import io.slotkeeper.core.protocol.SlotCommand;
+import io.slotkeeper.core.protocol.SlotStateChange;
 import io.slotkeeper.core.slot.KeySlot;
 import io.slotkeeper.core.slot.SlotSet;
 import io.slotkeeper.local.RedisBinary;
@@ -181,7 +181,9 @@ class CopySlotsIT {
     void aMigratingStateFromAPromotionIsClearedBeforeTheCopy(RedisBinary binary) {
         try (AgentHarness harness = TopologyAnomaliesIT.formCluster(binary)) {
             harness.expectDone(
-                    0, new SlotCommand.SetSlots(List.of(new SlotStateChange(SlotStateChange.Kind.MIGRATING, SLOTS, harness.id(1)))));
+                    0,
+                    new SlotCommand.SetSlots(
+                            List.of(new SlotStateChange(SlotStateChange.Kind.MIGRATING, SLOTS, harness.id(1)))));
             harness.awaitState(0, state -> !state.anomalies().openSlots().isEmpty());
             harness.expectDone(0, COPY.command(harness, CopyStep.STOP));
             harness.awaitState(0, state -> state.anomalies().openSlots().isEmpty());
@@ -197,8 +199,8 @@ class CopySlotsIT {
         try (AgentHarness harness = TopologyAnomaliesIT.formCluster(RedisBinary.find())) {
             Path nodesConf = harness.redis.server(0).options().directory().resolve("nodes.conf");
             String importingEntry = " [100-<-" + harness.id(1).hex() + "]";
-            Awaitility.await()
-                    .until(() -> Files.readString(nodesConf).contains(harness.id(1).hex()));
+            Awaitility.await().until(() -> Files.readString(nodesConf)
+                    .contains(harness.id(1).hex()));
             harness.redis.server(0).stop();
             Files.writeString(nodesConf, Files.readString(nodesConf).replace(" 0-16383", " 0-16383" + importingEntry));
             harness.restart(0);
@@ -326,7 +328,8 @@ class CopySlotsIT {
             harness.expectDone(0, new SlotCommand.CutOverSlots(SLOTS, harness.endpoint(1), false));
             long expiry = written + (TTL_MILLIS + 20) * 1_000_000L;
             AgentHarness.get(harness.vertx.timer(Math.max(1, (expiry - System.nanoTime()) / 1_000_000)));
-            assertThat(stats(harness.expectDone(0, purge(harness, 1))).remaining()).isZero();
+            assertThat(stats(harness.expectDone(0, purge(harness, 1))).remaining())
+                    .isZero();
             assertThat(source.command("DBSIZE")).isEqualTo(0L);
         }
     }
@@ -357,8 +360,8 @@ class CopySlotsIT {
 
     private static void purgeAll(AgentHarness harness, int node, int owner) {
         boolean empty = IntStream.range(0, 100)
-                .anyMatch(
-                        i -> stats(harness.expectDone(node, purge(harness, owner))).remaining() == 0);
+                .anyMatch(i ->
+                        stats(harness.expectDone(node, purge(harness, owner))).remaining() == 0);
         assertThat(empty).isTrue();
     }
 

@@ -3,10 +3,10 @@ package io.slotkeeper.agent;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.CommandReply;
 import io.slotkeeper.core.protocol.Declared;
 import io.slotkeeper.core.protocol.ReportedNodeState;
-import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.SlotCommand;
 import io.slotkeeper.core.slot.SlotSet;
 import io.slotkeeper.local.RedisBinary;
@@ -52,7 +52,8 @@ class DeclaredAppendOnlyIT {
         CommandReply reply = harness.execute(0, new AgentCommand.Declare(AOF_ENABLED, false));
         assertThat(reply.text()).contains("without loading its AOF");
         // The problem does not block other managed settings.
-        harness.expectDone(0, new AgentCommand.Declare(AOF_ENABLED.with(Declared.SETTING + "hz", Optional.of("20")), true));
+        harness.expectDone(
+                0, new AgentCommand.Declare(AOF_ENABLED.with(Declared.SETTING + "hz", Optional.of("20")), true));
 
         RedisServer plain = harness.redis.server(0);
         plain.close();
@@ -65,11 +66,15 @@ class DeclaredAppendOnlyIT {
 
     @Test
     void enablingTheAofManuallyClearsTheWarning() {
-        assertThat(harness.execute(0, new AgentCommand.Declare(AOF_ENABLED, false)).text()).isNotEmpty();
+        assertThat(harness.execute(0, new AgentCommand.Declare(AOF_ENABLED, false))
+                        .text())
+                .isNotEmpty();
 
         command("CONFIG", "SET", "appendonly", "yes");
 
-        assertThat(harness.execute(0, new AgentCommand.Declare(AOF_ENABLED, false)).text()).isEmpty();
+        assertThat(harness.execute(0, new AgentCommand.Declare(AOF_ENABLED, false))
+                        .text())
+                .isEmpty();
     }
 
     private void awaitAof() {

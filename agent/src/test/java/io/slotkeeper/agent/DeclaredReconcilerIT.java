@@ -8,10 +8,10 @@ import io.slotkeeper.agent.node.ClientConnection;
 import io.slotkeeper.agent.node.NodeState;
 import io.slotkeeper.agent.node.SideConnection;
 import io.slotkeeper.agent.order.Outcome;
+import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.Declared;
 import io.slotkeeper.core.protocol.NodeCondition;
 import io.slotkeeper.core.protocol.NodeProblem;
-import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.ProcessState;
 import io.slotkeeper.testkit.RedisProbe;
 import io.vertx.core.Context;
@@ -40,8 +40,8 @@ class DeclaredReconcilerIT {
 
     @BeforeEach
     void passNodeStateToReconciler() {
-        NodeState state =
-                new NodeState(ProcessState.UP, 0, 0, NodeProblem.NONE, Optional.of(harness.awaitState(0, view -> true)));
+        NodeState state = new NodeState(
+                ProcessState.UP, 0, 0, NodeProblem.NONE, Optional.of(harness.awaitState(0, view -> true)));
         call(() -> {
             reconciler.onStateRead(state);
             return Future.succeededFuture();
@@ -123,7 +123,8 @@ class DeclaredReconcilerIT {
 
     private Map<String, String> manualChanges() {
         NodeCondition plain = NodeCondition.of("a0", "i", Optional.empty(), Optional.empty(), Optional.empty());
-        return call(() -> reconciler.checkDrift().map(checked -> reconciler.addTo(plain).manualChanges()));
+        return call(() ->
+                reconciler.checkDrift().map(checked -> reconciler.addTo(plain).manualChanges()));
     }
 
     private <T> T call(Supplier<Future<T>> work) {

@@ -2,11 +2,11 @@ package io.slotkeeper.agent;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.CommandReply;
 import io.slotkeeper.core.protocol.CommandReply.Result;
 import io.slotkeeper.core.protocol.Guard;
 import io.slotkeeper.core.protocol.ReportedNodeState;
-import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.SlotCommand;
 import io.slotkeeper.core.slot.SlotSet;
 import io.slotkeeper.local.RedisBinary;
@@ -61,6 +61,9 @@ class ExpiredCommandsIT {
         harness.redis.server(0).sigcont();
 
         assertThat(AgentHarness.get(reply).result()).isNotEqualTo(Result.DONE);
-        return harness.expectDone(0, new AgentCommand.Report()).report().nodeState().orElseThrow();
+        return harness.expectDone(0, new AgentCommand.Report())
+                .report()
+                .nodeState()
+                .orElseThrow();
     }
 }

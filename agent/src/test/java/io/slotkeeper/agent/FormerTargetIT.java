@@ -3,9 +3,9 @@ package io.slotkeeper.agent;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slotkeeper.core.map.NodeId;
+import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.CommandReply.Result;
 import io.slotkeeper.core.protocol.ReportedNodeState;
-import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.SlotCommand;
 import io.slotkeeper.core.slot.SlotSet;
 import io.slotkeeper.local.HashTags;
@@ -29,7 +29,8 @@ class FormerTargetIT {
 
     @BeforeEach
     void form() {
-        harness = TopologyAnomaliesIT.formClusterWithReplicas(AgentHarness.serverOrSkip("Valkey", RedisBinary::isValkey));
+        harness =
+                TopologyAnomaliesIT.formClusterWithReplicas(AgentHarness.serverOrSkip("Valkey", RedisBinary::isValkey));
         harness.expectDone(0, new SlotCommand.CutOverSlots(OWN, harness.endpoint(1), false));
         harness.awaitState(1, state -> state.clusterOk() && !state.fenced());
         try (RedisProbe target = new RedisProbe(harness.redis.server(1).address())) {

@@ -3,15 +3,15 @@ package io.slotkeeper.agent;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.CommandReply;
 import io.slotkeeper.core.protocol.CommandReply.Result;
 import io.slotkeeper.core.protocol.DrillFault;
 import io.slotkeeper.core.protocol.DrillPermission;
 import io.slotkeeper.core.protocol.LeaseTiming;
 import io.slotkeeper.core.protocol.NodeRole;
-import io.slotkeeper.core.protocol.ReportedNodeState;
-import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.ProcessState;
+import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.slotkeeper.core.protocol.ResumePoint;
 import io.slotkeeper.core.protocol.SyncGuard;
 import io.slotkeeper.core.slot.SlotSet;
@@ -42,9 +42,10 @@ class GuardIT {
             harness.grantingLeases = false;
             AgentHarness.get(harness.vertx.timer(3000));
 
-            assertThat(harness.received(0))
-                    .noneMatch(received ->
-                            received.report().nodeState().filter(ReportedNodeState::fenced).isPresent());
+            assertThat(harness.received(0)).noneMatch(received -> received.report()
+                    .nodeState()
+                    .filter(ReportedNodeState::fenced)
+                    .isPresent());
         }
     }
 
@@ -130,7 +131,8 @@ class GuardIT {
             harness.awaitState(0, state -> state.fenced() && state.role() == NodeRole.REPLICA);
 
             CommandReply reply = harness.promote(
-                    0, new AgentCommand.Promote(SlotSet.all(), 0, harness.state(1).runId(), LeaseTiming.ofLease(10_000)));
+                    0,
+                    new AgentCommand.Promote(SlotSet.all(), 0, harness.state(1).runId(), LeaseTiming.ofLease(10_000)));
 
             assertThat(reply.result()).as(reply.text()).isEqualTo(Result.DONE);
             assertThat(reply.report().nodeState().orElseThrow().fenced()).isFalse();
@@ -145,11 +147,14 @@ class GuardIT {
             harness.redis.server(0).sigstop();
             harness.await(0, report -> report.process() == ProcessState.HUNG);
 
-            assertThat(harness.execute(0, new AgentCommand.KillNode("another")).text()).contains("has restarted with another run ID");
-            assertThat(harness.execute(0, new AgentCommand.KillNode(state.runId())).result())
+            assertThat(harness.execute(0, new AgentCommand.KillNode("another")).text())
+                    .contains("has restarted with another run ID");
+            assertThat(harness.execute(0, new AgentCommand.KillNode(state.runId()))
+                            .result())
                     .isEqualTo(Result.DONE);
             harness.await(0, report -> report.process() == ProcessState.GONE);
-            assertThat(harness.execute(0, new AgentCommand.KillNode(state.runId())).result())
+            assertThat(harness.execute(0, new AgentCommand.KillNode(state.runId()))
+                            .result())
                     .isEqualTo(Result.DONE);
         }
     }
@@ -202,12 +207,14 @@ class GuardIT {
             }
             assertThat(wasBusy(harness)).isTrue();
             harness.await(0, report -> report.process() == ProcessState.UP);
-            assertThat(harness.received(0)).noneMatch(received -> received.report().process() == ProcessState.HUNG);
+            assertThat(harness.received(0))
+                    .noneMatch(received -> received.report().process() == ProcessState.HUNG);
         }
     }
 
     private static boolean wasBusy(AgentHarness harness) {
-        return harness.received(0).stream().anyMatch(received -> received.report().process() == ProcessState.BUSY);
+        return harness.received(0).stream()
+                .anyMatch(received -> received.report().process() == ProcessState.BUSY);
     }
 
     private static void runToCompletion(RedisProbe probe, String script) {
@@ -247,7 +254,8 @@ class GuardIT {
             harness.expectDone(0, new AgentCommand.RequireReplicas(1));
             assertThat(probe.config("min-replicas-to-write")).isEqualTo("1");
             assertThat(probe.config("min-replicas-max-lag")).isEqualTo("1");
-            ReportedNodeState state = harness.awaitState(0, v -> v.replicaRequirement().required() == 1);
+            ReportedNodeState state =
+                    harness.awaitState(0, v -> v.replicaRequirement().required() == 1);
             assertThat(state.fenced()).isFalse();
 
             harness.expectDone(0, new AgentCommand.Fence());

@@ -188,7 +188,9 @@ class ImportContractIT {
         assertThat(done.result()).isEqualTo(Result.DONE);
         assertThat(MoveStats.of(done.stats()).remaining()).isZero();
         // The handover above may take so long that the agent, which receives no command meanwhile, cancels the task.
-        assertThat(target.received).filteredOn(command -> !command.equals(CANCEL)).hasSize(1);
+        assertThat(target.received)
+                .filteredOn(command -> !command.equals(CANCEL))
+                .hasSize(1);
     }
 
     @Test

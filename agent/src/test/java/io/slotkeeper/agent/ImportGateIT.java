@@ -164,7 +164,9 @@ class ImportGateIT {
         try (Socket silentReplica = new Socket(
                 InetAddress.getLoopbackAddress(), harness.redis.server(1).port())) {
             silentReplica.getOutputStream().write("REPLCONF listening-port 7\r\n".getBytes(US_ASCII));
-            assertThat(silentReplica.getInputStream().readNBytes(5)).asString(US_ASCII).isEqualTo("+OK\r\n");
+            assertThat(silentReplica.getInputStream().readNBytes(5))
+                    .asString(US_ASCII)
+                    .isEqualTo("+OK\r\n");
             silentReplica.getOutputStream().write("PSYNC ? -1\r\n".getBytes(US_ASCII));
             // For a moment the gate may still assume that its node has no replicas.
             Awaitility.await().until(() -> {

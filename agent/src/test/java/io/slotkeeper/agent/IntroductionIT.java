@@ -30,7 +30,8 @@ class IntroductionIT {
                     .until(() -> met.clusterInfo("cluster_stats_messages_meet_received"), "2"::equals);
             assertThat(harness.awaitState(
                                     1,
-                                    state -> state.viewDigest() == harness.state(0).viewDigest())
+                                    state -> state.viewDigest()
+                                            == harness.state(0).viewDigest())
                             .knownNodes())
                     .isEqualTo(2);
         }

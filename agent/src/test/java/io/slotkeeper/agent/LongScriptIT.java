@@ -2,9 +2,9 @@ package io.slotkeeper.agent;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.CopyStep;
 import io.slotkeeper.core.protocol.NodeConfig;
-import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.SlotCommand;
 import io.slotkeeper.core.slot.SlotSet;
 import io.slotkeeper.local.RedisBinary;
@@ -40,12 +40,14 @@ class LongScriptIT {
                     new AgentCommand.Release(NodeConfig.DEFAULTS));
             LongScript script = new LongScript(harness.redis.server(0).address());
             try (script) {
-                assertThat(harness.execute(0, new AgentCommand.ResumeWrites(true)).text())
+                assertThat(harness.execute(0, new AgentCommand.ResumeWrites(true))
+                                .text())
                         .contains("the node is still a primary");
-                assertThat(commands)
-                        .allSatisfy(command ->
-                                assertThat(harness.execute(0, command).text()).startsWith("the node is not serving commands: BUSY"));
-                assertThat(harness.execute(0, new AgentCommand.Report()).stats()).containsKey(AgentCommand.Report.OUTDATED);
+                assertThat(commands).allSatisfy(command -> assertThat(
+                                harness.execute(0, command).text())
+                        .startsWith("the node is not serving commands: BUSY"));
+                assertThat(harness.execute(0, new AgentCommand.Report()).stats())
+                        .containsKey(AgentCommand.Report.OUTDATED);
             }
             assertThat(harness.expectDone(0, new AgentCommand.Report()).stats()).isEmpty();
         }
@@ -58,7 +60,8 @@ class LongScriptIT {
             LongScript onPrimary = new LongScript(harness.redis.server(0).address());
             LongScript onReplica = new LongScript(harness.redis.server(1).address());
             try (onPrimary) {
-                assertThat(harness.execute(0, new AgentCommand.StopScript()).text()).contains("not a replica");
+                assertThat(harness.execute(0, new AgentCommand.StopScript()).text())
+                        .contains("not a replica");
                 harness.expectDone(1, new AgentCommand.StopScript());
 
                 Awaitility.await().until(onReplica::hasEnded);
@@ -78,9 +81,10 @@ class LongScriptIT {
             copy.catchUp(harness);
             LongScript script = new LongScript(harness.redis.server(1).address());
             try (script) {
-                Awaitility.await().untilAsserted(() -> assertThat(harness.execute(0, copy.command(harness, CopyStep.GO_ON))
-                                .text())
-                        .contains("the target is running a long script"));
+                Awaitility.await()
+                        .untilAsserted(() -> assertThat(harness.execute(0, copy.command(harness, CopyStep.GO_ON))
+                                        .text())
+                                .contains("the target is running a long script"));
             }
         }
     }

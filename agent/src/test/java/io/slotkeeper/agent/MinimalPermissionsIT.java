@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slotkeeper.core.protocol.CopyStep;
 import io.slotkeeper.core.protocol.MoveLimits;
-import io.slotkeeper.core.protocol.SlotStateChange;
 import io.slotkeeper.core.protocol.SlotCommand;
+import io.slotkeeper.core.protocol.SlotStateChange;
 import io.slotkeeper.core.slot.KeySlot;
 import io.slotkeeper.core.slot.SlotRange;
 import io.slotkeeper.core.slot.SlotSet;
@@ -51,7 +51,8 @@ class MinimalPermissionsIT {
 
                 setSlotState(harness, 0, SlotStateChange.Kind.IMPORTING, 1);
                 setSlotState(harness, 1, SlotStateChange.Kind.MIGRATING, 0);
-                harness.expectDone(1, new SlotCommand.MoveKeys(FOO, harness.endpoint(0), new MoveLimits(0, 500, 20, 1000)));
+                harness.expectDone(
+                        1, new SlotCommand.MoveKeys(FOO, harness.endpoint(0), new MoveLimits(0, 500, 20, 1000)));
                 setSlotState(harness, 0, SlotStateChange.Kind.NODE, 0);
                 setSlotState(harness, 1, SlotStateChange.Kind.NODE, 0);
                 assertThat(source.command("GET", "foo")).isEqualTo("1");

@@ -3,10 +3,10 @@ package io.slotkeeper.agent;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slotkeeper.core.map.NodeId;
+import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.NodeConfig;
 import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.protocol.ReportedNodeState;
-import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.local.HashTags;
 import io.slotkeeper.local.RedisBinary;
 import io.slotkeeper.testkit.RedisProbe;
@@ -34,7 +34,8 @@ class MislabeledReplicaIT {
         try (AgentHarness harness = withMislabeledReplica(binary)) {
             NodeId primary = harness.id(2);
             ReportedNodeState mislabeled = harness.awaitState(
-                    1, state -> state.role() == NodeRole.REPLICA && state.primary().isEmpty());
+                    1,
+                    state -> state.role() == NodeRole.REPLICA && state.primary().isEmpty());
             assertThat(mislabeled.keys()).isEqualTo(KEYS);
 
             harness.expectDone(1, new AgentCommand.Follow(primary));

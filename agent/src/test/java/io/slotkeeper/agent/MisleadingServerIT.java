@@ -3,8 +3,8 @@ package io.slotkeeper.agent;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.slotkeeper.core.protocol.ProcessState;
+import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.slotkeeper.local.RedisBinary;
 import io.slotkeeper.testkit.Ballast;
 import io.slotkeeper.testkit.RedisProbe;
@@ -162,7 +162,8 @@ class MisleadingServerIT {
 
             harness.await(0, report -> report.process() == ProcessState.GONE);
             int reports = harness.received(1).size();
-            await().atMost(Duration.ofSeconds(30)).until(() -> harness.received(1).size() > reports + 3);
+            await().atMost(Duration.ofSeconds(30))
+                    .until(() -> harness.received(1).size() > reports + 3);
             ReportedNodeState replica = harness.state(1);
             assertThat(replica.keys()).isEqualTo(1);
             assertThat(replica.offset()).isGreaterThanOrEqualTo(offset);

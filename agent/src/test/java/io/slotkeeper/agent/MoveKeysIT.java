@@ -3,12 +3,12 @@ package io.slotkeeper.agent;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.CommandReply;
 import io.slotkeeper.core.protocol.Endpoint;
 import io.slotkeeper.core.protocol.MoveLimits;
-import io.slotkeeper.core.protocol.AgentCommand;
-import io.slotkeeper.core.protocol.SlotStateChange;
 import io.slotkeeper.core.protocol.SlotCommand;
+import io.slotkeeper.core.protocol.SlotStateChange;
 import io.slotkeeper.core.slot.SlotSet;
 import io.slotkeeper.local.HashTags;
 import io.slotkeeper.local.RedisBinary;
@@ -202,11 +202,14 @@ class MoveKeysIT {
     private void moveAll(AgentCommand command) {
         for (int attempts = 0; source.dbSize() > 0; attempts++) {
             CommandReply reply = harness.execute(0, command);
-            assertThat(attempts).as("commands sent; the last reply was: %s", reply.text()).isLessThan(MAX_COMMANDS);
+            assertThat(attempts)
+                    .as("commands sent; the last reply was: %s", reply.text())
+                    .isLessThan(MAX_COMMANDS);
         }
     }
 
     private void setSlotState(int node, SlotStateChange.Kind kind) {
-        harness.expectDone(node, new SlotCommand.SetSlots(List.of(new SlotStateChange(kind, SLOTS, harness.id(1 - node)))));
+        harness.expectDone(
+                node, new SlotCommand.SetSlots(List.of(new SlotStateChange(kind, SLOTS, harness.id(1 - node)))));
     }
 }

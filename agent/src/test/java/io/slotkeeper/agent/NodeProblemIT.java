@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
-import io.slotkeeper.core.protocol.NodeProblem;
 import io.slotkeeper.core.protocol.AgentCommand;
+import io.slotkeeper.core.protocol.NodeProblem;
 import io.slotkeeper.core.protocol.ProcessState;
 import io.slotkeeper.core.protocol.SlotCommand;
 import io.slotkeeper.core.slot.KeySlot;
@@ -185,7 +185,8 @@ class NodeProblemIT {
                         client.connect(real, "127.0.0.1").onSuccess(redis -> {
                             // Split by lines, because a read may end in the middle of the version.
                             redis.handler(RecordParser.newDelimited(
-                                    "\n", line -> agent.write(withOldVersion(line).appendString("\n"))));
+                                    "\n",
+                                    line -> agent.write(withOldVersion(line).appendString("\n"))));
                             redis.closeHandler(end -> agent.close());
                             agent.closeHandler(end -> redis.close());
                             agent.handler(redis::write);

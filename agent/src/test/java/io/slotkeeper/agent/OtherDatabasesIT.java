@@ -2,10 +2,10 @@ package io.slotkeeper.agent;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.slotkeeper.core.protocol.MoveLimits;
 import io.slotkeeper.core.protocol.AgentCommand;
-import io.slotkeeper.core.protocol.SlotStateChange;
+import io.slotkeeper.core.protocol.MoveLimits;
 import io.slotkeeper.core.protocol.SlotCommand;
+import io.slotkeeper.core.protocol.SlotStateChange;
 import io.slotkeeper.core.slot.SlotSet;
 import io.slotkeeper.local.HashTags;
 import io.slotkeeper.local.RedisBinary;
@@ -63,7 +63,8 @@ class OtherDatabasesIT {
         target.command("ASKING");
         target.command("SET", "{" + KEY + "}new", "v");
 
-        assertThat(harness.expectDone(1, new SlotCommand.CountKeys(SLOTS)).offset()).isEqualTo(1);
+        assertThat(harness.expectDone(1, new SlotCommand.CountKeys(SLOTS)).offset())
+                .isEqualTo(1);
         harness.execute(1, setSlotState(SlotStateChange.Kind.STABLE, 0));
         harness.execute(1, new SlotCommand.CloseSlots(SLOTS));
 

@@ -2,12 +2,12 @@ package io.slotkeeper.agent;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.CommandReply;
 import io.slotkeeper.core.protocol.CommandReply.Result;
 import io.slotkeeper.core.protocol.Guard;
 import io.slotkeeper.core.protocol.LeaseTiming;
 import io.slotkeeper.core.protocol.NodeRole;
-import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.SlotStateChange;
 import io.slotkeeper.core.slot.SlotSet;
 import io.slotkeeper.local.HashTags;
@@ -110,8 +110,9 @@ class PromoteIT {
                     LeaseTiming.defaults(),
                     List.of(),
                     List.of());
-            Awaitility.await()
-                    .until(() -> harness.execute(1, partialPromotion).text().contains("has not learned yet that slots 0-99"));
+            Awaitility.await().until(() -> harness.execute(1, partialPromotion)
+                    .text()
+                    .contains("has not learned yet that slots 0-99"));
             assertThat(harness.state(1).role()).isEqualTo(NodeRole.REPLICA);
 
             assertThat(harness.promote(1, runId).text()).isEmpty();
@@ -138,12 +139,20 @@ class PromoteIT {
             String runId = harness.state(1).runId();
             // Also kill the source's nodes, which simulates that the source has given up the slots.
             List.of(0, 1, 2).forEach(node -> harness.redis.server(node).kill9());
-            List<SlotStateChange> ownerChanges = List.of(new SlotStateChange(SlotStateChange.Kind.NODE, first, harness.id(3)));
+            List<SlotStateChange> ownerChanges =
+                    List.of(new SlotStateChange(SlotStateChange.Kind.NODE, first, harness.id(3)));
 
             CommandReply reply = harness.promote(
                     3,
                     new AgentCommand.Promote(
-                            first, SlotSet.all().minus(first), 0, "", runId, LeaseTiming.defaults(), ownerChanges, List.of()));
+                            first,
+                            SlotSet.all().minus(first),
+                            0,
+                            "",
+                            runId,
+                            LeaseTiming.defaults(),
+                            ownerChanges,
+                            List.of()));
 
             assertThat(reply.text()).isEmpty();
             assertThat(harness.state(3).slots()).isEqualTo(first);
@@ -163,7 +172,8 @@ class PromoteIT {
             harness.expectDone(2, new AgentCommand.Meet(List.of(harness.endpoint(0), harness.endpoint(1))));
             harness.awaitState(1, state -> state.knownNodes() == 3);
             harness.expectDone(1, new AgentCommand.Follow(harness.id(2)));
-            harness.awaitState(2, state -> state.viewDigest() == harness.state(0).viewDigest());
+            harness.awaitState(
+                    2, state -> state.viewDigest() == harness.state(0).viewDigest());
             harness.expectDone(2, new AgentCommand.Follow(harness.id(0)));
             try (RedisProbe replica = new RedisProbe(harness.redis.addresses().get(1))) {
                 Awaitility.await().until(() -> replica.clusterNodes().stream()
@@ -194,7 +204,8 @@ class PromoteIT {
             harness.awaitState(1, state -> state.offset() > 1);
             CommandReply withForeignSlots = harness.execute(1, promotion(harness, SlotSet.parse("100-200"), 0, ""));
             assertThat(withForeignSlots.result()).isEqualTo(Result.FAILED);
-            assertThat(withForeignSlots.text()).contains("has not learned yet that slots 100-200 belong to another shard");
+            assertThat(withForeignSlots.text())
+                    .contains("has not learned yet that slots 100-200 belong to another shard");
 
             CommandReply withForeignHistory = harness.execute(
                     1,

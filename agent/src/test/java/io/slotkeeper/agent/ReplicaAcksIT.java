@@ -3,8 +3,8 @@ package io.slotkeeper.agent;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
-import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.slotkeeper.core.protocol.AgentCommand;
+import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.slotkeeper.local.RedisBinary;
 import io.slotkeeper.testkit.RedisProbe;
 import io.slotkeeper.testkit.RedisServer;

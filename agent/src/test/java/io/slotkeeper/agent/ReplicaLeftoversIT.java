@@ -2,8 +2,8 @@ package io.slotkeeper.agent;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.slotkeeper.core.protocol.MoveStats;
 import io.slotkeeper.core.protocol.AgentCommand;
+import io.slotkeeper.core.protocol.MoveStats;
 import io.slotkeeper.core.protocol.SlotCommand;
 import io.slotkeeper.core.slot.SlotSet;
 import io.slotkeeper.local.HashTags;
@@ -49,7 +49,8 @@ class ReplicaLeftoversIT {
                             "{" + HashTags.forSlot(slot) + "}"));
             Awaitility.await().atMost(TIMEOUT).until(() -> replica.dbSize() == 901);
             Awaitility.await().atMost(TIMEOUT).untilAsserted(() -> {
-                harness.expectDone(1, new AgentCommand.BumpEpoch(harness.state(0).configEpoch()));
+                harness.expectDone(
+                        1, new AgentCommand.BumpEpoch(harness.state(0).configEpoch()));
                 harness.expectDone(1, new SlotCommand.TakeSlots(SLOTS));
                 assertThat(source.dbSize()).isOne();
             });

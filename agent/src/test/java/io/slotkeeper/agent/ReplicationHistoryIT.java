@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.slotkeeper.core.lease.HistoryMarker;
+import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.CommandReply;
 import io.slotkeeper.core.protocol.DataReport;
-import io.slotkeeper.core.protocol.ReplicationPosition;
-import io.slotkeeper.core.protocol.ReplicationHistory;
 import io.slotkeeper.core.protocol.NodeConfig;
+import io.slotkeeper.core.protocol.ReplicationHistory;
+import io.slotkeeper.core.protocol.ReplicationPosition;
 import io.slotkeeper.core.protocol.ReportedNodeState;
-import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.SlotCommand;
 import io.slotkeeper.core.slot.SlotSet;
 import io.slotkeeper.local.RedisBinary;
@@ -62,9 +62,14 @@ class ReplicationHistoryIT {
             harness.redis.server(0).restart();
             DataReport restarted = harness.awaitData(0, data -> !data.runId().equals(former));
 
-            assertThat(restarted.history().orElseThrow().covers(replica.history().orElseThrow()))
+            assertThat(restarted
+                            .history()
+                            .orElseThrow()
+                            .covers(replica.history().orElseThrow()))
                     .isFalse();
-            assertThat(replica.history().orElseThrow().covers(restarted.history().orElseThrow()))
+            assertThat(replica.history()
+                            .orElseThrow()
+                            .covers(restarted.history().orElseThrow()))
                     .isTrue();
         }
     }
@@ -83,7 +88,10 @@ class ReplicationHistoryIT {
             ReplicationHistory foreign = ReplicationHistory.NONE.advancedTo("f".repeat(40), 1, own.election() + 9);
 
             command(harness, 0, HistoryMarker.command(foreign).toArray(String[]::new));
-            ReportedNodeState before = harness.expectDone(0, new AgentCommand.Report()).report().nodeState().orElseThrow();
+            ReportedNodeState before = harness.expectDone(0, new AgentCommand.Report())
+                    .report()
+                    .nodeState()
+                    .orElseThrow();
             command(harness, 0, "SET", "k", "later");
 
             ReplicationPosition position = ReplicationPosition.of(before.replicationId(), before.offset());
@@ -142,7 +150,8 @@ class ReplicationHistoryIT {
             // An agent that has started together with its node is in the same state: it blocks nothing until a leader
             // sends a command.
             CommandReply configured = harness.expectDone(0, new AgentCommand.Configure(NodeConfig.REQUIRED));
-            assertThat(configured.report().nodeState().orElseThrow().fullSyncBlocked()).isTrue();
+            assertThat(configured.report().nodeState().orElseThrow().fullSyncBlocked())
+                    .isTrue();
             assertThat(harness.expectDone(0, new AgentCommand.Report())
                             .report()
                             .nodeState()
@@ -176,7 +185,8 @@ class ReplicationHistoryIT {
     private static ReportedNodeState firstStateAfterRestart(AgentHarness harness) {
         String former = harness.state(0).runId();
         harness.restart(0);
-        String next = harness.awaitState(0, state -> !state.runId().equals(former)).runId();
+        String next =
+                harness.awaitState(0, state -> !state.runId().equals(former)).runId();
         return harness.received(0).stream()
                 .flatMap(received -> received.report().nodeState().stream())
                 .filter(state -> state.runId().equals(next))
@@ -192,7 +202,8 @@ class ReplicationHistoryIT {
             command(harness, 1, "CONFIG", "SET", "masterauth", "wrong-secret");
             command(harness, 0, "CLIENT", "KILL", "TYPE", "replica");
 
-            DataReport report = harness.awaitData(1, data -> !data.linkDownReason().isEmpty());
+            DataReport report =
+                    harness.awaitData(1, data -> !data.linkDownReason().isEmpty());
             assertThat(report.linkDownReason()).contains("masterauth").doesNotContain("wrong-secret");
         }
     }

@@ -3,11 +3,11 @@ package io.slotkeeper.agent;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.CommandReply;
 import io.slotkeeper.core.protocol.CopyStep;
-import io.slotkeeper.core.protocol.ReplicationPosition;
 import io.slotkeeper.core.protocol.MoveStats;
-import io.slotkeeper.core.protocol.AgentCommand;
+import io.slotkeeper.core.protocol.ReplicationPosition;
 import io.slotkeeper.core.protocol.SlotCommand;
 import io.slotkeeper.core.slot.KeySlot;
 import io.slotkeeper.core.slot.SlotSet;
@@ -99,7 +99,8 @@ class RestoreKeysIT {
 
             repeat(
                     harness,
-                    new SlotCommand.RestoreKeys(SLOTS, harness.endpoint(1), 20, positionGiven ? reached : Optional.empty()));
+                    new SlotCommand.RestoreKeys(
+                            SLOTS, harness.endpoint(1), 20, positionGiven ? reached : Optional.empty()));
 
             assertThat(target.get(KEYS.get(0))).isEmpty();
             assertThat(target.get(KEYS.get(1))).contains("old");

@@ -3,10 +3,10 @@ package io.slotkeeper.agent;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slotkeeper.core.map.NodeId;
+import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.CommandReply;
 import io.slotkeeper.core.protocol.MoveStats;
 import io.slotkeeper.core.protocol.ReportedNodeState;
-import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.SlotCommand;
 import io.slotkeeper.core.slot.SlotSet;
 import io.slotkeeper.local.RedisBinary;
@@ -39,7 +39,8 @@ class RetireIT {
                                 && replica.info("aof_rewrite_in_progress").equals("0"));
                 harness.expectDone(1, new AgentCommand.Fence());
 
-                assertThat(harness.execute(0, new AgentCommand.Retire()).result()).isEqualTo(CommandReply.Result.FAILED);
+                assertThat(harness.execute(0, new AgentCommand.Retire()).result())
+                        .isEqualTo(CommandReply.Result.FAILED);
                 harness.expectDone(1, new AgentCommand.Retire());
 
                 assertThat(primary.dbSize()).isOne();
@@ -87,7 +88,8 @@ class RetireIT {
             follow(harness, 0, 1);
             assertThat(node.role().offset()).isLessThan(former);
 
-            assertThat(MoveStats.of(harness.expectDone(1, purge).stats()).remaining()).isZero();
+            assertThat(MoveStats.of(harness.expectDone(1, purge).stats()).remaining())
+                    .isZero();
         }
     }
 

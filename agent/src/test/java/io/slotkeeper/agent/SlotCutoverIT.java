@@ -3,9 +3,9 @@ package io.slotkeeper.agent;
 import static io.slotkeeper.agent.CopySlotsIT.runCommand;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.CommandReply.Result;
 import io.slotkeeper.core.protocol.CopyStep;
-import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.SlotCommand;
 import io.slotkeeper.core.slot.SlotSet;
 import io.slotkeeper.local.HashTags;
@@ -52,14 +52,18 @@ class SlotCutoverIT {
             finish(harness, 21);
             harness.expectDone(0, cutover(harness, 21));
             awaitCutoverConnections(harness, 0);
-            assertThat(runCommand(harness, 0, "GET", key(20))).as("after an aborted copy").isEqualTo("first");
+            assertThat(runCommand(harness, 0, "GET", key(20)))
+                    .as("after an aborted copy")
+                    .isEqualTo("first");
             assertThat(runCommand(harness, 1, "GET", key(21))).isEqualTo("first");
 
             copy(harness, 30);
             finish(harness, 30);
             harness.redis.server(1).kill9();
             assertThat(harness.execute(0, cutover(harness, 30)).result()).isEqualTo(Result.FAILED);
-            assertThat(runCommand(harness, 0, "GET", key(30))).as("with a dead target").isEqualTo("first");
+            assertThat(runCommand(harness, 0, "GET", key(30)))
+                    .as("with a dead target")
+                    .isEqualTo("first");
         }
     }
 

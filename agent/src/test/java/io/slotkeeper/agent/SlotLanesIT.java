@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.slotkeeper.core.protocol.KeysLeft;
 import io.slotkeeper.core.protocol.MoveStats;
 import io.slotkeeper.core.protocol.OpenSlotGroup;
-import io.slotkeeper.core.protocol.SlotStateChange;
 import io.slotkeeper.core.protocol.SlotCommand;
+import io.slotkeeper.core.protocol.SlotStateChange;
 import io.slotkeeper.core.slot.SlotSet;
 import io.slotkeeper.local.HashTags;
 import io.slotkeeper.local.RedisBinary;
@@ -104,15 +104,16 @@ class SlotLanesIT {
             source.command("SET", "{" + HashTags.forSlot(177) + "}", "");
             SlotStateChange given = new SlotStateChange(SlotStateChange.Kind.NODE, SLOTS, harness.id(1));
 
-            assertThat(harness.execute(0, new SlotCommand.SetSlots(List.of(given))).text())
+            assertThat(harness.execute(0, new SlotCommand.SetSlots(List.of(given)))
+                            .text())
                     .isEqualTo(KeysLeft.message(177));
         }
     }
 
     @Test
     void aNodeWithALowMaxclientsGetsFewConnections() {
-        try (AgentHarness harness =
-                        TopologyAnomaliesIT.formClusterWithReplicas(valkey, options -> options.withLine("maxclients 60"));
+        try (AgentHarness harness = TopologyAnomaliesIT.formClusterWithReplicas(
+                        valkey, options -> options.withLine("maxclients 60"));
                 RedisProbe target = new RedisProbe(harness.redis.server(1).address())) {
             SlotSet some = SlotSet.parse("100-199");
 
@@ -141,7 +142,8 @@ class SlotLanesIT {
     }
 
     private static SlotCommand.SetSlots importing(AgentHarness harness, SlotSet slots) {
-        return new SlotCommand.SetSlots(List.of(new SlotStateChange(SlotStateChange.Kind.IMPORTING, slots, harness.id(0))));
+        return new SlotCommand.SetSlots(
+                List.of(new SlotStateChange(SlotStateChange.Kind.IMPORTING, slots, harness.id(0))));
     }
 
     private static void assertImporting(AgentHarness harness, int node) {

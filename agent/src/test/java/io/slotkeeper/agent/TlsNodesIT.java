@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.slotkeeper.core.map.NodeId;
+import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.Endpoint;
 import io.slotkeeper.core.protocol.NodeProblem;
-import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.Presence;
 import io.slotkeeper.core.protocol.ProcessState;
 import io.slotkeeper.local.RedisBinary;
@@ -74,7 +74,8 @@ class TlsNodesIT {
                 Awaitility.await().untilAsserted(() -> {
                     probe.command("CONFIG", "RESETSTAT");
                     for (int i = 0; i < 5; i++) {
-                        assertThat(Presence.fromStats(harness.execute(0, probeCommand).stats()))
+                        assertThat(Presence.fromStats(
+                                        harness.execute(0, probeCommand).stats()))
                                 .contains(Presence.ITSELF);
                     }
                     assertThat(probe.command("INFO", "commandstats").toString())

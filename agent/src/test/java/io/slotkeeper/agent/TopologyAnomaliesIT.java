@@ -3,14 +3,14 @@ package io.slotkeeper.agent;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slotkeeper.core.map.NodeId;
+import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.CommandReply;
 import io.slotkeeper.core.protocol.CommandReply.Result;
-import io.slotkeeper.core.protocol.TopologyAnomalies;
 import io.slotkeeper.core.protocol.MoveStats;
 import io.slotkeeper.core.protocol.OpenSlotGroup;
 import io.slotkeeper.core.protocol.OpenSlotGroup.Direction;
-import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.SlotCommand;
+import io.slotkeeper.core.protocol.TopologyAnomalies;
 import io.slotkeeper.core.slot.KeySlot;
 import io.slotkeeper.core.slot.SlotRange;
 import io.slotkeeper.core.slot.SlotSet;
@@ -61,7 +61,8 @@ class TopologyAnomaliesIT {
                     .equals(List.of(new OpenSlotGroup(Direction.IMPORTING, sourceId, SLOTS))));
 
             source.command("MIGRATE", "127.0.0.1", "" + harness.redis.server(1).port(), "foo", "0", "2000");
-            assertThat(harness.expectDone(1, new SlotCommand.CountKeys(SLOTS)).offset()).isEqualTo(1);
+            assertThat(harness.expectDone(1, new SlotCommand.CountKeys(SLOTS)).offset())
+                    .isEqualTo(1);
             CommandReply kept = harness.execute(1, new SlotCommand.CloseSlots(SLOTS));
             assertThat(kept.result()).isEqualTo(Result.FAILED);
             assertThat(kept.text()).contains("holds keys in slots that it does not own: " + SLOT);
@@ -97,7 +98,8 @@ class TopologyAnomaliesIT {
             assertThat(harness.expectDone(1, new SlotCommand.CountKeys(SlotSet.parse("0-1023")))
                             .offset())
                     .isEqualTo(2);
-            assertThat(harness.expectDone(1, new SlotCommand.CountKeys(SlotSet.empty())).stats())
+            assertThat(harness.expectDone(1, new SlotCommand.CountKeys(SlotSet.empty()))
+                            .stats())
                     .containsEntry(SlotCommand.CountKeys.KEYS, 0L)
                     .containsKey(SlotCommand.CountKeys.MEMORY_LEFT);
             assertThat((String) target.command("CLUSTER", "NODES"))
@@ -120,7 +122,8 @@ class TopologyAnomaliesIT {
             importKey(target, SLOT, harness.id(0));
             target.command("CLUSTER", "SETSLOT", "" + SLOT, "STABLE");
 
-            assertThat(harness.expectDone(1, new SlotCommand.CountKeys(SLOTS)).offset()).isEqualTo(1);
+            assertThat(harness.expectDone(1, new SlotCommand.CountKeys(SLOTS)).offset())
+                    .isEqualTo(1);
             AgentCommand purge = new SlotCommand.PurgeSlots(SLOTS, harness.id(0), 50);
             Awaitility.await()
                     .until(() ->
@@ -157,14 +160,16 @@ class TopologyAnomaliesIT {
                 }
                 if (reply.join().result() == Result.DONE
                         && MoveStats.of(reply.join().stats()).remaining() == 0) {
-                    assertThat(harness.expectDone(1, new SlotCommand.CountKeys(SLOTS)).offset())
+                    assertThat(harness.expectDone(1, new SlotCommand.CountKeys(SLOTS))
+                                    .offset())
                             .isZero();
                 }
             }
             Awaitility.await()
                     .until(() ->
                             MoveStats.of(harness.expectDone(1, purge).stats()).remaining() == 0);
-            assertThat(harness.expectDone(1, new SlotCommand.CountKeys(SLOTS)).offset()).isZero();
+            assertThat(harness.expectDone(1, new SlotCommand.CountKeys(SLOTS)).offset())
+                    .isZero();
         }
     }
 
@@ -231,7 +236,8 @@ class TopologyAnomaliesIT {
         setNodeTimeout(harness, 500);
         for (int node = 0; node < nodes; node++) {
             harness.awaitState(node, state -> state.knownNodes() == nodes && state.clusterOk());
-            harness.awaitState(node, state -> state.viewDigest() == harness.state(0).viewDigest());
+            harness.awaitState(
+                    node, state -> state.viewDigest() == harness.state(0).viewDigest());
         }
         setNodeTimeout(harness, 15_000);
     }

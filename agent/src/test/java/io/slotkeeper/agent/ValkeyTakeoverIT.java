@@ -2,9 +2,9 @@ package io.slotkeeper.agent;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.LeaseTiming;
 import io.slotkeeper.core.protocol.ReportedNodeState;
-import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.SlotStateChange;
 import io.slotkeeper.core.slot.SlotSet;
 import io.slotkeeper.local.HashTags;
@@ -38,7 +38,8 @@ class ValkeyTakeoverIT {
     /** Gives nodes 1 and 3 a key in a slot that they attribute to node 0. */
     @BeforeEach
     void form() {
-        harness = TopologyAnomaliesIT.formClusterWithReplicas(AgentHarness.serverOrSkip("Valkey", RedisBinary::isValkey));
+        harness =
+                TopologyAnomaliesIT.formClusterWithReplicas(AgentHarness.serverOrSkip("Valkey", RedisBinary::isValkey));
         harness.awaitState(1, ReportedNodeState::clusterOk);
         harness.awaitState(3, ReportedNodeState::clusterOk);
         try (RedisProbe primary = probe(1)) {
@@ -48,7 +49,8 @@ class ValkeyTakeoverIT {
             primary.command("SET", KEY, "held");
             primary.command("CLUSTER", "SETSLOT", SLOT, "STABLE");
         }
-        harness.awaitState(3, state -> state.keys() == 1 && state.anomalies().open().isEmpty());
+        harness.awaitState(
+                3, state -> state.keys() == 1 && state.anomalies().open().isEmpty());
     }
 
     @AfterEach
@@ -97,16 +99,27 @@ class ValkeyTakeoverIT {
 
     /** The source has not given up the slots yet, and would delete its own keys if it learned of a claim to them. */
     @ParameterizedTest(name = "{0}")
-    @CsvSource({"the Raft log has assigned the slots to the shard, 100-16383", "the keys are migrated one by one, 0-16383"})
+    @CsvSource({
+        "the Raft log has assigned the slots to the shard, 100-16383",
+        "the keys are migrated one by one, 0-16383"
+    })
     void keysOfImportingSlotsAreKeptWithoutAnnouncingAClaim(String description, String foreignSlots) {
         SlotSet batch = SlotSet.parse("0-99");
-        List<SlotStateChange> slotStates = List.of(new SlotStateChange(SlotStateChange.Kind.IMPORTING, batch, harness.id(0)));
+        List<SlotStateChange> slotStates =
+                List.of(new SlotStateChange(SlotStateChange.Kind.IMPORTING, batch, harness.id(0)));
         try (RedisProbe source = probe(0)) {
             source.command("SET", KEY + "left", "behind");
         }
 
         promote(new AgentCommand.Promote(
-                SlotSet.empty(), SlotSet.parse(foreignSlots), 0, "", "", LeaseTiming.defaults(), slotStates, List.of()));
+                SlotSet.empty(),
+                SlotSet.parse(foreignSlots),
+                0,
+                "",
+                "",
+                LeaseTiming.defaults(),
+                slotStates,
+                List.of()));
 
         assertThat(harness.state(3).keys()).isEqualTo(1);
         assertThat(harness.state(3).slots()).isEqualTo(SlotSet.empty());
@@ -123,9 +136,11 @@ class ValkeyTakeoverIT {
     /** The transaction has three commands per slot, far more than fits into one socket write. */
     @Test
     void theTargetOfAllSlotsTakesOver() {
-        List<SlotStateChange> slotStates = List.of(new SlotStateChange(SlotStateChange.Kind.IMPORTING, SlotSet.all(), harness.id(0)));
+        List<SlotStateChange> slotStates =
+                List.of(new SlotStateChange(SlotStateChange.Kind.IMPORTING, SlotSet.all(), harness.id(0)));
 
-        promote(new AgentCommand.Promote(SlotSet.empty(), SlotSet.all(), 0, "", "", LeaseTiming.defaults(), slotStates, List.of()));
+        promote(new AgentCommand.Promote(
+                SlotSet.empty(), SlotSet.all(), 0, "", "", LeaseTiming.defaults(), slotStates, List.of()));
 
         assertThat(harness.state(3).keys()).isEqualTo(1);
         assertThat(harness.state(3).anomalies().open()).isEqualTo(SlotSet.all());
@@ -144,7 +159,8 @@ class ValkeyTakeoverIT {
     }
 
     private void promote(SlotSet slots) {
-        promote(new AgentCommand.Promote(slots, SlotSet.empty(), 0, "", "", LeaseTiming.defaults(), List.of(), List.of()));
+        promote(new AgentCommand.Promote(
+                slots, SlotSet.empty(), 0, "", "", LeaseTiming.defaults(), List.of(), List.of()));
     }
 
     /** Retries the promotion, because an agent that has just started refuses it. */

@@ -48,8 +48,9 @@ public final class Cli {
      * none, or name a {@code config} command, which inspects other commands.
      */
     public static Cli of(Map<String, String> environment, ProcessLauncher launcher, String... words) {
-        List<Entry> all =
-                serverCommand(launcher, words).map(List::of).orElseGet(() -> AllCommands.entries(launcher, environment));
+        List<Entry> all = serverCommand(launcher, words)
+                .map(List::of)
+                .orElseGet(() -> AllCommands.entries(launcher, environment));
         return IntStream.of(2, 1)
                 .filter(count -> count <= words.length)
                 .mapToObj(count -> String.join(" ", Arrays.copyOf(words, count)))
@@ -71,7 +72,8 @@ public final class Cli {
         String[] args = joinCommandName(withCurrentCommandName(words));
         ConfiguredDefaults defaults;
         try {
-            defaults = new ConfiguredDefaults(environment, isHelpRequested(args) ? ConfigFile.none() : configFile(args));
+            defaults =
+                    new ConfiguredDefaults(environment, isHelpRequested(args) ? ConfigFile.none() : configFile(args));
             subcommand(args)
                     .map(CommandLine::getCommandSpec)
                     .filter(command -> !isConfigCommand(command.name()))

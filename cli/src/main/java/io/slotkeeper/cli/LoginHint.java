@@ -23,7 +23,8 @@ final class LoginHint {
                 ? ""
                 : " For the source, use --source-password-file and --source-user.";
         // The caller may have added a period to the server's own.
-        return message.replaceFirst("\\.\\.$", ".") + "\nGive the cluster's Redis password with --redis-password-file or SLOTKEEPER_REDIS_PASSWORD,"
+        return message.replaceFirst("\\.\\.$", ".")
+                + "\nGive the cluster's Redis password with --redis-password-file or SLOTKEEPER_REDIS_PASSWORD,"
                 + " and an ACL user with --redis-user." + source;
     }
 }

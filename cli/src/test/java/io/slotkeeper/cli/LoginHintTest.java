@@ -18,7 +18,8 @@ class LoginHintTest {
     @ParameterizedTest
     @ValueSource(strings = {"backup", "restore", "import", "drill"})
     void loginErrorsNameThePasswordFlag(String command) {
-        assertThat(report(command, "a1 refuses PING: NOAUTH Authentication required.")).contains("--redis-password-file");
+        assertThat(report(command, "a1 refuses PING: NOAUTH Authentication required."))
+                .contains("--redis-password-file");
         assertThat(report(command, "a1 refuses AUTH: WRONGPASS invalid")).contains("--redis-password-file");
         assertThat(report(command, "a1 is out of memory")).doesNotContain("password");
     }

@@ -225,7 +225,15 @@ public final class Coordinator {
                 .compose(v -> waiting.map(WaitingApi::close).orElseGet(Future::succeededFuture))
                 .compose(v -> HttpApi.start(
                         vertx,
-                        new ApiServices(control, publisher, registry, access, view, reconfigurer, memberStates, options.clusterName()),
+                        new ApiServices(
+                                control,
+                                publisher,
+                                registry,
+                                access,
+                                view,
+                                reconfigurer,
+                                memberStates,
+                                options.clusterName()),
                         new HttpApiOptions(options.host(), options.httpPort(), HTTP_EVENT_LOOPS)))
                 .compose(api -> {
                     http = api;
@@ -267,7 +275,9 @@ public final class Coordinator {
         access = opened;
         if (options.identity().isEmpty() && !isLocal(options.host())) {
             LOG.warn(
-                    "Agents and coordinators do not authenticate each other, so anyone who can reach {} can send them commands." + " Create certificates with `slotkeeper certs`, and set --cluster-ca-file, --cluster-cert-file and" + " --cluster-key-file.",
+                    "Agents and coordinators do not authenticate each other, so anyone who can reach {} can send them commands."
+                            + " Create certificates with `slotkeeper certs`, and set --cluster-ca-file, --cluster-cert-file and"
+                            + " --cluster-key-file.",
                     options.host());
         }
         if (!opened.hasTokens() && !isLocal(options.host())) {
@@ -298,7 +308,9 @@ public final class Coordinator {
             if (hasCaughtUp.getAsBoolean() || timedOut) {
                 vertx.cancelTimer(timer);
                 if (timedOut) {
-                    LOG.warn("Coordinator {} has not caught up with a leader, and starts serving requests anyway.", options.id());
+                    LOG.warn(
+                            "Coordinator {} has not caught up with a leader, and starts serving requests anyway.",
+                            options.id());
                 }
                 caughtUp.complete();
             }

@@ -76,8 +76,8 @@ public record CoordinatorOptions(
         seeds = List.copyOf(seeds);
         peers = Map.copyOf(peers);
         if (!peers.containsKey(id)) {
-            throw new IllegalArgumentException(
-                    "--peers lists " + peers.keySet() + " but not '" + id + "'; --peers must list this coordinator too");
+            throw new IllegalArgumentException("--peers lists " + peers.keySet() + " but not '" + id
+                    + "'; --peers must list this coordinator too");
         }
         if (peers.size() > MAX_PEERS) {
             throw new IllegalArgumentException("--peers lists " + peers.size()
@@ -88,7 +88,8 @@ public record CoordinatorOptions(
                     "--peers " + new TreeMap<>(peers) + " has one address twice; each coordinator needs its own");
         }
         if (replacement != Replacement.NEVER && peers.size() == 1) {
-            throw new IllegalArgumentException("--replace copies the Raft log from the other coordinators, but" + " --peers lists only this one; restore the data directory from a backup");
+            throw new IllegalArgumentException("--replace copies the Raft log from the other coordinators, but"
+                    + " --peers lists only this one; restore the data directory from a backup");
         }
         if (peers.size() % 2 == 0) {
             throw new IllegalArgumentException("a group of " + peers.size()

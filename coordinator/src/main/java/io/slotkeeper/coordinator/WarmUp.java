@@ -69,7 +69,8 @@ final class WarmUp {
     private Future<?> runCompiledCode(Vertx vertx) {
         Future<?> completed = Future.succeededFuture();
         for (int i = 0; i < Math.min(MAX_LATE_ROUNDS, rounds / ROUNDS_PER_LATE_ROUND); i++) {
-            completed = completed.compose(before -> vertx.timer(LATE_ROUND_MILLIS)).compose(due -> runRounds(1));
+            completed =
+                    completed.compose(before -> vertx.timer(LATE_ROUND_MILLIS)).compose(due -> runRounds(1));
         }
         return completed;
     }

@@ -83,7 +83,8 @@ class GroupChangeIT {
         run(moved);
 
         for (String removedId : List.of("c1", "c3")) {
-            assertThat(change("c2", "DELETE", "/" + removedId, "")).contains(removedId + " was removed from the group and is shutting down");
+            assertThat(change("c2", "DELETE", "/" + removedId, ""))
+                    .contains(removedId + " was removed from the group and is shutting down");
             Coordinator removed = running.get(removedId);
             Awaitility.await().atMost(TIMEOUT).until(() -> removed.removed().succeeded());
             stop(removedId);

@@ -29,12 +29,12 @@ final class Completion {
                 }
                 complete -o bashdefault -F _slotkeeper slotkeeper
                 """.formatted(
-                        fileFlags(all, "|"),
-                        firstWords(all),
-                        twoWordCommandsFirst(all)
-                                .map(command -> "      \"" + command.name() + "\"" + wildcardSuffix(command) + ") words=\""
-                                        + command.completions(all).collect(Collectors.joining(" ")) + "\" ;;\n")
-                                .collect(Collectors.joining()));
+                fileFlags(all, "|"),
+                firstWords(all),
+                twoWordCommandsFirst(all)
+                        .map(command -> "      \"" + command.name() + "\"" + wildcardSuffix(command) + ") words=\""
+                                + command.completions(all).collect(Collectors.joining(" ")) + "\" ;;\n")
+                        .collect(Collectors.joining()));
     }
 
     static String zsh(List<CommandHelp> all) {
@@ -53,19 +53,20 @@ final class Completion {
                 fi
                 compadd -- $words_here
                 """.formatted(
-                        fileFlags(all, "|"),
-                        firstWords(all),
-                        twoWordCommandsFirst(all)
-                                .map(command -> "    \"" + command.name() + "\"" + wildcardSuffix(command) + ") words_here=("
-                                        + command.completions(all).collect(Collectors.joining(" ")) + ") ;;\n")
-                                .collect(Collectors.joining()));
+                fileFlags(all, "|"),
+                firstWords(all),
+                twoWordCommandsFirst(all)
+                        .map(command -> "    \"" + command.name() + "\"" + wildcardSuffix(command) + ") words_here=("
+                                + command.completions(all).collect(Collectors.joining(" ")) + ") ;;\n")
+                        .collect(Collectors.joining()));
     }
 
     static String fish(List<CommandHelp> all) {
         StringBuilder script = new StringBuilder("# Generated from the commands.\ncomplete -c slotkeeper -f\n");
         for (CommandHelp command : all) {
             String[] words = command.name().split(" ", 2);
-            String commandCondition = words.length == 1 ? "__fish_use_subcommand" : "__fish_seen_subcommand_from " + words[0];
+            String commandCondition =
+                    words.length == 1 ? "__fish_use_subcommand" : "__fish_seen_subcommand_from " + words[0];
             script.append("complete -c slotkeeper -n '")
                     .append(commandCondition)
                     .append("' -a ")

@@ -65,7 +65,10 @@ final class ManualPages {
                     .append(escape(code.text()))
                     .append('\n');
         }
-        return page.append(".SH SEE ALSO\n").append(escape(seeAlso)).append('\n').toString();
+        return page.append(".SH SEE ALSO\n")
+                .append(escape(seeAlso))
+                .append('\n')
+                .toString();
     }
 
     /** Escapes text for roff, which treats a line that starts with a dot or a quote as a request. */

@@ -75,7 +75,8 @@ public final class Packages {
         for (String unit : UNITS) {
             installed.copy(source("systemd/" + unit), "lib/systemd/system/" + unit, FileTree.REGULAR_MODE);
         }
-        installed.copy(source("systemd/slotkeeper.sysusers"), "usr/lib/sysusers.d/slotkeeper.conf", FileTree.REGULAR_MODE);
+        installed.copy(
+                source("systemd/slotkeeper.sysusers"), "usr/lib/sysusers.d/slotkeeper.conf", FileTree.REGULAR_MODE);
         installed.writeTo(Files.newOutputStream(target.resolve("debian-data.tar")), "");
     }
 
@@ -101,8 +102,8 @@ public final class Packages {
     }
 
     private String licences() throws IOException {
-        StringBuilder text = new StringBuilder(
-                "The libraries bundled with Slotkeeper, and their licences (SPDX). Their notice files"
+        StringBuilder text =
+                new StringBuilder("The libraries bundled with Slotkeeper, and their licences (SPDX). Their notice files"
                         + " are in the notices folder.\n\n");
         for (Library library : lib.libraries()) {
             text.append(library.group() + ":" + library.artifact() + " " + library.version() + "  " + library.licence()
@@ -133,7 +134,8 @@ public final class Packages {
                 .copy(repository("NOTICE"), "doc/slotkeeper/NOTICE", FileTree.REGULAR_MODE);
         ServerDropIns.render(Files.readString(source("systemd/server-drop-in.conf")))
                 .forEach((name, text) -> files.add("slotkeeper/systemd/" + name, text));
-        files.copy(source("systemd/drain-before-stop"), "slotkeeper/systemd/drain-before-stop", FileTree.EXECUTABLE_MODE);
+        files.copy(
+                source("systemd/drain-before-stop"), "slotkeeper/systemd/drain-before-stop", FileTree.EXECUTABLE_MODE);
         for (String name : MONITORING) {
             files.copy(repository("dist/monitoring/" + name), "slotkeeper/monitoring/" + name, FileTree.REGULAR_MODE);
         }

@@ -91,7 +91,8 @@ class ComposeTest {
         }
 
         private static StartingServer notStarted() {
-            return StartingServer.of(CompletableFuture.failedFuture(new IllegalStateException("the test only parses the command")));
+            return StartingServer.of(
+                    CompletableFuture.failedFuture(new IllegalStateException("the test only parses the command")));
         }
     }
 }

@@ -70,7 +70,8 @@ class LauncherArchiveTest {
     }
 
     private String run(String launcher, String command, boolean becomesReady) throws IOException {
-        ProcessBuilder builder = new ProcessBuilder(root.resolve(launcher).toString(), command).redirectErrorStream(true);
+        ProcessBuilder builder =
+                new ProcessBuilder(root.resolve(launcher).toString(), command).redirectErrorStream(true);
         builder.environment().keySet().removeIf(name -> name.startsWith("SLOTKEEPER_"));
         builder.environment()
                 .putAll(Map.of(

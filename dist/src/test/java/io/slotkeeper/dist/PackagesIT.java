@@ -146,7 +146,8 @@ class PackagesIT {
 
     @Test
     void theArchiveHasNoTestLibrariesAndIncludesAnSbom() throws Exception {
-        Outcome listed = run("tar", "-tzf", findArtifact("slotkeeper-[0-9]*.tar.gz").toString());
+        Outcome listed =
+                run("tar", "-tzf", findArtifact("slotkeeper-[0-9]*.tar.gz").toString());
         assertThat(listed.output())
                 .contains("bin/slotkeeper", "share/man/man1/slotkeeper-coordinator-backup.1", "lib/jvm/agent.args")
                 .doesNotContain(

@@ -24,7 +24,9 @@ final class OperatorHealth implements AutoCloseable {
             server = HttpServer.create(new InetSocketAddress(port), 0);
         } catch (IOException e) {
             throw new IllegalStateException(
-                    "cannot listen on HTTP port " + port + " (" + e.getMessage() + "); choose another port with --http-port", e);
+                    "cannot listen on HTTP port " + port + " (" + e.getMessage()
+                            + "); choose another port with --http-port",
+                    e);
         }
         server.createContext("/health/live", exchange -> respond(exchange, true));
         server.createContext("/health/ready", exchange -> respond(exchange, ready.getAsBoolean()));

@@ -70,8 +70,8 @@ public final class OperatorProcess implements AutoCloseable {
                                 .withLeaseNamespace(namespace)
                                 .withIdentity(hostName() + "_" + UUID.randomUUID())
                                 .withExitOnStopLeading(false)
-                                .withLeaderCallbacks(
-                                        new LeaderCallbacks(() -> {}, () -> leadershipLost.complete(null), leader -> {}))
+                                .withLeaderCallbacks(new LeaderCallbacks(
+                                        () -> {}, () -> leadershipLost.complete(null), leader -> {}))
                                 .build()));
     }
 
@@ -88,7 +88,8 @@ public final class OperatorProcess implements AutoCloseable {
         }
     }
 
-    private static void configureNamespaces(ControllerConfigurationOverrider<RedisCluster> settings, OperatorOptions options) {
+    private static void configureNamespaces(
+            ControllerConfigurationOverrider<RedisCluster> settings, OperatorOptions options) {
         settings.withFieldManager(ResourceNames.MANAGER);
         if (options.namespaces().isEmpty()) {
             settings.watchingAllNamespaces();

@@ -74,7 +74,10 @@ public final class BootGuardWatch {
         boolean supportsMarker = ServerRelease.parse(server.release())
                 .filter(Capability.LOCAL_SCRIPT_CACHE::isIn)
                 .isPresent();
-        if (supportsMarker && !markerPending && guard != BootGuard.MISSING && System.nanoTime() - markedNanos >= MARKER_INTERVAL_NANOS) {
+        if (supportsMarker
+                && !markerPending
+                && guard != BootGuard.MISSING
+                && System.nanoTime() - markedNanos >= MARKER_INTERVAL_NANOS) {
             writeOrCheckMarker();
         }
         if (settings.isManaged()
@@ -119,7 +122,10 @@ public final class BootGuardWatch {
                 .onComplete(done -> repairing = false)
                 .onSuccess(appended -> {
                     if (!appended.isEmpty()) {
-                        LOG.warn("{} lacked the boot guard for the next start; appended {}", server.configFile(), appended);
+                        LOG.warn(
+                                "{} lacked the boot guard for the next start; appended {}",
+                                server.configFile(),
+                                appended);
                     }
                 })
                 .onFailure(e -> logOnce(server, e));

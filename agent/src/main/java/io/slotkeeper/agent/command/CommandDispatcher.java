@@ -76,7 +76,10 @@ final class CommandDispatcher implements NodeDriver.Registry {
                 AgentCommand.AllowSync.class,
                 (command, permit) -> allowSync(node, writeGuard.mayAllowSync(permit.guard())));
         on(CommandType.REPORT, AgentCommand.Report.class, new ReportHandler(vertx, node, promote.takeovers()));
-        on(CommandType.DISMISS, AgentCommand.Dismiss.class, (command, permit) -> dismiss(command, dependencies.dismissed()));
+        on(
+                CommandType.DISMISS,
+                AgentCommand.Dismiss.class,
+                (command, permit) -> dismiss(command, dependencies.dismissed()));
         on(CommandType.KILL_NODE, AgentCommand.KillNode.class, new KillNodeHandler(node, node.process()));
         DeclaredReconciler declared = dependencies.declared();
         ReleaseHandler release = new ReleaseHandler(node, settings, writeGuard, configure);
@@ -84,13 +87,17 @@ final class CommandDispatcher implements NodeDriver.Registry {
             declared.clear();
             return release.handle(command, permit);
         });
-        on(CommandType.DECLARE, AgentCommand.Declare.class, (command, permit) -> declared.apply(command.declared(), command.trial())
+        on(CommandType.DECLARE, AgentCommand.Declare.class, (command, permit) -> declared.apply(
+                        command.declared(), command.trial())
                 .map(refused -> refused.isEmpty() ? Outcome.DONE : Outcome.failed(refused)));
         on(CommandType.DISCLOSE, AgentCommand.ReadLocalConfig.class, (command, permit) -> declared.queries()
                 .disclose());
         on(CommandType.CHECK_USER, AgentCommand.CheckUser.class, (command, permit) -> declared.queries()
                 .check(command));
-        on(CommandType.DRILL, AgentCommand.Drill.class, new DrillHandler(vertx, options.name(), options.drills(), node));
+        on(
+                CommandType.DRILL,
+                AgentCommand.Drill.class,
+                new DrillHandler(vertx, options.name(), options.drills(), node));
         driver.addHandlers(this, pause, fence::bypass);
     }
 
@@ -119,8 +126,7 @@ final class CommandDispatcher implements NodeDriver.Registry {
 
     private static Future<Outcome> allowSync(NodeWatch node, boolean isSameProcess) {
         if (!isSameProcess) {
-            return Future.succeededFuture(
-                    Outcome.failed("the node may have restarted since its data was compared"));
+            return Future.succeededFuture(Outcome.failed("the node may have restarted since its data was compared"));
         }
         return node.runAndRefresh(List.of(NodeRequests.configSet(SyncGuard.SETTING, SyncGuard.OPEN.value())))
                 .map(replies -> Outcome.ofReplies(replies).markFresh());

@@ -5,11 +5,11 @@ import io.slotkeeper.agent.order.CommandHandler;
 import io.slotkeeper.agent.order.Outcome;
 import io.slotkeeper.agent.order.Permit;
 import io.slotkeeper.agent.process.NodeProcess;
+import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.DrillFault;
 import io.slotkeeper.core.protocol.DrillPermission;
-import io.slotkeeper.core.protocol.ReportedNodeState;
-import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.ProcessState;
+import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.time.Duration;
@@ -49,8 +49,9 @@ final class DrillHandler implements CommandHandler<AgentCommand.Drill> {
         }
         return command.dryRun()
                 ? Future.succeededFuture(Outcome.DONE.markFresh())
-                : injectFault(command).map(injected -> Outcome.DONE.markFresh()).otherwise(e -> Outcome.failed(e.getMessage())
-                        .markFresh());
+                : injectFault(command)
+                        .map(injected -> Outcome.DONE.markFresh())
+                        .otherwise(e -> Outcome.failed(e.getMessage()).markFresh());
     }
 
     private Optional<String> findObstacle(AgentCommand.Drill command) {
@@ -64,7 +65,8 @@ final class DrillHandler implements CommandHandler<AgentCommand.Drill> {
         return node.process().canKill()
                 ? Optional.empty()
                 : Optional.of(
-                        "the agent cannot see the node's process, or is not permitted to signal it: an agent must share the node's" + " PID namespace and user");
+                        "the agent cannot see the node's process, or is not permitted to signal it: an agent must share the node's"
+                                + " PID namespace and user");
     }
 
     private Future<Void> injectFault(AgentCommand.Drill command) {
@@ -73,7 +75,8 @@ final class DrillHandler implements CommandHandler<AgentCommand.Drill> {
             case CRASH -> process.kill(command.runId());
             case HANG -> process.suspend(command.runId(), Duration.ofMillis(command.millis()));
             case KILL_AGENT -> haltAgent();
-            case SWITCHOVER, HAND_OVER, KILL_LEADER -> Future.failedFuture("an agent cannot inject the fault " + command.fault());
+            case SWITCHOVER, HAND_OVER, KILL_LEADER ->
+                Future.failedFuture("an agent cannot inject the fault " + command.fault());
         };
     }
 

@@ -8,10 +8,10 @@ import io.slotkeeper.agent.order.CommandHandler;
 import io.slotkeeper.agent.order.Outcome;
 import io.slotkeeper.agent.order.Permit;
 import io.slotkeeper.core.decide.CatchUp;
+import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.CommandGuard.Refusal;
 import io.slotkeeper.core.protocol.CommandReply.Result;
 import io.slotkeeper.core.protocol.ReportedNodeState;
-import io.slotkeeper.core.protocol.AgentCommand;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.util.Optional;
@@ -106,8 +106,10 @@ final class PromoteHandler implements CommandHandler<AgentCommand.Promote> {
                         info -> info.isPrimary() || hasReceived(info, command), permit.remainingNanos(MAX_WAIT_NANOS))
                 .compose(info -> {
                     if (!info.isPrimary() && !hasReceived(info, command)) {
-                        return Future.succeededFuture(
-                                Outcome.failed("the node reached replication offset " + info.offset() + " with the link to its primary " + (info.linkUp() ? "up" : "down") + ", but needed offset " + command.minOffset() + " of replication ID " + command.expectedData() + " before the deadline"));
+                        return Future.succeededFuture(Outcome.failed("the node reached replication offset "
+                                + info.offset() + " with the link to its primary " + (info.linkUp() ? "up" : "down")
+                                + ", but needed offset " + command.minOffset() + " of replication ID "
+                                + command.expectedData() + " before the deadline"));
                     }
                     Optional<Refusal> refusal = permit.refusal();
                     return refusal.isPresent()
@@ -121,7 +123,8 @@ final class PromoteHandler implements CommandHandler<AgentCommand.Promote> {
      * link may belong to another replication history.
      */
     private static boolean hasReceived(InfoReply info, AgentCommand.Promote command) {
-        boolean same = command.expectedData().isEmpty() || info.text("master_replid").equals(command.expectedData());
+        boolean same =
+                command.expectedData().isEmpty() || info.text("master_replid").equals(command.expectedData());
         return same && info.linkUp() && info.offset() >= command.minOffset();
     }
 
@@ -132,7 +135,8 @@ final class PromoteHandler implements CommandHandler<AgentCommand.Promote> {
             return refusedForPeerLease(leaseConflict.get());
         }
         if (!command.isFor(runId())) {
-            return Future.succeededFuture(Outcome.failed("the node may have restarted since it was chosen for promotion"));
+            return Future.succeededFuture(
+                    Outcome.failed("the node may have restarted since it was chosen for promotion"));
         }
         Optional<String> obstacle = promotion.obstacle(command);
         if (obstacle.isPresent()) {

@@ -1,7 +1,7 @@
 package io.slotkeeper.agent.command;
 
-import io.slotkeeper.core.protocol.Guard;
 import io.slotkeeper.core.protocol.AgentCommand;
+import io.slotkeeper.core.protocol.Guard;
 import java.util.Optional;
 
 /** Checks promotions against the peer leases that the agent has granted. Runs on the agent's event loop. */

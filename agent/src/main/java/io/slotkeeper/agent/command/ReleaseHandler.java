@@ -7,8 +7,8 @@ import io.slotkeeper.agent.order.CommandHandler;
 import io.slotkeeper.agent.order.Outcome;
 import io.slotkeeper.agent.order.Permit;
 import io.slotkeeper.core.lease.HistoryMarker;
-import io.slotkeeper.core.protocol.CommandReply.Result;
 import io.slotkeeper.core.protocol.AgentCommand;
+import io.slotkeeper.core.protocol.CommandReply.Result;
 import io.slotkeeper.core.protocol.ProcessState;
 import io.vertx.core.Future;
 import java.util.List;
@@ -47,7 +47,8 @@ final class ReleaseHandler implements CommandHandler<AgentCommand.Release> {
         // Only this agent remembers the values that are not in the Raft log, such as passwords.
         return configure
                 .restore()
-                .compose(restored -> configure.applyWithoutSaving(command.originalConfig().settings()))
+                .compose(restored ->
+                        configure.applyWithoutSaving(command.originalConfig().settings()))
                 .compose(put -> {
                     if (put.result() == Result.DONE) {
                         settings.clear();

@@ -18,7 +18,8 @@ import java.util.Map;
  */
 final class ReportHandler implements CommandHandler<AgentCommand.Report> {
     private static final long WAIT_MILLIS = 1000;
-    private static final Outcome OUTDATED = Outcome.DONE.markFresh().withStats(Map.of(AgentCommand.Report.OUTDATED, 1L));
+    private static final Outcome OUTDATED =
+            Outcome.DONE.markFresh().withStats(Map.of(AgentCommand.Report.OUTDATED, 1L));
 
     private final Vertx vertx;
     private final WatchedNode node;

@@ -7,8 +7,8 @@ import io.slotkeeper.agent.node.WatchedNode;
 import io.slotkeeper.agent.order.CommandHandler;
 import io.slotkeeper.agent.order.Outcome;
 import io.slotkeeper.agent.order.Permit;
-import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.protocol.AgentCommand;
+import io.slotkeeper.core.protocol.NodeRole;
 import io.vertx.core.Future;
 import java.util.List;
 

@@ -8,9 +8,9 @@ import io.slotkeeper.agent.node.NodeWatch;
 import io.slotkeeper.agent.node.Request;
 import io.slotkeeper.agent.order.Outcome;
 import io.slotkeeper.agent.order.Permit;
+import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.CommandReply.Result;
 import io.slotkeeper.core.protocol.ReportedNodeState;
-import io.slotkeeper.core.protocol.AgentCommand;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.List;
@@ -53,7 +53,11 @@ final class WriteFence {
                 .onComplete(outcome -> {
                     boolean done = outcome.succeeded() && outcome.result().result() == Result.DONE;
                     // An earlier fence stays in effect even if this command failed.
-                    if (!done && node.state().view().filter(ReportedNodeState::fenced).isEmpty()) {
+                    if (!done
+                            && node.state()
+                                    .view()
+                                    .filter(ReportedNodeState::fenced)
+                                    .isEmpty()) {
                         writeGuard.onUnfenceCommand();
                     }
                 });
@@ -66,7 +70,8 @@ final class WriteFence {
     Future<Outcome> unfence(AgentCommand.Unfence command, Permit permit) {
         if (!writeGuard.mayUnfence(permit.epoch())) {
             return Future.succeededFuture(Outcome.failed(
-                    "the node has no lease, or a newer command has fenced it; a new lease lifts a fence caused by lease expiry, otherwise" + " repeat the command once the node has a lease"));
+                    "the node has no lease, or a newer command has fenced it; a new lease lifts a fence caused by lease expiry, otherwise"
+                            + " repeat the command once the node has a lease"));
         }
         writeGuard.onUnfenceCommand();
         return node.runAndRefresh(List.of(set(settings.unfencedValue())))

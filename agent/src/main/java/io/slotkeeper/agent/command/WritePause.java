@@ -49,9 +49,10 @@ final class WritePause implements ClientPause {
         long sentNanos = System.nanoTime();
         long nanos = command.millis() * 1_000_000;
         long grace = writeGuard.pauseGraceNanos();
-        String serverPauseMillis = Long.toString(command.millis() + grace / 1_000_000 + AgentCommand.PauseWrites.SERVER_MARGIN_MILLIS);
-        return node.runAndRefresh(
-                        List.of(NodeRequests.of("CLIENT", "PAUSE", serverPauseMillis, "WRITE"), NodeRequests.INFO_REPLICATION))
+        String serverPauseMillis =
+                Long.toString(command.millis() + grace / 1_000_000 + AgentCommand.PauseWrites.SERVER_MARGIN_MILLIS);
+        return node.runAndRefresh(List.of(
+                        NodeRequests.of("CLIENT", "PAUSE", serverPauseMillis, "WRITE"), NodeRequests.INFO_REPLICATION))
                 .compose(replies -> {
                     InfoReply info = InfoReply.parse(replies.get(1).text());
                     if (replies.get(0).isError()) {
@@ -71,7 +72,9 @@ final class WritePause implements ClientPause {
                         return Future.succeededFuture(
                                 Outcome.doneAt(info.offset()).markFresh());
                     }
-                    return System.nanoTime() - deadlineNanos < 0 ? pause(command, pauseGeneration, deadlineNanos) : failTooLate();
+                    return System.nanoTime() - deadlineNanos < 0
+                            ? pause(command, pauseGeneration, deadlineNanos)
+                            : failTooLate();
                 });
     }
 
@@ -112,7 +115,8 @@ final class WritePause implements ClientPause {
                 .compose(info -> !info.isReplica()
                         ? Future.succeededFuture(
                                 Outcome.failed(
-                                        "the node is still a primary, so its writes stay paused" + " and will be rejected when the pause expires; send ResumeWrites without waiting to end the pause"))
+                                        "the node is still a primary, so its writes stay paused"
+                                                + " and will be rejected when the pause expires; send ResumeWrites without waiting to end the pause"))
                         : unpause());
     }
 

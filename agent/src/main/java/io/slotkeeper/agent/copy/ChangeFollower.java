@@ -174,7 +174,8 @@ final class ChangeFollower {
         } else if (end >= 0) {
             String error = text.substring(0, end).strip().replaceFirst("^-", "");
             following.tryFail(SourceErrors.describe(
-                    "continue its replication stream (PSYNC)", CommandRefusal.isIn(error) ? error : error.split(" ", 2)[0]));
+                    "continue its replication stream (PSYNC)",
+                    CommandRefusal.isIn(error) ? error : error.split(" ", 2)[0]));
             close();
         }
     }
@@ -193,7 +194,8 @@ final class ChangeFollower {
         if (!following.tryFail("the source closed the replication connection") && !closed) {
             follow().onFailure(e -> {
                 if (!closed) {
-                    failureListener.accept("the source's replication stream was lost and could not be resumed: " + e.getMessage());
+                    failureListener.accept(
+                            "the source's replication stream was lost and could not be resumed: " + e.getMessage());
                 }
             });
         }

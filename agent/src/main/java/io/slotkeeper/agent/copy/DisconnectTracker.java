@@ -23,7 +23,9 @@ public final class DisconnectTracker {
      * side, the reason becomes {@code KEY_TOO_LARGE}.
      */
     public String recordFailure(SlotSet copied, String reason) {
-        String failedSide = reason.startsWith(SOURCE_CLOSED) ? SOURCE_CLOSED : reason.startsWith(TARGET_CLOSED) ? TARGET_CLOSED : "";
+        String failedSide = reason.startsWith(SOURCE_CLOSED)
+                ? SOURCE_CLOSED
+                : reason.startsWith(TARGET_CLOSED) ? TARGET_CLOSED : "";
         consecutive = failedSide.equals(side) && copied.equals(slots) ? consecutive + 1 : 1;
         side = failedSide;
         slots = copied;
@@ -34,6 +36,7 @@ public final class DisconnectTracker {
         String limit = side.equals(SOURCE_CLOSED)
                 ? "the source's client-output-buffer-limit for normal clients"
                 : "the target's client-query-buffer-limit";
-        return MoveProblem.KEY_TOO_LARGE.message(side + " " + MAX_CONSECUTIVE + " times in a row; a key in slots " + slots + " may be larger than " + limit + " or its maxmemory-clients");
+        return MoveProblem.KEY_TOO_LARGE.message(side + " " + MAX_CONSECUTIVE + " times in a row; a key in slots "
+                + slots + " may be larger than " + limit + " or its maxmemory-clients");
     }
 }

@@ -42,7 +42,8 @@ final class FlushDetector {
                             failureListener.accept("the target's data set was flushed");
                         }
                     });
-                    target.closeHandler(end -> failureListener.accept("the connection that watches the target for flushes was closed"));
+                    target.closeHandler(end ->
+                            failureListener.accept("the connection that watches the target for flushes was closed"));
                 });
     }
 

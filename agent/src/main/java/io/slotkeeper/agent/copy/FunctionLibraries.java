@@ -36,8 +36,8 @@ public final class FunctionLibraries {
     public static Future<Void> copyToTarget(Vertx vertx, AgentOptions options, NodeCommands node, Endpoint target) {
         NodeSockets sockets = new NodeSockets(vertx, options.tls());
         Future<Void> copied = sockets.connect(RedisAddress.tcp(target.host(), target.port()))
-                .compose(socket ->
-                        RawCommands.logInToTarget(socket, options.credentials(), CONNECTION_NAME).compose(in -> copyToTarget(node, socket)));
+                .compose(socket -> RawCommands.logInToTarget(socket, options.credentials(), CONNECTION_NAME)
+                        .compose(in -> copyToTarget(node, socket)));
         // An unreachable target never replies, so a timeout is needed.
         return TimeLimit.within(vertx, options.timing().answerTimeout().toMillis(), copied)
                 .eventually(sockets::close);

@@ -81,7 +81,12 @@ final class KeyPump {
      * @param nextKey supplies the next key to copy, or empty if none is ready; the caller must then call {@link #pump}
      *     again later
      */
-    KeyPump(NetSocket source, NetSocket target, CopyFlowControl pace, Supplier<Optional<byte[]>> nextKey, Listener listener) {
+    KeyPump(
+            NetSocket source,
+            NetSocket target,
+            CopyFlowControl pace,
+            Supplier<Optional<byte[]>> nextKey,
+            Listener listener) {
         this.source = source;
         this.target = target;
         this.nextKey = nextKey;
@@ -144,8 +149,8 @@ final class KeyPump {
     Future<Long> waitForReplicas(int wanted, long millis) {
         Promise<Long> promise = Promise.promise();
         pendingWait = Optional.of(promise);
-        target.write(
-                RawCommands.bufferOf(new RespWriter().command("WAIT", Integer.toString(wanted), Long.toString(millis))));
+        target.write(RawCommands.bufferOf(
+                new RespWriter().command("WAIT", Integer.toString(wanted), Long.toString(millis))));
         return promise.future();
     }
 

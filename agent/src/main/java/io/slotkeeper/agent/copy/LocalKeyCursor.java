@@ -36,7 +36,8 @@ public final class LocalKeyCursor {
     public Future<Void> open() {
         return sockets.connect(options.redis()).compose(connected -> {
             socket = connected;
-            return RawCommands.logInToSource(connected, options.credentials(), "CLIENT", "SETNAME", MissingKeyFinder.CONNECTION_NAME);
+            return RawCommands.logInToSource(
+                    connected, options.credentials(), "CLIENT", "SETNAME", MissingKeyFinder.CONNECTION_NAME);
         });
     }
 

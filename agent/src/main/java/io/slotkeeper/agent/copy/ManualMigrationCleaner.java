@@ -50,14 +50,17 @@ public final class ManualMigrationCleaner {
                     .filter(group -> group.direction() == Direction.MIGRATING)
                     .filter(group -> group.slots().intersects(slots))
                     .toList();
-            SlotSet ownedButImporting = nodes.myself().importingSlots().intersect(nodes.myself().slots());
+            SlotSet ownedButImporting =
+                    nodes.myself().importingSlots().intersect(nodes.myself().slots());
             return Future.all(open.stream()
                             .map(group -> requirePeerEmpty(
                                     nodes.node(group.peer()), group.slots().intersect(slots)))
                             .toList())
-                    .compose(empty -> node.run(OpenSlotGroup.all(open).union(ownedButImporting).intersect(slots).stream()
-                            .mapToObj(slot -> NodeRequests.of("CLUSTER", "SETSLOT", Integer.toString(slot), "STABLE"))
-                            .toList()))
+                    .compose(
+                            empty -> node.run(OpenSlotGroup.all(open).union(ownedButImporting).intersect(slots).stream()
+                                    .mapToObj(slot ->
+                                            NodeRequests.of("CLUSTER", "SETSLOT", Integer.toString(slot), "STABLE"))
+                                    .toList()))
                     .mapEmpty();
         });
     }
@@ -69,9 +72,12 @@ public final class ManualMigrationCleaner {
         }
         RedisAddress address = RedisAddress.tcp(peer.get().host(), peer.get().port());
         NodeSockets sockets = new NodeSockets(vertx, options.tls());
-        return TimeLimit.within(vertx, REPLY_TIMEOUT_MILLIS, sockets.connect(address).compose(socket -> RawCommands.logInToTarget(
-                                socket, options.credentials(), CONNECTION_NAME)
-                        .compose(in -> keys(socket, slots))))
+        return TimeLimit.within(
+                        vertx,
+                        REPLY_TIMEOUT_MILLIS,
+                        sockets.connect(address).compose(socket -> RawCommands.logInToTarget(
+                                        socket, options.credentials(), CONNECTION_NAME)
+                                .compose(in -> keys(socket, slots))))
                 .eventually(sockets::close)
                 .map(keys -> keys == 0 ? "" : "which already holds keys in these slots")
                 .otherwise(silent -> "which does not respond")

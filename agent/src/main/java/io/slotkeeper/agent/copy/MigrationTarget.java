@@ -111,8 +111,8 @@ public final class MigrationTarget {
                         .node(gate.id())
                         .map(line -> sockets.connect(RedisAddress.tcp(line.host(), line.port())))
                         .orElseGet(() -> Future.failedFuture("the target is not in the source's CLUSTER NODES")))
-                .compose(socket ->
-                        RawCommands.logInToTarget(socket, options.credentials(), CONNECTION_NAME).map(socket));
+                .compose(socket -> RawCommands.logInToTarget(socket, options.credentials(), CONNECTION_NAME)
+                        .map(socket));
     }
 
     /**

@@ -59,13 +59,15 @@ public final class MissingKeyFinder {
                         ? Future.succeededFuture(info)
                         : Future.<InfoReply>failedFuture("the new owner of the slots is a replica"))
                 .compose(info -> copied.isIn(info.text("master_replid"), info.offset(), info.resumed())
-                        ? RawCommands.sendAndReadLines(socket, counts, slots.size()).compose(MissingKeyFinder::hasAnyKey)
+                        ? RawCommands.sendAndReadLines(socket, counts, slots.size())
+                                .compose(MissingKeyFinder::hasAnyKey)
                         : Future.succeededFuture(false));
     }
 
     private static Future<Boolean> hasAnyKey(String counts) {
         return RawCommands.firstError(counts)
-                .<Future<Boolean>>map(error -> Future.failedFuture("the new owner of the slots refused to count its keys: " + error))
+                .<Future<Boolean>>map(
+                        error -> Future.failedFuture("the new owner of the slots refused to count its keys: " + error))
                 .orElseGet(() -> Future.succeededFuture(
                         counts.lines().anyMatch(count -> count.startsWith(":") && !count.equals(":0"))));
     }

@@ -55,7 +55,9 @@ final class RawCommands {
     /** Returns the first error among single-line replies, without its leading {@code -}. */
     static Optional<String> firstError(String replies) {
         int errorStart = ("\n" + replies).indexOf("\n-");
-        return errorStart < 0 ? Optional.empty() : replies.substring(errorStart + 1).lines().findFirst();
+        return errorStart < 0
+                ? Optional.empty()
+                : replies.substring(errorStart + 1).lines().findFirst();
     }
 
     /**

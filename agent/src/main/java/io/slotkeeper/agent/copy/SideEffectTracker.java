@@ -54,7 +54,9 @@ final class SideEffectTracker {
     }
 
     private static boolean mayChangeOtherKeys(NodeReply modules) {
-        return MODULE.matcher(modules.text()).results().anyMatch(module -> !FULLY_REPLICATED_MODULES.contains(module.group(1)));
+        return MODULE.matcher(modules.text())
+                .results()
+                .anyMatch(module -> !FULLY_REPLICATED_MODULES.contains(module.group(1)));
     }
 
     /**
@@ -65,7 +67,10 @@ final class SideEffectTracker {
      * @param failureListener receives the reason when tracking ends
      */
     static Future<SideEffectTracker> start(
-            NetSocket node, Optional<Credentials> credentials, Consumer<byte[]> changeListener, Consumer<String> failureListener) {
+            NetSocket node,
+            Optional<Credentials> credentials,
+            Consumer<byte[]> changeListener,
+            Consumer<String> failureListener) {
         SideEffectTracker tracker = new SideEffectTracker(node, changeListener);
         return RawCommands.logInToSource(node, credentials, "CLIENT", "SETNAME", CONNECTION_NAME)
                 .compose(in -> RawCommands.sendAndDiscard(node, new RespWriter().command("HELLO", "3")))
@@ -103,7 +108,10 @@ final class SideEffectTracker {
         switch (line.kind()) {
             case '>' -> atPushType = true;
             case '+' -> pendingReplies.remove().complete();
-            case '-' -> pendingReplies.remove().fail(SourceErrors.describe("track changed keys (CLIENT TRACKING)", line.text()));
+            case '-' ->
+                pendingReplies
+                        .remove()
+                        .fail(SourceErrors.describe("track changed keys (CLIENT TRACKING)", line.text()));
             default -> {
                 // This line starts a list of keys, or announces a flush. The replication stream also shows a flush.
             }

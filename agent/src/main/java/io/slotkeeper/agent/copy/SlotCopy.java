@@ -6,9 +6,9 @@ import io.slotkeeper.agent.node.NodeCommands;
 import io.slotkeeper.agent.node.NodeSockets;
 import io.slotkeeper.agent.node.NodeWatch;
 import io.slotkeeper.core.migrate.CopyFlowControl;
-import io.slotkeeper.core.protocol.ReplicationPosition;
-import io.slotkeeper.core.protocol.MoveStats;
 import io.slotkeeper.core.protocol.MoveProblem;
+import io.slotkeeper.core.protocol.MoveStats;
+import io.slotkeeper.core.protocol.ReplicationPosition;
 import io.slotkeeper.core.protocol.SlotCommand;
 import io.slotkeeper.core.slot.KeySlot;
 import io.slotkeeper.core.slot.SlotSet;
@@ -114,7 +114,8 @@ public final class SlotCopy {
     /** Opens all connections. Once the future completes, no later change is missed. */
     public Future<Void> begin() {
         follower.onProgress(this::advance);
-        RedisAddress to = RedisAddress.tcp(command.target().host(), command.target().port());
+        RedisAddress to =
+                RedisAddress.tcp(command.target().host(), command.target().port());
         return follower.open()
                 .compose(following -> SideEffectTracker.isNeeded(node))
                 .compose(possible -> possible ? trackSideEffects() : Future.succeededFuture())
@@ -147,8 +148,10 @@ public final class SlotCopy {
      */
     private Future<Void> logIn(NetSocket lists, NetSocket source, NetSocket target) {
         return RawCommands.logInToSource(lists, options.credentials(), "CLIENT", "SETNAME", SOURCE_CONNECTION_NAME)
-                .compose(in -> RawCommands.logInToSource(source, options.credentials(), "CLIENT", "SETNAME", SOURCE_CONNECTION_NAME))
-                .compose(in -> RawCommands.logInToTarget(target, options.credentials(), CONNECTION_NAME + command.slots()))
+                .compose(in -> RawCommands.logInToSource(
+                        source, options.credentials(), "CLIENT", "SETNAME", SOURCE_CONNECTION_NAME))
+                .compose(in ->
+                        RawCommands.logInToTarget(target, options.credentials(), CONNECTION_NAME + command.slots()))
                 .compose(in -> FunctionLibraries.copyToTarget(node, target))
                 .compose(in -> TargetKeyLossCheck.start(vertx, target))
                 .onSuccess(opened -> {
@@ -166,7 +169,9 @@ public final class SlotCopy {
      * @return whether only a few keys are left; fails with the reason if the copy has failed
      */
     public Future<Boolean> run(SlotCommand.CopySlots current) {
-        keyBudget = current.limits().maxKeys() == 0 ? Long.MAX_VALUE : current.limits().maxKeys();
+        keyBudget = current.limits().maxKeys() == 0
+                ? Long.MAX_VALUE
+                : current.limits().maxKeys();
         untilOffset = Long.MAX_VALUE;
         pace.setTolerance(current.limits().toleratedWaitNanos());
         return runUntilDone(current);
@@ -192,7 +197,9 @@ public final class SlotCopy {
                 // case.
                 .compose(
                         heard -> runUntilDone(current),
-                        broken -> failureReason.isEmpty() ? Future.failedFuture(broken) : Future.failedFuture(failureReason));
+                        broken -> failureReason.isEmpty()
+                                ? Future.failedFuture(broken)
+                                : Future.failedFuture(failureReason));
     }
 
     private Future<Boolean> runUntilDone(SlotCommand.CopySlots current) {
@@ -240,7 +247,8 @@ public final class SlotCopy {
      *     copied keys
      */
     public Future<Optional<ReplicationPosition>> verifyTarget() {
-        return keyLossCheck.orElseThrow()
+        return keyLossCheck
+                .orElseThrow()
                 .verify(pump.orElseThrow(), memory.orElseThrow().isLimited())
                 .onFailure(e -> fail(e.getMessage()));
     }
@@ -266,7 +274,8 @@ public final class SlotCopy {
 
     private Optional<byte[]> nextKey() {
         KeyNameStream listed = names.orElseThrow();
-        if (currentRun.isEmpty() || !memory.orElseThrow().checkMaySend(pump.orElseThrow().bytes())) {
+        if (currentRun.isEmpty()
+                || !memory.orElseThrow().checkMaySend(pump.orElseThrow().bytes())) {
             return Optional.empty();
         }
         boolean many = changed.isAboveHighWater();
@@ -323,7 +332,8 @@ public final class SlotCopy {
         KeyNameStream listed = names.orElseThrow();
         listed.refill();
         pump.get().pump();
-        boolean few = isFinishing() ? changed.isEmpty() && follower.offset() >= untilOffset : changed.fitsInWritePause();
+        boolean few =
+                isFinishing() ? changed.isEmpty() && follower.offset() >= untilOffset : changed.fitsInWritePause();
         boolean settled = pump.get().isIdle() || (replicated && !isFinishing());
         if (listed.isExhausted() && few && settled) {
             if (replicated) {
@@ -372,7 +382,8 @@ public final class SlotCopy {
                 String reason = "too many keys in slots " + slots() + " have changed since they were copied";
                 // Changes also pile up at a low write rate if the leader sends no command or a node hangs. Restarting
                 // the copy is enough in that case.
-                boolean changesTooFast = currentRun.isPresent() && System.nanoTime() - lastProgressNanos < STALLED_NANOS;
+                boolean changesTooFast =
+                        currentRun.isPresent() && System.nanoTime() - lastProgressNanos < STALLED_NANOS;
                 fail(changesTooFast ? MoveProblem.KEYS_CHANGE_TOO_FAST.message(reason) : reason);
             }
         }

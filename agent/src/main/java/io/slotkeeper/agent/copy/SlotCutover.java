@@ -106,7 +106,9 @@ public final class SlotCutover {
                 .compose(socket -> {
                     source = socket;
                     return TimeLimit.within(
-                            vertx, REPLY_TIMEOUT_MILLIS, RawCommands.sendAndReadAll(source, new RespWriter().command("INFO", "server")));
+                            vertx,
+                            REPLY_TIMEOUT_MILLIS,
+                            RawCommands.sendAndReadAll(source, new RespWriter().command("INFO", "server")));
                 })
                 .compose(info -> {
                     InfoReply server = InfoReply.parse(info);
@@ -139,12 +141,14 @@ public final class SlotCutover {
         return send(target, new RespWriter().command("CLUSTER", "MYID"), 2)
                 .compose(id -> id.contains(owner.id().hex())
                         ? Future.succeededFuture()
-                        : Future.failedFuture("a node other than the target is listening at " + owner.host() + ":" + owner.port()));
+                        : Future.failedFuture(
+                                "a node other than the target is listening at " + owner.host() + ":" + owner.port()));
     }
 
     private Future<NetSocket> connect(RedisAddress address) {
-        return sockets.connect(address).compose(socket -> RawCommands.logInToTarget(socket, options.credentials(), CONNECTION_NAME)
-                .map(socket));
+        return sockets.connect(address)
+                .compose(socket -> RawCommands.logInToTarget(socket, options.credentials(), CONNECTION_NAME)
+                        .map(socket));
     }
 
     /** Raises the target's config epoch above all epochs that it knows, and returns the resulting epoch. */
@@ -177,7 +181,8 @@ public final class SlotCutover {
         RespWriter out = new RespWriter();
         out.command("MULTI");
         out.command(withSlots("CLUSTER", "DELSLOTS"));
-        forEachSlot(slot -> out.command("CLUSTER", "SETSLOT", slot, "NODE", owner.id().hex()));
+        forEachSlot(slot ->
+                out.command("CLUSTER", "SETSLOT", slot, "NODE", owner.id().hex()));
         return queueAtSource(out, slots.size() + 2);
     }
 

@@ -33,21 +33,23 @@ public final class SlotCutovers {
         if (prepared.filter(next -> next.cutover().matches(slots, target)).isEmpty()) {
             discard();
             SlotCutover cutover = create(slots, target);
-            prepared = Optional.of(new Prepared(cutover, cutover.open(), vertx.setTimer(MAX_IDLE_MILLIS, old -> discard())));
+            prepared = Optional.of(
+                    new Prepared(cutover, cutover.open(), vertx.setTimer(MAX_IDLE_MILLIS, old -> discard())));
         }
     }
 
     /** Returns a cutover whose two nodes have just replied. The caller must close it. */
     public Future<SlotCutover> open(SlotSet slots, Endpoint target) {
-        boolean ready = prepared.filter(
-                        next -> next.cutover().matches(slots, target) && next.open().succeeded())
+        boolean ready = prepared.filter(next ->
+                        next.cutover().matches(slots, target) && next.open().succeeded())
                 .isPresent();
         if (!ready) {
             discard();
             return create(slots, target).open();
         }
         // Do not retry after a timeout: paused writes must not wait twice for a hung node.
-        return removePrepared().orElseThrow()
+        return removePrepared()
+                .orElseThrow()
                 .checkConnections()
                 .recover(failure -> failure instanceof TimeoutException
                         ? Future.failedFuture(failure)

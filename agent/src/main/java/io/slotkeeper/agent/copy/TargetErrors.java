@@ -38,7 +38,8 @@ final class TargetErrors {
     /** Like {@link #describe}, for an error reply to {@code FUNCTION LOAD}. */
     static String describeLibraryError(String reply) {
         return reply.startsWith("ERR ") || reply.startsWith("NOPERM ")
-                ? MoveProblem.TARGET_REFUSES.message("the target refused one of the source's function libraries (" + NodeReply.withoutArguments(reply) + ")")
+                ? MoveProblem.TARGET_REFUSES.message("the target refused one of the source's function libraries ("
+                        + NodeReply.withoutArguments(reply) + ")")
                 : describe(reply);
     }
 }

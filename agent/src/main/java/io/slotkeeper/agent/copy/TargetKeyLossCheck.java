@@ -2,8 +2,8 @@ package io.slotkeeper.agent.copy;
 
 import io.slotkeeper.agent.node.InfoReply;
 import io.slotkeeper.bus.line.TimeLimit;
-import io.slotkeeper.core.protocol.ReplicationPosition;
 import io.slotkeeper.core.protocol.MoveProblem;
+import io.slotkeeper.core.protocol.ReplicationPosition;
 import io.slotkeeper.resp.RespWriter;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -58,7 +58,8 @@ final class TargetKeyLossCheck {
      *     in time. Fails if keys may have been lost
      */
     Future<Optional<ReplicationPosition>> verify(KeyPump pump, boolean mayEvict) {
-        Future<InfoReply> replies = pump.finishWithInfo(LossCounters.infoCommands().command("INFO", "replication"));
+        Future<InfoReply> replies =
+                pump.finishWithInfo(LossCounters.infoCommands().command("INFO", "replication"));
         return TimeLimit.within(vertx, mayEvict ? REQUIRED_TIMEOUT_MILLIS : OPTIONAL_TIMEOUT_MILLIS, replies)
                 .compose(
                         this::compare,
@@ -70,7 +71,8 @@ final class TargetKeyLossCheck {
     private Future<Optional<ReplicationPosition>> compare(InfoReply target) {
         LossCounters now = LossCounters.of(target);
         if (now.evicted() > before.evicted()) {
-            return Future.failedFuture(MoveProblem.TARGET_OUT_OF_MEMORY.message("the target has evicted " + (now.evicted() - before.evicted()) + " keys during the copy, which may include copied keys"));
+            return Future.failedFuture(MoveProblem.TARGET_OUT_OF_MEMORY.message("the target has evicted "
+                    + (now.evicted() - before.evicted()) + " keys during the copy, which may include copied keys"));
         }
         if (!now.equals(before)) {
             return Future.failedFuture("the target ran CLUSTER FLUSHSLOT or reset its stats during the copy");

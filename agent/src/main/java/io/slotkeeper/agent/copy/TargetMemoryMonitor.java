@@ -61,11 +61,15 @@ final class TargetMemoryMonitor {
      * @param failureListener called once with the reason why no more keys may be sent
      */
     static Future<TargetMemoryMonitor> start(
-            NetSocket target, Optional<Credentials> credentials, Runnable readyListener, Consumer<String> failureListener) {
+            NetSocket target,
+            Optional<Credentials> credentials,
+            Runnable readyListener,
+            Consumer<String> failureListener) {
         return RawCommands.logInToTarget(target, credentials, CONNECTION_NAME).map(in -> {
             TargetMemoryMonitor memory = new TargetMemoryMonitor(target, readyListener, failureListener);
             target.handler(memory::read);
-            target.closeHandler(end -> failureListener.accept("the connection that monitors the target's memory was closed"));
+            target.closeHandler(
+                    end -> failureListener.accept("the connection that monitors the target's memory was closed"));
             return memory;
         });
     }
@@ -93,10 +97,14 @@ final class TargetMemoryMonitor {
      */
     Optional<String> rejectionReason(long sentBytes, long length) {
         if (freeMemory.isEmpty()
-                || sentBytes - sentAtAnsweredPoll() + 2 * length <= freeMemory.get().bytes()) {
+                || sentBytes - sentAtAnsweredPoll() + 2 * length
+                        <= freeMemory.get().bytes()) {
             return Optional.empty();
         }
-        return Optional.of(MoveProblem.TARGET_OUT_OF_MEMORY.message("a key of " + length + " bytes needs twice that much memory while it is transferred, but the target has room for only " + freeMemory.get().bytes() + " bytes; beyond that " + freeMemory.get().consequence()));
+        return Optional.of(MoveProblem.TARGET_OUT_OF_MEMORY.message("a key of " + length
+                + " bytes needs twice that much memory while it is transferred, but the target has room for only "
+                + freeMemory.get().bytes() + " bytes; beyond that "
+                + freeMemory.get().consequence()));
     }
 
     /** Returns whether the target has a {@code maxmemory}. */
@@ -149,7 +157,9 @@ final class TargetMemoryMonitor {
         long next = (long) (leftBytes / (FREE_MEMORY_DIVISOR * expansionFactor));
         if (leftBytes == 0 || (measured && next < MIN_STEP_BYTES)) {
             failureListener.accept(
-                    MoveProblem.TARGET_OUT_OF_MEMORY.message("the target has almost reached its maxmemory of " + free.get().limit() + " bytes; with more keys " + free.get().consequence()));
+                    MoveProblem.TARGET_OUT_OF_MEMORY.message("the target has almost reached its maxmemory of "
+                            + free.get().limit() + " bytes; with more keys "
+                            + free.get().consequence()));
         } else {
             stepBytes = Math.max(MIN_STEP_BYTES, Math.min(MAX_STEP_BYTES, next));
             readyListener.run();

@@ -7,9 +7,9 @@ import io.slotkeeper.agent.node.NodeRequests;
 import io.slotkeeper.agent.node.Request;
 import io.slotkeeper.agent.order.Outcome;
 import io.slotkeeper.core.declare.AclRules;
-import io.slotkeeper.core.protocol.NodeLocalConfig;
-import io.slotkeeper.core.protocol.Declared;
 import io.slotkeeper.core.protocol.AgentCommand;
+import io.slotkeeper.core.protocol.Declared;
+import io.slotkeeper.core.protocol.NodeLocalConfig;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -33,7 +33,8 @@ public final class DeclarationQueries {
     /** Handles {@link AgentCommand.ReadLocalConfig}. Omits the {@code default} user and the user that the agent logs in with. */
     public Future<Outcome> disclose() {
         SortedMap<String, String> defaults = new TreeMap<>();
-        NodeLocalConfig.COMMON_SETTING_DEFAULTS.forEach((name, defaultValue) -> defaults.put(Declared.SETTING + name, defaultValue));
+        NodeLocalConfig.COMMON_SETTING_DEFAULTS.forEach(
+                (name, defaultValue) -> defaults.put(Declared.SETTING + name, defaultValue));
         Declared wanted = new Declared(1, defaults);
         List<Request> queries = new ArrayList<>(DeclaredSnapshot.queries(wanted));
         queries.add(NodeRequests.of("INFO", "memory"));
@@ -43,7 +44,8 @@ public final class DeclarationQueries {
             snapshot.names().forEach(name -> own.put(name, snapshot.rules(name)));
             own.entrySet().removeIf(each -> each.getValue().equals(defaults.get(each.getKey())));
             own.keySet().removeAll(List.of(Declared.USER + agentUser, Declared.USER + "default"));
-            return Outcome.doneWith(new NodeLocalConfig(own).toText()).withStats(stats(snapshot, replies.get(replies.size() - 1)));
+            return Outcome.doneWith(new NodeLocalConfig(own).toText())
+                    .withStats(stats(snapshot, replies.get(replies.size() - 1)));
         });
     }
 
@@ -69,7 +71,8 @@ public final class DeclarationQueries {
             return Future.succeededFuture(
                     Outcome.failed(agentUserError(agentUser)).withStats(Map.of(AgentCommand.CheckUser.AGENT_USER, 1L)));
         }
-        Request request = DeclaredReconciler.request(Declared.USER + command.user(), command.rules() + " " + INVALID_RULE);
+        Request request =
+                DeclaredReconciler.request(Declared.USER + command.user(), command.rules() + " " + INVALID_RULE);
         return node.run(List.of(request)).map(replies -> {
             String error = replies.get(0).error();
             return error.contains("'" + INVALID_RULE + "'") ? Outcome.DONE : Outcome.failed(AclRules.redact(error));

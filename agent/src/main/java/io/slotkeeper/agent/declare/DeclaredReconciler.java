@@ -9,8 +9,8 @@ import io.slotkeeper.agent.node.ServingNode;
 import io.slotkeeper.core.declare.AclRules;
 import io.slotkeeper.core.protocol.Declared;
 import io.slotkeeper.core.protocol.NodeCondition;
-import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.slotkeeper.core.protocol.ProcessState;
+import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -37,7 +37,9 @@ public final class DeclaredReconciler {
     private static final Logger LOG = LoggerFactory.getLogger(DeclaredReconciler.class);
 
     private static final String AOF_NOT_LOADED =
-            "the node started without loading its AOF, and enabling the AOF now would overwrite that file." + " Add `appendonly yes` to its redis.conf; then restart the node to load the file's data, or keep" + " the data in memory with CONFIG SET appendonly yes";
+            "the node started without loading its AOF, and enabling the AOF now would overwrite that file."
+                    + " Add `appendonly yes` to its redis.conf; then restart the node to load the file's data, or keep"
+                    + " the data in memory with CONFIG SET appendonly yes";
 
     private final NodeCommands node;
     private final NodeCommands bounded;
@@ -101,7 +103,8 @@ public final class DeclaredReconciler {
         return applyAndVerify(next, newlyEnablesAof)
                 .map(errors -> {
                     if (!trial || !ownsSlots) {
-                        // A fenced node rejects every library, which says nothing about the library. It is loaded later.
+                        // A fenced node rejects every library, which says nothing about the library. It is loaded
+                        // later.
                         errors.values().removeIf(error -> error.contains(": NOREPLICAS"));
                     }
                     String all = String.join("; ", errors.values());
@@ -180,11 +183,13 @@ public final class DeclaredReconciler {
     private void compare(DeclaredSnapshot snapshot) {
         applied.keySet().removeIf(name -> !snapshot.isApplicable(name));
         drifted = applied.entrySet().stream()
-                .filter(each ->
-                        snapshot.isReadable(each.getKey()) && !each.getValue().reported().equals(snapshot.comparable(each.getKey())))
+                .filter(each -> snapshot.isReadable(each.getKey())
+                        && !each.getValue().reported().equals(snapshot.comparable(each.getKey())))
                 .collect(Collectors.toMap(Map.Entry::getKey, each -> snapshot.rules(each.getKey())));
         boolean lacksLibrary = declared.values().keySet().stream()
-                .anyMatch(name -> name.startsWith(Declared.FUNCTION) && snapshot.isApplicable(name) && !applied.containsKey(name));
+                .anyMatch(name -> name.startsWith(Declared.FUNCTION)
+                        && snapshot.isApplicable(name)
+                        && !applied.containsKey(name));
         if (lacksLibrary || (protectsAof && !mayOverwriteAof(snapshot))) {
             // The node's role has changed, or the node rejected writes during the last attempt.
             reapply();
@@ -192,7 +197,8 @@ public final class DeclaredReconciler {
     }
 
     private void reapply() {
-        apply(declared, false).onFailure(e -> LOG.debug("Lost the node while applying the managed users, settings and functions", e));
+        apply(declared, false)
+                .onFailure(e -> LOG.debug("Lost the node while applying the managed users, settings and functions", e));
     }
 
     /** Adds the applied revision, the errors and any drift to the node's condition. */
@@ -221,7 +227,10 @@ public final class DeclaredReconciler {
             String now = present.comparable(name);
             boolean alreadyLoaded = name.startsWith(Declared.FUNCTION) && now.equals(value);
             boolean alreadyRemoved = Declared.isRemoved(name, value) && now.isEmpty();
-            if (!present.isApplicable(name) || alreadyLoaded || alreadyRemoved || new AppliedValue(value, now).equals(applied.get(name))) {
+            if (!present.isApplicable(name)
+                    || alreadyLoaded
+                    || alreadyRemoved
+                    || new AppliedValue(value, now).equals(applied.get(name))) {
                 return;
             }
             if (name.equals(Declared.USER + agentUser())) {
@@ -258,7 +267,9 @@ public final class DeclaredReconciler {
      * before, it was disabled manually.
      */
     private boolean mayOverwriteAof(DeclaredSnapshot present) {
-        return ownsSlots && present.rules(Declared.APPEND_ONLY).equals("no") && !applied.containsKey(Declared.APPEND_ONLY);
+        return ownsSlots
+                && present.rules(Declared.APPEND_ONLY).equals("no")
+                && !applied.containsKey(Declared.APPEND_ONLY);
     }
 
     private String agentUser() {

@@ -86,7 +86,8 @@ final class DeclaredSnapshot {
                         fields.getOrDefault("library_code", ""));
             }
         }
-        return new DeclaredSnapshot(rules, unreadable, InfoReply.parse(replies.get(0).text()).text("run_id"), primary);
+        return new DeclaredSnapshot(
+                rules, unreadable, InfoReply.parse(replies.get(0).text()).text("run_id"), primary);
     }
 
     /** Returns the run ID of the process that replied. */

@@ -62,7 +62,8 @@ public final class ImportGate {
     /** Starts accepting connections. */
     public Future<Void> start() {
         if (tls.filter(files -> files.identity().isEmpty()).isPresent()) {
-            LOG.info("The migration port is disabled because the agent has no TLS certificate; migrated keys are sent directly to the node");
+            LOG.info(
+                    "The migration port is disabled because the agent has no TLS certificate; migrated keys are sent directly to the node");
             return Future.succeededFuture();
         }
         return vertx.createNetServer(options())
@@ -72,7 +73,9 @@ public final class ImportGate {
                 .onSuccess(listening -> server = Optional.of(listening))
                 .<Void>mapEmpty()
                 .recover(bindFailure -> Future.failedFuture(new IllegalStateException(
-                        "the agent's port " + endpoints.importPort() + " for key migration cannot be used on " + endpoints.host() + " (" + bindFailure.getMessage() + "); give another --migration-port",
+                        "the agent's port " + endpoints.importPort() + " for key migration cannot be used on "
+                                + endpoints.host() + " (" + bindFailure.getMessage()
+                                + "); give another --migration-port",
                         bindFailure)));
     }
 
@@ -113,7 +116,8 @@ public final class ImportGate {
         NodeSockets sockets = new NodeSockets(vertx, tls, CONNECT_TIMEOUT_MILLIS);
         sockets.connect(node)
                 .onSuccess(target -> {
-                    ImportSession session = new ImportSession(source, target, commands, recentImports, isNewestConnection, this::drained);
+                    ImportSession session = new ImportSession(
+                            source, target, commands, recentImports, isNewestConnection, this::drained);
                     sessions.add(session);
                     session.start().onComplete(ended -> {
                         sessions.remove(session);

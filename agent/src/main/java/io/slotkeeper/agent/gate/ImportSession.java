@@ -130,7 +130,8 @@ final class ImportSession {
             try {
                 scanner.scan(chunk);
             } catch (IllegalArgumentException e) {
-                LOG.warn("Unexpected command from {} on the migration port: {}", source.remoteAddress(), e.getMessage());
+                LOG.warn(
+                        "Unexpected command from {} on the migration port: {}", source.remoteAddress(), e.getMessage());
                 abandoned = true;
             }
             if (abandoned) {
@@ -255,7 +256,8 @@ final class ImportSession {
      * even one in a full sync.
      */
     private void onWaitUnconfirmed() {
-        List<PendingReply> waiting = pendingReplies.stream().filter(answer -> answer.awaitsReplica).toList();
+        List<PendingReply> waiting =
+                pendingReplies.stream().filter(answer -> answer.awaitsReplica).toList();
         commands.run(NodeRequests.INFO_REPLICATION)
                 .map(info -> InfoReply.parse(info.text()))
                 .map(info -> info.isPrimary() && !info.hasReplicas())
@@ -302,16 +304,19 @@ final class ImportSession {
             if (reply.isAbsent()) {
                 return reply.isError() ? busyKeyError : "-TRYAGAIN the other copy has gone meanwhile";
             }
-            return compare(command, Fingerprint.of(reply.bytes()), known.map(RecentImports.Copy::fingerprint), busyKeyError);
+            return compare(
+                    command, Fingerprint.of(reply.bytes()), known.map(RecentImports.Copy::fingerprint), busyKeyError);
         });
     }
 
-    private static String compare(RestoreCommand command, Fingerprint existing, Optional<Fingerprint> imported, String busyKeyError) {
-        if (existing.isSameValue(command.fingerprint()) || imported.filter(existing::isSameValue).isPresent()) {
+    private static String compare(
+            RestoreCommand command, Fingerprint existing, Optional<Fingerprint> imported, String busyKeyError) {
+        if (existing.isSameValue(command.fingerprint())
+                || imported.filter(existing::isSameValue).isPresent()) {
             return STALE;
         }
-        boolean leftover = imported.filter(
-                        importedPrint -> existing.isCertainlyDifferent(importedPrint) || command.fingerprint().isSameValue(importedPrint))
+        boolean leftover = imported.filter(importedPrint -> existing.isCertainlyDifferent(importedPrint)
+                        || command.fingerprint().isSameValue(importedPrint))
                 .isPresent();
         return leftover ? OK : busyKeyError;
     }

@@ -17,21 +17,21 @@ import io.slotkeeper.core.lease.LeaseEffect;
 import io.slotkeeper.core.lease.LeaseEvent;
 import io.slotkeeper.core.lease.LeaseKeeper;
 import io.slotkeeper.core.lease.PeerLeaseGranter;
+import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.AgentIdentity;
 import io.slotkeeper.core.protocol.AgentLeaseStatus;
-import io.slotkeeper.core.protocol.PeerLeaseReply;
-import io.slotkeeper.core.protocol.PeerLeaseRequest;
-import io.slotkeeper.core.protocol.LeasePeer;
+import io.slotkeeper.core.protocol.FencingToken;
 import io.slotkeeper.core.protocol.Guard;
 import io.slotkeeper.core.protocol.GuardStatus;
 import io.slotkeeper.core.protocol.KillReason;
 import io.slotkeeper.core.protocol.LeaseGrant;
+import io.slotkeeper.core.protocol.LeasePeer;
 import io.slotkeeper.core.protocol.LeaseTiming;
 import io.slotkeeper.core.protocol.NodeRole;
-import io.slotkeeper.core.protocol.ReportedNodeState;
-import io.slotkeeper.core.protocol.AgentCommand;
+import io.slotkeeper.core.protocol.PeerLeaseReply;
+import io.slotkeeper.core.protocol.PeerLeaseRequest;
 import io.slotkeeper.core.protocol.ProcessState;
-import io.slotkeeper.core.protocol.FencingToken;
+import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.slotkeeper.core.protocol.ViewDigest;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -79,7 +79,8 @@ public final class LeaseGuard implements WriteGuard {
      *
      * @param endpoints the address at which other agents reach this agent
      */
-    public LeaseGuard(Vertx vertx, AgentEndpoints endpoints, NodeDriver driver, NodeSettings settings, DataTracker data) {
+    public LeaseGuard(
+            Vertx vertx, AgentEndpoints endpoints, NodeDriver driver, NodeSettings settings, DataTracker data) {
         this.vertx = vertx;
         this.driver = driver;
         this.node = driver.node();
@@ -172,8 +173,8 @@ public final class LeaseGuard implements WriteGuard {
     public void onPromoting(AgentCommand.Promote command, Guard guard) {
         node.state()
                 .view()
-                .ifPresent(
-                        view -> step(new LeaseEvent.Promoted(view.runId(), System.nanoTime(), command.timing(), guard)));
+                .ifPresent(view ->
+                        step(new LeaseEvent.Promoted(view.runId(), System.nanoTime(), command.timing(), guard)));
     }
 
     @Override
@@ -243,7 +244,8 @@ public final class LeaseGuard implements WriteGuard {
         } else if (effect instanceof LeaseEffect.RequestPeerLease ask) {
             ask.peers().forEach(peer -> requestPeerLease(ask, peer));
         } else if (effect instanceof LeaseEffect.Fence) {
-            LOG.warn("Fencing the node: it has neither a lease from the leader nor peer leases from the agents of all its replicas");
+            LOG.warn(
+                    "Fencing the node: it has neither a lease from the leader nor peer leases from the agents of all its replicas");
             fences.onLeaseExpired();
             fence();
         } else if (effect instanceof LeaseEffect.Refence) {
@@ -319,7 +321,8 @@ public final class LeaseGuard implements WriteGuard {
     }
 
     private void refence() {
-        LOG.warn("The node's fence was lifted externally. Fencing it again, because another node may be serving its slots");
+        LOG.warn(
+                "The node's fence was lifted externally. Fencing it again, because another node may be serving its slots");
         node.runAndRefresh(driver.fence()).onFailure(e -> LOG.warn("The fence could not be set: {}", e.getMessage()));
     }
 

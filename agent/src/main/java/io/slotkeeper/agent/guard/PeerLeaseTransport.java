@@ -5,10 +5,10 @@ import io.slotkeeper.bus.access.ClusterRole;
 import io.slotkeeper.bus.line.Framing;
 import io.slotkeeper.core.codec.MalformedEncodingException;
 import io.slotkeeper.core.map.NodeId;
-import io.slotkeeper.core.protocol.PeerLeaseReply;
-import io.slotkeeper.core.protocol.PeerLeaseRequest;
 import io.slotkeeper.core.protocol.LeasePeer;
 import io.slotkeeper.core.protocol.LeaseTiming;
+import io.slotkeeper.core.protocol.PeerLeaseReply;
+import io.slotkeeper.core.protocol.PeerLeaseRequest;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
@@ -45,7 +45,8 @@ final class PeerLeaseTransport {
         this.vertx = vertx;
         this.endpoints = endpoints;
         NetClientOptions plain = new NetClientOptions().setConnectTimeout(CONNECT_TIMEOUT_MILLIS);
-        this.client = vertx.createNetClient(endpoints.identity()
+        this.client = vertx.createNetClient(endpoints
+                .identity()
                 .map(own -> own.secure(plain, ClusterRole.AGENT))
                 .orElse(plain));
     }
@@ -55,16 +56,20 @@ final class PeerLeaseTransport {
         // Use an idle timeout, because a peer that vanishes after connecting never closes its connection.
         NetServerOptions plain =
                 new NetServerOptions().setIdleTimeout(CONNECT_TIMEOUT_MILLIS).setIdleTimeoutUnit(TimeUnit.MILLISECONDS);
-        return vertx.createNetServer(endpoints.identity()
+        return vertx.createNetServer(endpoints
+                        .identity()
                         .map(own -> own.secure(plain, ClusterRole.AGENT))
                         .orElse(plain))
-                .connectHandler(socket -> Framing.read(socket, MAX_MESSAGE_BYTES, bytes -> answer(socket, bytes, handler)))
+                .connectHandler(
+                        socket -> Framing.read(socket, MAX_MESSAGE_BYTES, bytes -> answer(socket, bytes, handler)))
                 .exceptionHandler(failure -> endpoints.identity().ifPresent(own -> own.onHandshakeFailure(failure)))
                 .listen(endpoints.peerLeasePort(), endpoints.host())
                 .onSuccess(this::onListening)
                 .<Void>mapEmpty()
                 .recover(bindFailure -> Future.failedFuture(new IllegalStateException(
-                        "the agent's port " + endpoints.peerLeasePort() + " for peer leases cannot be used on " + endpoints.host() + " (" + bindFailure.getMessage() + "); give another --peer-lease-port",
+                        "the agent's port " + endpoints.peerLeasePort() + " for peer leases cannot be used on "
+                                + endpoints.host() + " (" + bindFailure.getMessage()
+                                + "); give another --peer-lease-port",
                         bindFailure)));
     }
 
@@ -83,10 +88,7 @@ final class PeerLeaseTransport {
         try {
             Framing.write(socket, handler.apply(PeerLeaseRequest.decode(bytes)).encode());
         } catch (MalformedEncodingException e) {
-            LOG.warn(
-                    "Failed to decode a peer lease request from {}: {}",
-                    socket.remoteAddress(),
-                    e.getMessage());
+            LOG.warn("Failed to decode a peer lease request from {}: {}", socket.remoteAddress(), e.getMessage());
             socket.close();
         }
     }

@@ -64,7 +64,8 @@ public final class HealthServer {
             case "/health/ready" ->
                 notReady.get().ifPresentOrElse(reason -> text(request, 503, reason), () -> text(request, 200, "ready"));
             case "/metrics" -> metrics(request);
-            default -> text(request, 404, "not found; the available paths are /health/live, /health/ready and /metrics");
+            default ->
+                text(request, 404, "not found; the available paths are /health/live, /health/ready and /metrics");
         }
     }
 
@@ -75,7 +76,10 @@ public final class HealthServer {
             request.response().end(scrape.get());
         } else {
             request.response().putHeader("WWW-Authenticate", "Bearer realm=\"slotkeeper\"");
-            text(request, 401, "a token from the agent's --api-tokens-file is required: send Authorization: Bearer TOKEN");
+            text(
+                    request,
+                    401,
+                    "a token from the agent's --api-tokens-file is required: send Authorization: Bearer TOKEN");
         }
     }
 

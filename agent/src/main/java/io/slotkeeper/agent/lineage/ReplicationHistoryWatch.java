@@ -13,9 +13,9 @@ import io.slotkeeper.core.lease.DataTracker;
 import io.slotkeeper.core.lease.HistoryMarker;
 import io.slotkeeper.core.protocol.DataReport;
 import io.slotkeeper.core.protocol.GuardedCommand;
+import io.slotkeeper.core.protocol.ProcessState;
 import io.slotkeeper.core.protocol.ReplicationHistory;
 import io.slotkeeper.core.protocol.ReportedNodeState;
-import io.slotkeeper.core.protocol.ProcessState;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.util.List;
@@ -93,7 +93,9 @@ public final class ReplicationHistoryWatch {
         if (memory.isDue(view, now - lastCheckNanos)) {
             checking = true;
             lastCheckNanos = now;
-            check(view).onComplete(done -> checking = false).onFailure(e -> LOG.debug("Failed to read the node's replication history", e));
+            check(view)
+                    .onComplete(done -> checking = false)
+                    .onFailure(e -> LOG.debug("Failed to read the node's replication history", e));
         }
     }
 
@@ -132,7 +134,8 @@ public final class ReplicationHistoryWatch {
             linkProblem = "";
         } else if (!diagnosing) {
             diagnosing = true;
-            linkDiagnosis.diagnose(node, replication)
+            linkDiagnosis
+                    .diagnose(node, replication)
                     .onSuccess(found -> linkProblem = found)
                     .onFailure(e -> LOG.debug("Failed to diagnose the link to the primary", e))
                     .onComplete(done -> diagnosing = false);

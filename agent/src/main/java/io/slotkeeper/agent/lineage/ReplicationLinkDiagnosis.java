@@ -53,8 +53,8 @@ final class ReplicationLinkDiagnosis {
                 .compose(login -> primaryConnection.run(replicaLogin(value(login.get(0)), value(login.get(1)))))
                 .map(replies -> explain(replies, primary))
                 .recover(failure -> failure instanceof NodeLostException
-                        ? Future.succeededFuture(
-                                "the replica's agent cannot reach " + primary + ": check the network" + " between the two nodes and, with TLS, the certificates")
+                        ? Future.succeededFuture("the replica's agent cannot reach " + primary + ": check the network"
+                                + " between the two nodes and, with TLS, the certificates")
                         : Future.failedFuture(failure))
                 .eventually(primaryConnection::close);
     }
@@ -71,13 +71,15 @@ final class ReplicationLinkDiagnosis {
     private static String explain(List<NodeReply> replies, String primary) {
         if (replies.size() > 1 && replies.get(0).isError()) {
             return primary
-                    + " rejects the replica's user and password: set the replica's masteruser and masterauth to credentials that " + primary + " accepts";
+                    + " rejects the replica's user and password: set the replica's masteruser and masterauth to credentials that "
+                    + primary + " accepts";
         }
         if (replies.get(replies.size() - 1).isError("NOAUTH")) {
             return primary + " requires a password, but the replica has none: set the replica's masterauth";
         }
         return primary
-                + " accepts the replica's login, but the sync fails: check both server logs; common causes are the primary's" + " client-output-buffer-limit for replicas, a full disk, or a permission that the masteruser lacks";
+                + " accepts the replica's login, but the sync fails: check both server logs; common causes are the primary's"
+                + " client-output-buffer-limit for replicas, a full disk, or a permission that the masteruser lacks";
     }
 
     private static String value(NodeReply setting) {

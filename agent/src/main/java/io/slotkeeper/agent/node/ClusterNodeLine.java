@@ -122,7 +122,8 @@ public record ClusterNodeLine(
             String word = words[i];
             int dash = word.indexOf('-');
             if (word.startsWith("[") && dash > 0) {
-                slotsBySuffix.computeIfAbsent(word.substring(dash), suffix -> new BitSet())
+                slotsBySuffix
+                        .computeIfAbsent(word.substring(dash), suffix -> new BitSet())
                         .set(Integer.parseInt(word, 1, dash, 10));
             }
         }

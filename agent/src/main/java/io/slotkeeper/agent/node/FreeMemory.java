@@ -26,8 +26,7 @@ public record FreeMemory(long bytes, long limit, String policy) {
         }
         long used = info.number("used_memory", 0) - info.number("mem_not_counted_for_evict", 0);
         long reserve = Math.max(MIN_RESERVE_BYTES, Math.min(MAX_RESERVE_BYTES, limit / RESERVE_DIVISOR));
-        return Optional.of(
-                new FreeMemory(Math.max(0, limit - used - reserve), limit, info.text("maxmemory_policy")));
+        return Optional.of(new FreeMemory(Math.max(0, limit - used - reserve), limit, info.text("maxmemory_policy")));
     }
 
     /** Describes what the node would do if it received more data than fits. */

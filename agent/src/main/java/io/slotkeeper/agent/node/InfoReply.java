@@ -180,7 +180,9 @@ public final class InfoReply {
             String replica = text("slave" + i);
             Matcher lag = LAG.matcher(replica);
             boolean withinMaxLag = lag.find() && Long.parseLong(lag.group(1)) <= MAX_LAG_SECONDS;
-            count += withinMaxLag && replica.contains("state=online") && isMigrationReader(replica) == migrationReaders ? 1 : 0;
+            count += withinMaxLag && replica.contains("state=online") && isMigrationReader(replica) == migrationReaders
+                    ? 1
+                    : 0;
         }
         return count;
     }
@@ -224,6 +226,8 @@ public final class InfoReply {
     /** Returns the previous replication ID and the offset at which it ended on this node. */
     public ResumePoint resumed() {
         String former = text("master_replid2");
-        return NO_REPLICATION_ID.startsWith(former) ? ResumePoint.UNKNOWN : new ResumePoint(former, number("second_repl_offset", -1));
+        return NO_REPLICATION_ID.startsWith(former)
+                ? ResumePoint.UNKNOWN
+                : new ResumePoint(former, number("second_repl_offset", -1));
     }
 }

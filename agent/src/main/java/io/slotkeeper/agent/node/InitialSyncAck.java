@@ -1,7 +1,7 @@
 package io.slotkeeper.agent.node;
 
-import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.slotkeeper.core.protocol.ProcessState;
+import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.vertx.core.Future;
 import java.util.Optional;
 import org.slf4j.Logger;
@@ -51,7 +51,8 @@ public final class InitialSyncAck {
                 || linked.filter(view -> view.offset() != linkedAtOffset).isPresent()) {
             stop();
         } else if (linked.isPresent()) {
-            node.run(GETACK).onSuccess(refusal -> LOG.debug("The replica rejected REPLCONF GETACK: {}", refusal.error()));
+            node.run(GETACK)
+                    .onSuccess(refusal -> LOG.debug("The replica rejected REPLCONF GETACK: {}", refusal.error()));
         }
     }
 

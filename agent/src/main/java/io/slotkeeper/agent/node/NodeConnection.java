@@ -217,7 +217,8 @@ public final class NodeConnection implements NodeCommands {
             }
             // Reconnect before notifying the listener, because a refused connection is what shows that the process is
             // down.
-            Optional<IOException> refusal = listener.needsConnection() ? ClosedPort.probeRefusal(address) : Optional.empty();
+            Optional<IOException> refusal =
+                    listener.needsConnection() ? ClosedPort.probeRefusal(address) : Optional.empty();
             if (refusal.isEmpty()) {
                 connect();
             }

@@ -7,8 +7,8 @@ import io.slotkeeper.core.protocol.FenceValue;
 import io.slotkeeper.core.protocol.NodeConfig;
 import io.slotkeeper.core.protocol.NodeProblem;
 import io.slotkeeper.core.protocol.NodeRole;
-import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.slotkeeper.core.protocol.ReplicaRequirement;
+import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.slotkeeper.core.protocol.ResumePoint;
 import io.slotkeeper.core.protocol.SyncGuard;
 import io.slotkeeper.resp.Keyspace;
@@ -312,7 +312,8 @@ public final class NodeProbe {
         settings.recordMinReplicas(minReplicas);
         settings.recordMaxLag(maxLag);
         reportedSettings.put(FenceValue.SETTING, Integer.toString(settings.requiredReplicas()));
-        settings.nodeTimeout().ifPresent(regularTimeout -> reportedSettings.put(NodeSettings.NODE_TIMEOUT, regularTimeout));
+        settings.nodeTimeout()
+                .ifPresent(regularTimeout -> reportedSettings.put(NodeSettings.NODE_TIMEOUT, regularTimeout));
         config = NodeConfig.of(reportedSettings);
         hasRequiredSettings = NodeConfig.areAsRequired(reportedSettings);
         if (hasRequiredSettings) {
@@ -320,7 +321,9 @@ public final class NodeProbe {
         }
         syncHeld = SyncGuard.of(config.syncDelaySeconds()).awaitsLeader();
         ignoresSyncDelay = !config.disklessSync()
-                || !reportedSettings.getOrDefault(NodeSettings.SYNC_MAX_REPLICAS, "0").equals("0");
+                || !reportedSettings
+                        .getOrDefault(NodeSettings.SYNC_MAX_REPLICAS, "0")
+                        .equals("0");
     }
 
     private Optional<NodeProblem> serverProblem() {

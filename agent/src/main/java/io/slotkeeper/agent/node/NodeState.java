@@ -1,8 +1,8 @@
 package io.slotkeeper.agent.node;
 
 import io.slotkeeper.core.protocol.NodeProblem;
-import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.slotkeeper.core.protocol.ProcessState;
+import io.slotkeeper.core.protocol.ReportedNodeState;
 import java.util.Optional;
 
 /**
@@ -16,4 +16,8 @@ import java.util.Optional;
  * @param view the state that the node last reported
  */
 public record NodeState(
-        ProcessState process, long downMicros, long silentMicros, NodeProblem problem, Optional<ReportedNodeState> view) {}
+        ProcessState process,
+        long downMicros,
+        long silentMicros,
+        NodeProblem problem,
+        Optional<ReportedNodeState> view) {}

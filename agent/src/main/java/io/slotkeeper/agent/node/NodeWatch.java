@@ -2,11 +2,11 @@ package io.slotkeeper.agent.node;
 
 import io.slotkeeper.agent.AgentOptions;
 import io.slotkeeper.agent.AgentTiming;
-import io.slotkeeper.agent.process.ProcessLiveness;
 import io.slotkeeper.agent.process.NodeProcess;
+import io.slotkeeper.agent.process.ProcessLiveness;
 import io.slotkeeper.core.protocol.NodeProblem;
-import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.slotkeeper.core.protocol.ProcessState;
+import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.util.ArrayDeque;
@@ -147,7 +147,8 @@ public final class NodeWatch implements NodeConnection.Listener, WatchedNode {
     }
 
     private ProcessState classifySilence(long silent, long now) {
-        boolean silenceAllowed = now - silenceAllowedUntil < 0 || (silent < LARGEST_VALUE_MILLIS * 1_000_000 && probe.isImporting());
+        boolean silenceAllowed =
+                now - silenceAllowedUntil < 0 || (silent < LARGEST_VALUE_MILLIS * 1_000_000 && probe.isImporting());
         return osProcess.classifySilence(silent, silenceAllowed);
     }
 
@@ -199,7 +200,8 @@ public final class NodeWatch implements NodeConnection.Listener, WatchedNode {
                         && now - fullProbeAt < timing.retry().toNanos())) {
             return Future.succeededFuture();
         }
-        Future<Void> done = identified && problems.problem() == NodeProblem.NONE ? sendProbe(depth(now)) : sendInitialProbe();
+        Future<Void> done =
+                identified && problems.problem() == NodeProblem.NONE ? sendProbe(depth(now)) : sendInitialProbe();
         exitWatch.checkUnlessAnswered(done);
         // Ignore the failure: onDisconnected() handles a lost connection, and the next heartbeat reports it.
         return done.otherwiseEmpty();
@@ -359,7 +361,8 @@ public final class NodeWatch implements NodeConnection.Listener, WatchedNode {
     }
 
     private NodeProbe.Depth depth(long now) {
-        boolean full = now - fullProbeAt >= FULL_PROBE_INTERVAL_NANOS || now - viewChangedAt < FULL_PROBE_INTERVAL_NANOS;
+        boolean full =
+                now - fullProbeAt >= FULL_PROBE_INTERVAL_NANOS || now - viewChangedAt < FULL_PROBE_INTERVAL_NANOS;
         return full ? NodeProbe.Depth.FULL : NodeProbe.Depth.LIGHT;
     }
 
@@ -380,7 +383,8 @@ public final class NodeWatch implements NodeConnection.Listener, WatchedNode {
     }
 
     private long silentNanos(long now) {
-        long since = silence.silentSince(pendingProbes.isEmpty() ? connection.connectingSince() : pendingProbes.getFirst());
+        long since =
+                silence.silentSince(pendingProbes.isEmpty() ? connection.connectingSince() : pendingProbes.getFirst());
         return since == 0 ? 0 : silence.measureNanos(since, now);
     }
 

@@ -1,7 +1,7 @@
 package io.slotkeeper.agent.node;
 
-import io.slotkeeper.agent.process.ProcessLiveness;
 import io.slotkeeper.agent.process.NodeProcess.LivenessCheck;
+import io.slotkeeper.agent.process.ProcessLiveness;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.util.Optional;
@@ -35,7 +35,8 @@ final class ProcessExitWatch {
      * @param livenessOfRun checks the process with the given run ID
      * @param onExit called when the connected process is exiting or has exited
      */
-    ProcessExitWatch(Vertx vertx, Function<String, Future<ProcessLiveness>> livenessOfRun, Consumer<ProcessLiveness> onExit) {
+    ProcessExitWatch(
+            Vertx vertx, Function<String, Future<ProcessLiveness>> livenessOfRun, Consumer<ProcessLiveness> onExit) {
         this.vertx = vertx;
         this.livenessOfRun = livenessOfRun;
         this.onExit = onExit;
@@ -64,13 +65,16 @@ final class ProcessExitWatch {
 
     /** Checks whether the process is still running. */
     void checkProcess(long now) {
-        runId.ifPresent(run -> livenessOfRun.apply(run).onSuccess(liveness -> onCheckResult(new LivenessCheck(run, liveness, now))));
+        runId.ifPresent(run ->
+                livenessOfRun.apply(run).onSuccess(liveness -> onCheckResult(new LivenessCheck(run, liveness, now))));
     }
 
     /** Handles the result of a liveness check. */
     void onCheckResult(LivenessCheck result) {
         if (result.liveness() != ProcessLiveness.RUNNING && runId.equals(Optional.of(result.runId()))) {
-            exitingSeenNanos = result.liveness() == ProcessLiveness.EXITING ? OptionalLong.of(result.nanos()) : OptionalLong.empty();
+            exitingSeenNanos = result.liveness() == ProcessLiveness.EXITING
+                    ? OptionalLong.of(result.nanos())
+                    : OptionalLong.empty();
             onExit.accept(result.liveness());
         }
     }

@@ -1,7 +1,7 @@
 package io.slotkeeper.agent.node;
 
-import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.slotkeeper.core.protocol.ProcessState;
+import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.vertx.core.Future;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -39,12 +39,16 @@ public final class ReplicaAckRequester {
         boolean due = second != lastRequestSecond && lastRequest.isComplete() && state.process() == ProcessState.UP;
         if (due && state.view().filter(this::needsAcks).isPresent()) {
             lastRequestSecond = second;
-            lastRequest = node.run(REQUEST_ACKS).onFailure(e -> LOG.debug("Failed to request acknowledgements from the replicas", e));
+            lastRequest = node.run(REQUEST_ACKS)
+                    .onFailure(e -> LOG.debug("Failed to request acknowledgements from the replicas", e));
         }
     }
 
     private boolean needsAcks(ReportedNodeState view) {
-        return view.configured() && !view.fenced() && view.replicaRequirement().required() > 0 && settings.hasStrictLag();
+        return view.configured()
+                && !view.fenced()
+                && view.replicaRequirement().required() > 0
+                && settings.hasStrictLag();
     }
 
     /** Closes the connection. */

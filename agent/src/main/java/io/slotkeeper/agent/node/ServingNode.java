@@ -25,7 +25,8 @@ public final class ServingNode implements NodeCommands {
     private static Future<List<NodeReply>> failIfNotServing(List<NodeReply> replies) {
         for (NodeReply reply : replies) {
             if (reply.isError("BUSY") || reply.isError("LOADING")) {
-                return Future.failedFuture(new NodeLostException(true, "the node is not serving commands: " + reply.error()));
+                return Future.failedFuture(
+                        new NodeLostException(true, "the node is not serving commands: " + reply.error()));
             }
         }
         return Future.succeededFuture(replies);

@@ -1,7 +1,7 @@
 package io.slotkeeper.agent.node;
 
-import io.slotkeeper.agent.process.ProcessLiveness;
 import io.slotkeeper.agent.process.NodeProcess;
+import io.slotkeeper.agent.process.ProcessLiveness;
 import io.slotkeeper.agent.process.ShutdownSave;
 import io.vertx.core.Future;
 import java.util.ArrayList;
@@ -49,7 +49,10 @@ final class ShutdownFence {
     Future<ProcessLiveness> checkLiveness(String runId) {
         return process.checkLiveness(runId)
                 .compose(liveness -> liveness == ProcessLiveness.RUNNING && settings.isManaged()
-                        ? isShuttingDown(runId).map(shuttingDown -> shuttingDown && queueFence() ? ProcessLiveness.EXITING : ProcessLiveness.RUNNING)
+                        ? isShuttingDown(runId)
+                                .map(shuttingDown -> shuttingDown && queueFence()
+                                        ? ProcessLiveness.EXITING
+                                        : ProcessLiveness.RUNNING)
                         : Future.succeededFuture(liveness));
     }
 

@@ -74,7 +74,9 @@ public final class SideConnection implements NodeCommands, NodeConnection.Listen
                 .recover(e -> Future.failedFuture(
                         e instanceof TimeoutException
                                 ? new NodeLostException(
-                                        false, "could not open a second connection to the node within " + timeoutMillis + " ms")
+                                        false,
+                                        "could not open a second connection to the node within " + timeoutMillis
+                                                + " ms")
                                 : e));
     }
 

@@ -47,7 +47,8 @@ final class SyncGuardKeeper {
                                 "The node at {} refused to block full syncs and may overwrite its replicas: {}",
                                 address,
                                 reply.error())))
-                .onFailure(e -> LOG.warn("Lost the connection to the node at {} before its full syncs were blocked", address));
+                .onFailure(e ->
+                        LOG.warn("Lost the connection to the node at {} before its full syncs were blocked", address));
     }
 
     /**

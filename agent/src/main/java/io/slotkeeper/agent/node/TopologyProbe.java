@@ -1,9 +1,9 @@
 package io.slotkeeper.agent.node;
 
 import io.slotkeeper.core.map.NodeId;
-import io.slotkeeper.core.protocol.TopologyAnomalies;
 import io.slotkeeper.core.protocol.NodeProblem;
 import io.slotkeeper.core.protocol.ReportedNodeState;
+import io.slotkeeper.core.protocol.TopologyAnomalies;
 import io.slotkeeper.core.slot.SlotSet;
 import java.util.List;
 import java.util.Map;

@@ -73,8 +73,8 @@ public final class NodeProcess {
     public NodeProcess(Vertx vertx, AgentTiming timing, Consumer<LivenessCheck> onDeath) {
         this.onDeath = onDeath;
         this.vertx = vertx;
-        this.hangDetector =
-                new HangDetector(timing.hangAfter().toNanos(), timing.busyAfter().toNanos());
+        this.hangDetector = new HangDetector(
+                timing.hangAfter().toNanos(), timing.busyAfter().toNanos());
     }
 
     /** Looks up the process that the node has reported, unless it is already known. */
@@ -208,8 +208,8 @@ public final class NodeProcess {
      */
     public Future<Long> waitedNanos(String runId) {
         return processOf(runId)
-                .compose(process ->
-                        vertx.executeBlocking(() -> readSchedStat(process), false).map(process.waiting::update))
+                .compose(process -> vertx.executeBlocking(() -> readSchedStat(process), false)
+                        .map(process.waiting::update))
                 .otherwise(0L);
     }
 
@@ -259,7 +259,9 @@ public final class NodeProcess {
     private Future<IdentifiedProcess> processOf(String runId) {
         return found.filter(f -> f.runId.equals(runId))
                 .map(Future::succeededFuture)
-                .orElseGet(() -> Future.failedFuture("the agent cannot see the server process with that run ID, or is not permitted to signal" + " it; stop or restart the server by other means"));
+                .orElseGet(() -> Future.failedFuture(
+                        "the agent cannot see the server process with that run ID, or is not permitted to signal"
+                                + " it; stop or restart the server by other means"));
     }
 
     private Future<Void> kill(IdentifiedProcess target) {
@@ -307,7 +309,8 @@ public final class NodeProcess {
     }
 
     /** Waits until the process reaches a state or exits. */
-    private Future<Void> awaitState(IdentifiedProcess process, Predicate<ProcessStat> reached, long deadlineNanos, String timeoutMessage) {
+    private Future<Void> awaitState(
+            IdentifiedProcess process, Predicate<ProcessStat> reached, long deadlineNanos, String timeoutMessage) {
         return vertx.executeBlocking(
                         () -> stat(process).filter(reached.negate()).isEmpty(), false)
                 .otherwise(true)
@@ -317,7 +320,8 @@ public final class NodeProcess {
                     }
                     return System.nanoTime() - deadlineNanos > 0
                             ? Future.failedFuture("process " + process.handle.pid() + " " + timeoutMessage)
-                            : vertx.timer(POLL_MILLIS).compose(tick -> awaitState(process, reached, deadlineNanos, timeoutMessage));
+                            : vertx.timer(POLL_MILLIS)
+                                    .compose(tick -> awaitState(process, reached, deadlineNanos, timeoutMessage));
                 });
     }
 }

@@ -38,7 +38,8 @@ final class ThreadExits implements AutoCloseable {
     }
 
     static boolean isSupported() {
-        return isSupportedOn(System.getProperty("os.name"), System.getProperty("os.version"), System.getProperty("os.arch"));
+        return isSupportedOn(
+                System.getProperty("os.name"), System.getProperty("os.version"), System.getProperty("os.arch"));
     }
 
     /** Returns whether the given system can signal the exit of individual threads. */

@@ -14,8 +14,8 @@ import io.slotkeeper.agent.order.Permit;
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.protocol.MoveStats;
 import io.slotkeeper.core.protocol.ReportedNodeState;
-import io.slotkeeper.core.protocol.SlotStateChange;
 import io.slotkeeper.core.protocol.SlotCommand;
+import io.slotkeeper.core.protocol.SlotStateChange;
 import io.slotkeeper.core.slot.SlotRange;
 import io.slotkeeper.core.slot.SlotSet;
 import io.vertx.core.Future;
@@ -37,7 +37,8 @@ import java.util.Optional;
  */
 public final class AtomicSlotsHandler {
     /** Asks which kind of server-side migration the server supports: driven by the source, or driven by the target. */
-    static final Request SUPPORT_QUERY = NodeRequests.of("COMMAND", "INFO", "cluster|migrateslots", "cluster|migration");
+    static final Request SUPPORT_QUERY =
+            NodeRequests.of("COMMAND", "INFO", "cluster|migrateslots", "cluster|migration");
 
     private static final int SOURCE_DRIVEN = 0;
     private static final int TARGET_DRIVEN = 1;
@@ -127,7 +128,8 @@ public final class AtomicSlotsHandler {
         return Outcome.DONE.withStats(progress).markFresh();
     }
 
-    private Future<Outcome> migrateFromSource(SlotCommand.MigrateSlots command, Permit permit, long keys, long settleCountAtStart) {
+    private Future<Outcome> migrateFromSource(
+            SlotCommand.MigrateSlots command, Permit permit, long keys, long settleCountAtStart) {
         long deadlineNanos = System.nanoTime() + command.maxMillis() * 1_000_000;
         return migrations(command.slots()).compose(migrations -> {
             if (migrations.stream().anyMatch(migration -> !migration.hasEnded())) {
@@ -136,9 +138,11 @@ public final class AtomicSlotsHandler {
             return FunctionLibraries.copyToTarget(vertx, options, new ServingNode(node), command.target())
                     .compose(librariesCopied -> permit.requireValid())
                     .compose(permitted -> settleCount == settleCountAtStart
-                            ? node.run(migrateSlotsRequest(command.slots(), command.target().id()))
+                            ? node.run(migrateSlotsRequest(
+                                    command.slots(), command.target().id()))
                             : Future.succeededFuture(NodeReply.error("the migration was cancelled before it started")))
-                    .compose(reply -> reply.isError() ? refused(command, keys, reply) : awaitEnd(command, keys, deadlineNanos));
+                    .compose(reply ->
+                            reply.isError() ? refused(command, keys, reply) : awaitEnd(command, keys, deadlineNanos));
         });
     }
 
@@ -170,7 +174,8 @@ public final class AtomicSlotsHandler {
                         .map(read -> owns(command.target().id(), command.slots())
                                 ? progress(keys, 0)
                                 : Outcome.failed(
-                                        "the server-side slot migration has ended, but the target does not own the slots" + reason(migrations)));
+                                        "the server-side slot migration has ended, but the target does not own the slots"
+                                                + reason(migrations)));
             }
             return System.nanoTime() - deadlineNanos > 0
                     ? Future.succeededFuture(progress(keys, 1))
@@ -244,7 +249,8 @@ public final class AtomicSlotsHandler {
     private Future<Boolean> cancelAtTarget(SlotCommand.SettleSlots command) {
         return new ServingNode(node)
                 .run(SUPPORT_QUERY)
-                .compose(commandInfo -> isTargetDriven(commandInfo) ? imports.cancelAtTarget(command) : Future.succeededFuture(false));
+                .compose(commandInfo ->
+                        isTargetDriven(commandInfo) ? imports.cancelAtTarget(command) : Future.succeededFuture(false));
     }
 
     private Future<Void> cancel(SlotSet slots) {
@@ -256,7 +262,8 @@ public final class AtomicSlotsHandler {
      * server-side import. It also rejects the state while an import is running, so this method retries.
      */
     private Future<Outcome> refuseImport(SlotCommand.SettleSlots command, long deadlineNanos) {
-        Request mark = SlotRequests.setMigrationState(SlotStateChange.Kind.IMPORTING, command.slots().first(), command.source());
+        Request mark = SlotRequests.setMigrationState(
+                SlotStateChange.Kind.IMPORTING, command.slots().first(), command.source());
         return closeLinks()
                 .compose(closed -> imports.cancelImport(command.slots()))
                 .compose(ended -> slowConnection.run(mark))
@@ -266,7 +273,8 @@ public final class AtomicSlotsHandler {
                         return Future.succeededFuture(ownershipOutcome(command));
                     }
                     return System.nanoTime() - deadlineNanos > 0
-                            ? Future.succeededFuture(Outcome.failed("the target is still importing slots: " + marked.error()))
+                            ? Future.succeededFuture(
+                                    Outcome.failed("the target is still importing slots: " + marked.error()))
                             : vertx.timer(POLL_MILLIS).compose(tick -> refuseImport(command, deadlineNanos));
                 });
     }
@@ -290,7 +298,8 @@ public final class AtomicSlotsHandler {
                 return node.refresh().map(read -> ownershipOutcome(command));
             }
             return System.nanoTime() - deadlineNanos > 0
-                    ? Future.succeededFuture(Outcome.failed("the source is handing over slots " + command.slots() + " (state " + state.get() + "), but the target has not confirmed that it owns them"))
+                    ? Future.succeededFuture(Outcome.failed("the source is handing over slots " + command.slots()
+                            + " (state " + state.get() + "), but the target has not confirmed that it owns them"))
                     : vertx.timer(POLL_MILLIS).compose(tick -> awaitSourceSettled(command, deadlineNanos));
         });
     }
@@ -305,6 +314,8 @@ public final class AtomicSlotsHandler {
 
     private Outcome ownershipOutcome(SlotCommand.SettleSlots command) {
         long taken = owns(command.target(), command.slots()) ? 1 : 0;
-        return Outcome.DONE.withStats(Map.of(SlotCommand.SettleSlots.TAKEN, taken)).markFresh();
+        return Outcome.DONE
+                .withStats(Map.of(SlotCommand.SettleSlots.TAKEN, taken))
+                .markFresh();
     }
 }

@@ -108,17 +108,22 @@ final class BatchRollback {
 
     private Future<Boolean> clean(int slot) {
         List<Buffer> keys = failed.keysToClean(slot);
-        return existingOnSource(keys).compose(target::existing).compose(this::delete).onSuccess(deleted -> {
-            if (deleted) {
-                failed.markCleaned(slot, keys);
-            }
-        });
+        return existingOnSource(keys)
+                .compose(target::existing)
+                .compose(this::delete)
+                .onSuccess(deleted -> {
+                    if (deleted) {
+                        failed.markCleaned(slot, keys);
+                    }
+                });
     }
 
     private Future<Boolean> delete(List<Buffer> copies) {
         return copies.isEmpty()
                 ? Future.succeededFuture(true)
-                : target.watch(copies).compose(watched -> existingOnSource(copies)).compose(target::deleteIfUnchanged);
+                : target.watch(copies)
+                        .compose(watched -> existingOnSource(copies))
+                        .compose(target::deleteIfUnchanged);
     }
 
     /** Returns those of the keys that the source still has. */

@@ -32,6 +32,10 @@ public final class DisownSlotsHandler implements CommandHandler<SlotCommand.Diso
     }
 
     private SlotSet claimedSlots(SlotCommand.DisownSlots command) {
-        return node.state().view().map(ReportedNodeState::slots).orElse(SlotSet.empty()).intersect(command.slots());
+        return node.state()
+                .view()
+                .map(ReportedNodeState::slots)
+                .orElse(SlotSet.empty())
+                .intersect(command.slots());
     }
 }

@@ -78,7 +78,8 @@ final class HiddenKeys {
             SlotSet hidden = slots.minus(self.slots()).minus(self.importingSlots());
             return hidden.isEmpty()
                     ? Future.succeededFuture()
-                    : Future.failedFuture("slots " + hidden + " lost their IMPORTING state while their keys were being checked");
+                    : Future.failedFuture(
+                            "slots " + hidden + " lost their IMPORTING state while their keys were being checked");
         });
     }
 

@@ -103,7 +103,8 @@ final class KeyMover {
         this.watch = source.watch();
         this.batchSize = source.batchSize();
         this.failed = source.failed();
-        this.migrateCommand = new MigrateCommand(command.target(), source.options().credentials());
+        this.migrateCommand =
+                new MigrateCommand(command.target(), source.options().credentials());
         this.command = command;
         this.permit = permit;
         this.lister = new KeyLister(node, slots, BatchSize.MAX_KEYS);
@@ -138,7 +139,8 @@ final class KeyMover {
         // At least one batch is always sent, so that a slow node makes progress too.
         boolean late =
                 sent > 0 && System.nanoTime() - startNanos >= command.limits().maxMillis() * 1_000_000;
-        boolean enough = command.limits().maxKeys() > 0 && sent >= command.limits().maxKeys();
+        boolean enough =
+                command.limits().maxKeys() > 0 && sent >= command.limits().maxKeys();
         return late || enough || permit.refusal().isPresent();
     }
 
@@ -158,7 +160,9 @@ final class KeyMover {
                     .map(name -> Buffer.buffer(name.bytes()))
                     .toList();
             Future<Set<Buffer>> onTarget = target.existing(names).map(Set::copyOf);
-            return Future.all(slots.stream().map(slot -> measureKeys(slot, onTarget)).toList())
+            return Future.all(slots.stream()
+                            .map(slot -> measureKeys(slot, onTarget))
+                            .toList())
                     .mapEmpty();
         });
     }
@@ -243,7 +247,8 @@ final class KeyMover {
     private int countFitting(List<SizedKey> keys, long keyBudget) {
         long bytes = keys.get(0).bytes();
         int count = 1;
-        while (count < Math.min(keyBudget, keys.size()) && bytes + keys.get(count).bytes() <= batchSize.bytes()) {
+        while (count < Math.min(keyBudget, keys.size())
+                && bytes + keys.get(count).bytes() <= batchSize.bytes()) {
             bytes += keys.get(count).bytes();
             count++;
         }

@@ -7,8 +7,8 @@ import io.slotkeeper.agent.node.NodeCommands;
 import io.slotkeeper.agent.order.Retry;
 import io.slotkeeper.core.protocol.Endpoint;
 import io.slotkeeper.core.protocol.ReplicationPosition;
-import io.slotkeeper.core.protocol.SlotStateChange;
 import io.slotkeeper.core.protocol.SlotCommand;
+import io.slotkeeper.core.protocol.SlotStateChange;
 import io.slotkeeper.core.slot.SlotRange;
 import io.slotkeeper.core.slot.SlotSet;
 import io.vertx.core.Future;
@@ -61,10 +61,12 @@ final class KeyRestore {
      * @return the number of slots that must be checked
      */
     Future<Integer> begin(ReplicationPosition copied) {
-        currentRun = missingKeys.open()
+        currentRun = missingKeys
+                .open()
                 .compose(open -> missingKeys.wereDeletedByClients(slots, copied))
-                .compose(deleted ->
-                        deleted ? Future.succeededFuture(slots) : localKeys.open().compose(open -> slotsWithoutKeys()))
+                .compose(deleted -> deleted
+                        ? Future.succeededFuture(slots)
+                        : localKeys.open().compose(open -> slotsWithoutKeys()))
                 .map(skippedSlots -> {
                     slotsToCheck = slots.minus(skippedSlots);
                     remainingSlots = slotsToCheck;
@@ -112,7 +114,9 @@ final class KeyRestore {
     }
 
     private Optional<Integer> remainingIfStopping(long deadlineNanos) {
-        return remainingSlotCount() == 0 || System.nanoTime() - deadlineNanos >= 0 ? Optional.of(remainingSlotCount()) : Optional.empty();
+        return remainingSlotCount() == 0 || System.nanoTime() - deadlineNanos >= 0
+                ? Optional.of(remainingSlotCount())
+                : Optional.empty();
     }
 
     private int remainingSlotCount() {
@@ -136,7 +140,9 @@ final class KeyRestore {
     }
 
     private Future<Void> restore(List<Buffer> keys) {
-        return keys.isEmpty() ? Future.succeededFuture() : missingKeys.findMissing(keys).compose(this::send);
+        return keys.isEmpty()
+                ? Future.succeededFuture()
+                : missingKeys.findMissing(keys).compose(this::send);
     }
 
     private Future<Void> send(List<Buffer> keys) {
@@ -149,7 +155,9 @@ final class KeyRestore {
             }
             // A client has written one of the keys meanwhile. MIGRATE reports only the first error, so check the owner
             // again.
-            return reply.error().contains("BUSYKEY") ? restore(keys) : Future.failedFuture(migrate.describeError(reply));
+            return reply.error().contains("BUSYKEY")
+                    ? restore(keys)
+                    : Future.failedFuture(migrate.describeError(reply));
         });
     }
 

@@ -10,8 +10,8 @@ import io.slotkeeper.agent.order.CommandHandler;
 import io.slotkeeper.agent.order.Outcome;
 import io.slotkeeper.agent.order.Permit;
 import io.slotkeeper.agent.slots.KeyLister.SlotKeyCount;
-import io.slotkeeper.core.protocol.MoveStats;
 import io.slotkeeper.core.protocol.MoveProblem;
+import io.slotkeeper.core.protocol.MoveStats;
 import io.slotkeeper.core.protocol.SlotCommand;
 import io.slotkeeper.core.slot.SlotSet;
 import io.vertx.core.Future;
@@ -43,7 +43,8 @@ public final class MoveKeysHandler implements CommandHandler<SlotCommand.MoveKey
     }
 
     private Future<Outcome> move(SlotCommand.MoveKeys command, KeyMover mover) {
-        return mover.run().compose(problem -> problem.isEmpty() ? countRemaining(command, mover) : failed(problem, mover));
+        return mover.run()
+                .compose(problem -> problem.isEmpty() ? countRemaining(command, mover) : failed(problem, mover));
     }
 
     private static Future<Outcome> failed(String problem, KeyMover mover) {
@@ -57,8 +58,7 @@ public final class MoveKeysHandler implements CommandHandler<SlotCommand.MoveKey
                     replies.stream().filter(NodeReply::isError).findFirst();
             if (refused.isPresent()) {
                 return failed(
-                        "the remaining keys cannot be counted: " + refused.get().error(),
-                        mover);
+                        "the remaining keys cannot be counted: " + refused.get().error(), mover);
             }
             long left = replies.stream().mapToLong(reply -> reply.number()).sum();
             if (left == 0) {
@@ -79,7 +79,8 @@ public final class MoveKeysHandler implements CommandHandler<SlotCommand.MoveKey
     }
 
     private static Future<Outcome> otherDatabasesFailure(OtherDatabases others) {
-        String reason = "slots " + others.slots() + " have keys in databases other than 0, which only a manual MIGRATE can move to the target";
+        String reason = "slots " + others.slots()
+                + " have keys in databases other than 0, which only a manual MIGRATE can move to the target";
         return Future.succeededFuture(Outcome.failed(MoveProblem.OTHER_DATABASES.message(reason)));
     }
 
@@ -91,6 +92,8 @@ public final class MoveKeysHandler implements CommandHandler<SlotCommand.MoveKey
                         : Future.succeededFuture(true))
                 .map(confirmed -> confirmed
                         ? Outcome.DONE
-                        : Outcome.failed("no replica of the source has acknowledged the removal of the moved keys within " + ReplicaConfirmation.TIMEOUT_MILLIS + " ms"));
+                        : Outcome.failed(
+                                "no replica of the source has acknowledged the removal of the moved keys within "
+                                        + ReplicaConfirmation.TIMEOUT_MILLIS + " ms"));
     }
 }

@@ -13,11 +13,11 @@ import io.slotkeeper.agent.order.Permit;
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.protocol.CommandReply.Result;
 import io.slotkeeper.core.protocol.HistoryFork;
-import io.slotkeeper.core.protocol.TopologyAnomalies;
-import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.slotkeeper.core.protocol.OpenSlotGroup.Direction;
-import io.slotkeeper.core.protocol.SlotStateChange;
+import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.slotkeeper.core.protocol.SlotCommand;
+import io.slotkeeper.core.protocol.SlotStateChange;
+import io.slotkeeper.core.protocol.TopologyAnomalies;
 import io.slotkeeper.core.slot.SlotSet;
 import io.vertx.core.Future;
 import java.util.ArrayList;
@@ -57,8 +57,9 @@ public final class OpenSlotsHandler {
     public Future<Outcome> count(SlotCommand.CountKeys command, Permit permit) {
         return new ServingNode(node)
                 .run(List.of(AtomicSlotsHandler.SUPPORT_QUERY, INFO_MEMORY, NodeRequests.INFO_REPLICATION))
-                .compose(nodeInfo -> count(command.slots()).compose(counts -> OtherDatabases.count(node, command.slots())
-                        .map(others -> counted(counts, others, nodeInfo))))
+                .compose(
+                        nodeInfo -> count(command.slots()).compose(counts -> OtherDatabases.count(node, command.slots())
+                                .map(others -> counted(counts, others, nodeInfo))))
                 .compose(counted -> command.slots().isEmpty() ? withTraits(counted) : Future.succeededFuture(counted));
     }
 
@@ -75,7 +76,8 @@ public final class OpenSlotsHandler {
             return Future.succeededFuture(List.of());
         }
         return HiddenKeys.areHiddenBy(node)
-                .compose(hides -> hides ? HiddenKeys.count(slowConnection, slots) : node.run(SlotRequests.count(slots)));
+                .compose(
+                        hides -> hides ? HiddenKeys.count(slowConnection, slots) : node.run(SlotRequests.count(slots)));
     }
 
     private static Outcome counted(List<NodeReply> counts, OtherDatabases others, List<NodeReply> nodeInfo) {
@@ -106,7 +108,8 @@ public final class OpenSlotsHandler {
         if (node.state().view().filter(ReportedNodeState::mayBeValkey).isEmpty()) {
             return Future.succeededFuture(Outcome.DONE.markFresh());
         }
-        return slowConnection.run(slots.stream().mapToObj(SlotRequests::setStable).toList())
+        return slowConnection
+                .run(slots.stream().mapToObj(SlotRequests::setStable).toList())
                 .map(replies -> Outcome.ofReplies(replies).markFresh());
     }
 
@@ -129,8 +132,9 @@ public final class OpenSlotsHandler {
                 // If the count fails, assume that the slots have keys, so that they stay open.
                 .otherwise(slots(open))
                 .map(elsewhere -> stranded(open, replies, elsewhere))
-                .compose(stranded ->
-                        stranded.isEmpty() ? node.refresh().map(read -> verifyClosed(open, replies)) : reopen(stranded)));
+                .compose(stranded -> stranded.isEmpty()
+                        ? node.refresh().map(read -> verifyClosed(open, replies))
+                        : reopen(stranded)));
     }
 
     private static List<OpenSlot> stranded(List<OpenSlot> open, List<NodeReply> replies, SlotSet inOtherDatabases) {
@@ -144,11 +148,13 @@ public final class OpenSlotsHandler {
     }
 
     private Future<Outcome> reopen(List<OpenSlot> stranded) {
-        return slowConnection.run(stranded.stream()
+        return slowConnection
+                .run(stranded.stream()
                         .map(s -> SlotRequests.setMigrationState(SlotStateChange.Kind.IMPORTING, s.slot(), s.peer()))
                         .toList())
                 .compose(again -> node.refresh())
-                .map(again -> Outcome.failed("the node holds keys in slots that it does not own: " + slots(stranded) + "; the keys must be moved before the IMPORTING state can be cleared")
+                .map(again -> Outcome.failed("the node holds keys in slots that it does not own: " + slots(stranded)
+                                + "; the keys must be moved before the IMPORTING state can be cleared")
                         .markFresh());
     }
 
@@ -159,7 +165,8 @@ public final class OpenSlotsHandler {
         }
         Outcome outcome = Outcome.ofReplies(replies);
         return outcome.text().isEmpty()
-                ? Outcome.failed("slots " + left + " are still IMPORTING or MIGRATING after CLUSTER SETSLOT STABLE").markFresh()
+                ? Outcome.failed("slots " + left + " are still IMPORTING or MIGRATING after CLUSTER SETSLOT STABLE")
+                        .markFresh()
                 : outcome.markFresh();
     }
 

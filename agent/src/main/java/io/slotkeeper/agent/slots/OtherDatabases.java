@@ -23,14 +23,15 @@ record OtherDatabases(SlotSet slots, long keys) {
 
     /** Counts the keys. Fails if the node refuses one of the commands. */
     static Future<OtherDatabases> count(WatchedNode node, SlotSet slots) {
-        if (slots.isEmpty() || node.state().view().filter(ReportedNodeState::mayBeValkey).isEmpty()) {
+        if (slots.isEmpty()
+                || node.state().view().filter(ReportedNodeState::mayBeValkey).isEmpty()) {
             return Future.succeededFuture(NONE);
         }
         return lastReply(node, List.of(NodeRequests.INFO_KEYSPACE)).compose(info -> {
             Future<OtherDatabases> all = Future.succeededFuture(NONE);
             for (int database : Keyspace.parse(info.text()).otherDatabases()) {
-                all = all.compose(
-                        before -> lastReply(node, countRequests(database, slots)).map(exec -> before.plus(slots, exec)));
+                all = all.compose(before ->
+                        lastReply(node, countRequests(database, slots)).map(exec -> before.plus(slots, exec)));
             }
             return all;
         });

@@ -16,8 +16,8 @@ import io.slotkeeper.agent.slots.KeyLister.SlotKeyCount;
 import io.slotkeeper.agent.slots.SlotLanes.SlotRequest;
 import io.slotkeeper.core.protocol.MoveStats;
 import io.slotkeeper.core.protocol.OpenSlotGroup;
-import io.slotkeeper.core.protocol.SlotStateChange;
 import io.slotkeeper.core.protocol.SlotCommand;
+import io.slotkeeper.core.protocol.SlotStateChange;
 import io.slotkeeper.core.slot.SlotRange;
 import io.slotkeeper.core.slot.SlotSet;
 import io.vertx.core.Future;
@@ -128,7 +128,8 @@ public final class PurgeSlotsHandler implements CommandHandler<SlotCommand.Purge
         return kills.isEmpty() ? Future.succeededFuture() : node.run(kills);
     }
 
-    private Future<Outcome> purge(SlotCommand.PurgeSlots command, Permit permit, List<SlotKeyCount> nonEmpty, long deadlineNanos) {
+    private Future<Outcome> purge(
+            SlotCommand.PurgeSlots command, Permit permit, List<SlotKeyCount> nonEmpty, long deadlineNanos) {
         if (nonEmpty.isEmpty()) {
             return purgeReplicas(command, permit);
         }
@@ -175,9 +176,9 @@ public final class PurgeSlotsHandler implements CommandHandler<SlotCommand.Purge
     private Future<Outcome> whileImporting(
             SlotCommand.PurgeSlots command, List<SlotKeyCount> nonEmpty, Supplier<Future<Outcome>> delete) {
         List<Integer> slots = nonEmpty.stream().map(SlotKeyCount::slot).toList();
-        return setImporting(command, slots)
-                .compose(marked ->
-                        firstFailure(marked.stream()).map(Future::succeededFuture).orElseGet(delete));
+        return setImporting(command, slots).compose(marked -> firstFailure(marked.stream())
+                .map(Future::succeededFuture)
+                .orElseGet(delete));
     }
 
     /**
@@ -197,14 +198,17 @@ public final class PurgeSlotsHandler implements CommandHandler<SlotCommand.Purge
             SlotSet owned = nodes.lines().stream().map(ClusterNodeLine::slots).reduce(SlotSet.empty(), SlotSet::union);
             // Do not skip slots that the node owns: it refuses to set them to IMPORTING, and that error protects their
             // keys.
-            SlotSet marked = nodes.myself().importingSlots().minus(nodes.myself().slots());
+            SlotSet marked =
+                    nodes.myself().importingSlots().minus(nodes.myself().slots());
             List<SlotRequest> slotRequests = new ArrayList<>();
             for (int slot : slots) {
                 if (!owned.contains(slot)) {
                     SlotRequests.set(SlotStateChange.Kind.IMPORTING, slot, command.owner())
                             .forEach(request -> slotRequests.add(new SlotRequest(slot, request)));
                 } else if (!marked.contains(slot)) {
-                    slotRequests.add(new SlotRequest(slot, SlotRequests.setMigrationState(SlotStateChange.Kind.IMPORTING, slot, command.owner())));
+                    slotRequests.add(new SlotRequest(
+                            slot,
+                            SlotRequests.setMigrationState(SlotStateChange.Kind.IMPORTING, slot, command.owner())));
                 }
             }
             return slotRequests.isEmpty() ? Future.succeededFuture(List.of()) : lanes.send(slotRequests);

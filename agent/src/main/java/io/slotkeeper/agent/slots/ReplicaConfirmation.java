@@ -28,7 +28,8 @@ final class ReplicaConfirmation {
                 .compose(replies -> replies.get(0).number() > 0
                                 || InfoReply.parse(replies.get(1).text()).isConfirmed(offset)
                         ? Future.succeededFuture(true)
-                        : node.run(waitRequest(TIMEOUT_MILLIS - FIRST_WAIT_MILLIS)).map(confirmed -> confirmed.number() > 0));
+                        : node.run(waitRequest(TIMEOUT_MILLIS - FIRST_WAIT_MILLIS))
+                                .map(confirmed -> confirmed.number() > 0));
     }
 
     private static Request waitRequest(int millis) {

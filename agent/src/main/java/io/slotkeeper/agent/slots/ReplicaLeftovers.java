@@ -80,9 +80,11 @@ final class ReplicaLeftovers {
             if (primaryInfo.onlineReplicas() == 0 || primaryInfo.supports(Capability.REPLICATES_SLOT_DELETION)) {
                 return Future.succeededFuture(Optional.empty());
             }
-            List<Future<Optional<Found>>> counts = ONLINE_REPLICA.matcher(info.text())
+            List<Future<Optional<Found>>> counts = ONLINE_REPLICA
+                    .matcher(info.text())
                     .results()
-                    .map(match -> count(RedisAddress.tcp(match.group(1), Integer.parseInt(match.group(2))), slots, primaryInfo))
+                    .map(match -> count(
+                            RedisAddress.tcp(match.group(1), Integer.parseInt(match.group(2))), slots, primaryInfo))
                     .toList();
             return Future.all(counts).map(all -> counts.stream()
                     .flatMap(count -> count.result().stream())
@@ -95,8 +97,10 @@ final class ReplicaLeftovers {
         List<Request> requests = new ArrayList<>(SlotRequests.count(slots));
         requests.add(NodeRequests.INFO_REPLICATION);
         return TimeLimit.within(vertx, REPLY_TIMEOUT_MILLIS, connection.run(requests))
-                .map(replies -> Optional.of(new Found(address, SlotKeyCount.of(slots, replies), primaryInfo.onlineReplicas()))
-                        .filter(found -> !found.slots().isEmpty() && isReplicating(replies.get(slots.size()), primaryInfo)))
+                .map(replies -> Optional.of(
+                                new Found(address, SlotKeyCount.of(slots, replies), primaryInfo.onlineReplicas()))
+                        .filter(found ->
+                                !found.slots().isEmpty() && isReplicating(replies.get(slots.size()), primaryInfo)))
                 .otherwise(Optional.empty())
                 .onComplete(counted -> connection.close());
     }
@@ -117,7 +121,8 @@ final class ReplicaLeftovers {
     Future<Boolean> delete(Found found, long deadlineNanos) {
         SideConnection replica = new SideConnection(vertx, options, found.replica());
         NodeCommands lister = lists -> TimeLimit.within(vertx, REPLY_TIMEOUT_MILLIS, replica.run(lists));
-        return KeyDeletion.run(lister, names -> createAndUnlink(names, found.onlineReplicas()), found.slots(), deadlineNanos)
+        return KeyDeletion.run(
+                        lister, names -> createAndUnlink(names, found.onlineReplicas()), found.slots(), deadlineNanos)
                 .map(true)
                 .recover(e -> {
                     if (!String.valueOf(e.getMessage()).startsWith(OOM_ERROR)) {

@@ -133,7 +133,8 @@ public final class ScanSlotsHandler implements CommandHandler<SlotCommand.ScanSl
             } else if (!slotsToList.isEmpty()) {
                 sample(slotsToList.remove());
             } else {
-                result.complete(Outcome.DONE.withStats(new ScanStats(keys, bytes, SlotSet.of(bigKeySlots), biggest).toMap()));
+                result.complete(
+                        Outcome.DONE.withStats(new ScanStats(keys, bytes, SlotSet.of(bigKeySlots), biggest).toMap()));
             }
         }
 
@@ -188,7 +189,8 @@ public final class ScanSlotsHandler implements CommandHandler<SlotCommand.ScanSl
                 List<byte[]> names =
                         replies.get(0).elements().stream().map(NodeReply::bytes).toList();
                 for (int from = 0; from < names.size(); from += CHUNK_KEYS) {
-                    listed.add(new KeyChunk(slot.slot(), names.subList(from, Math.min(names.size(), from + CHUNK_KEYS))));
+                    listed.add(
+                            new KeyChunk(slot.slot(), names.subList(from, Math.min(names.size(), from + CHUNK_KEYS))));
                 }
             });
         }
@@ -225,11 +227,16 @@ public final class ScanSlotsHandler implements CommandHandler<SlotCommand.ScanSl
     }
 
     private static Request script(CountedSlot counted) {
-        return Request.of("EVAL").arg(MEASURE_SLOT_SCRIPT).arg(0).arg(counted.slot()).arg(MAX_KEYS_PER_SLOT);
+        return Request.of("EVAL")
+                .arg(MEASURE_SLOT_SCRIPT)
+                .arg(0)
+                .arg(counted.slot())
+                .arg(MAX_KEYS_PER_SLOT);
     }
 
     private static Request script(KeyChunk chunk) {
-        Request request = Request.of("EVAL").arg(MEASURE_KEYS_SCRIPT).arg(chunk.keys().size());
+        Request request =
+                Request.of("EVAL").arg(MEASURE_KEYS_SCRIPT).arg(chunk.keys().size());
         chunk.keys().forEach(request::arg);
         return request;
     }

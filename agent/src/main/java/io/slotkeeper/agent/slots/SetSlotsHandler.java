@@ -13,10 +13,10 @@ import io.slotkeeper.agent.slots.SlotLanes.SlotRequest;
 import io.slotkeeper.core.protocol.CommandGuard.Refusal;
 import io.slotkeeper.core.protocol.KeysLeft;
 import io.slotkeeper.core.protocol.NodeRole;
-import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.slotkeeper.core.protocol.OpenSlotGroup;
-import io.slotkeeper.core.protocol.SlotStateChange;
+import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.slotkeeper.core.protocol.SlotCommand;
+import io.slotkeeper.core.protocol.SlotStateChange;
 import io.slotkeeper.core.slot.SlotSet;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -66,15 +66,19 @@ public final class SetSlotsHandler implements CommandHandler<SlotCommand.SetSlot
         if (replica) {
             return mark.kind() == SlotStateChange.Kind.NODE
                     ? awaitGossip(mark, System.nanoTime())
-                    : Future.succeededFuture(Outcome.failed("the node is a replica; slot states can be set only on a primary"));
+                    : Future.succeededFuture(
+                            Outcome.failed("the node is a replica; slot states can be set only on a primary"));
         }
         if (mark.kind() == SlotStateChange.Kind.IMPORTING) {
             return raiseEpoch().compose(raised -> applyToPrimary(mark, permit));
         }
         if (mark.kind() == SlotStateChange.Kind.NODE && own) {
-            return applyToPrimary(mark, permit).compose(outcome -> announce(mark).map(refreshed -> outcome));
+            return applyToPrimary(mark, permit)
+                    .compose(outcome -> announce(mark).map(refreshed -> outcome));
         }
-        return mark.kind() == SlotStateChange.Kind.STABLE && !own ? clearIfEmpty(mark, permit) : applyToPrimary(mark, permit);
+        return mark.kind() == SlotStateChange.Kind.STABLE && !own
+                ? clearIfEmpty(mark, permit)
+                : applyToPrimary(mark, permit);
     }
 
     /**
@@ -106,8 +110,9 @@ public final class SetSlotsHandler implements CommandHandler<SlotCommand.SetSlot
 
     private Future<Outcome> applyToPrimary(SlotStateChange mark, Permit permit) {
         long deadlineNanos = System.nanoTime() + TIMEOUT_NANOS;
-        return node.refresh().compose(read -> sendInBatches(missingRequests(mark), deadlineNanos, permit)).compose(outcome -> node.refresh()
-                .map(refreshed -> outcome.markFresh()));
+        return node.refresh()
+                .compose(read -> sendInBatches(missingRequests(mark), deadlineNanos, permit))
+                .compose(outcome -> node.refresh().map(refreshed -> outcome.markFresh()));
     }
 
     /**
@@ -119,7 +124,8 @@ public final class SetSlotsHandler implements CommandHandler<SlotCommand.SetSlot
             return Future.succeededFuture(Outcome.DONE);
         }
         if (System.nanoTime() - deadlineNanos > 0) {
-            return Future.succeededFuture(Outcome.failed("the node is slow to run CLUSTER SETSLOT; the remaining slots are set on the next attempt"));
+            return Future.succeededFuture(Outcome.failed(
+                    "the node is slow to run CLUSTER SETSLOT; the remaining slots are set on the next attempt"));
         }
         Optional<Refusal> refusal = permit.refusal();
         if (refusal.isPresent()) {
@@ -197,8 +203,8 @@ public final class SetSlotsHandler implements CommandHandler<SlotCommand.SetSlot
             return OtherDatabases.count(node, mark.slots())
                     .compose(others -> others.keys() == 0
                             ? applyToPrimary(mark, permit)
-                            : Future.succeededFuture(
-                                    Outcome.failed(KeysLeft.message(others.slots().first()))));
+                            : Future.succeededFuture(Outcome.failed(
+                                    KeysLeft.message(others.slots().first()))));
         });
     }
 

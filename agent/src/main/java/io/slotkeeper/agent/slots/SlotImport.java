@@ -14,8 +14,8 @@ import io.slotkeeper.agent.order.Outcome;
 import io.slotkeeper.agent.order.Permit;
 import io.slotkeeper.bus.line.TimeLimit;
 import io.slotkeeper.core.protocol.MoveStats;
-import io.slotkeeper.core.protocol.SlotStateChange;
 import io.slotkeeper.core.protocol.SlotCommand;
+import io.slotkeeper.core.protocol.SlotStateChange;
 import io.slotkeeper.core.slot.SlotRange;
 import io.slotkeeper.core.slot.SlotSet;
 import io.vertx.core.Future;
@@ -109,7 +109,12 @@ final class SlotImport {
      * @param cancelCountAtStart the cancellation count when the command arrived
      * @param started whether the node has had a task for this command
      */
-    private record Attempt(SlotCommand.MigrateSlots command, Permit permit, long deadlineNanos, long cancelCountAtStart, boolean started) {
+    private record Attempt(
+            SlotCommand.MigrateSlots command,
+            Permit permit,
+            long deadlineNanos,
+            long cancelCountAtStart,
+            boolean started) {
         Attempt begin() {
             return new Attempt(command, permit, deadlineNanos, cancelCountAtStart, true);
         }
@@ -120,7 +125,8 @@ final class SlotImport {
         runningCommands++;
         vertx.cancelTimer(idleTimer);
         long deadlineNanos = System.nanoTime() + command.maxMillis() * 1_000_000;
-        return poll(new Attempt(command, permit, deadlineNanos, cancelCount, false)).onComplete(answer -> onCommandDone());
+        return poll(new Attempt(command, permit, deadlineNanos, cancelCount, false))
+                .onComplete(answer -> onCommandDone());
     }
 
     private void onCommandDone() {
@@ -157,7 +163,8 @@ final class SlotImport {
                     return Future.succeededFuture(progress(0));
                 }
                 return attempt.started()
-                        ? Future.succeededFuture(Outcome.failed("the server-side slot import ended, but the target does not own the slots: " + error))
+                        ? Future.succeededFuture(Outcome.failed(
+                                "the server-side slot import ended, but the target does not own the slots: " + error))
                         : begin(attempt);
             });
         });
@@ -223,7 +230,8 @@ final class SlotImport {
         SideConnection connection = new SideConnection(vertx, options, address);
         // A server starts no import while one of its slots is IMPORTING. The command fails if the target already owns
         // the slot.
-        Request mark = SlotRequests.setMigrationState(SlotStateChange.Kind.IMPORTING, command.slots().first(), command.source());
+        Request mark = SlotRequests.setMigrationState(
+                SlotStateChange.Kind.IMPORTING, command.slots().first(), command.source());
         Future<NodeReply> marked = cancel(connection, command.slots()).compose(cancelled -> connection.run(mark));
         return TimeLimit.within(vertx, REMOTE_CANCEL_TIMEOUT_MILLIS, marked)
                 .map(reply -> !reply.isError())

@@ -71,7 +71,10 @@ public final class SlotLanes {
         if (slotRequests.size() <= PARALLEL_THRESHOLD) {
             return mainConnection.run(requests(slotRequests.stream()));
         }
-        return mainConnection.run(INFO_REQUESTS).compose(replies -> shouldUseLanes(replies) ? openAndSend(slotRequests) : sendSequentially(slotRequests));
+        return mainConnection
+                .run(INFO_REQUESTS)
+                .compose(replies ->
+                        shouldUseLanes(replies) ? openAndSend(slotRequests) : sendSequentially(slotRequests));
     }
 
     private static boolean shouldUseLanes(List<NodeReply> replies) {
@@ -121,7 +124,8 @@ public final class SlotLanes {
         List<Iterator<NodeReply>> laneReplies =
                 lanes.stream().map(lane -> lane.result().iterator()).toList();
         List<NodeReply> replies = new ArrayList<>();
-        slotRequests.forEach(slotRequest -> replies.add(laneReplies.get(laneOf(slotRequest)).next()));
+        slotRequests.forEach(
+                slotRequest -> replies.add(laneReplies.get(laneOf(slotRequest)).next()));
         return replies;
     }
 

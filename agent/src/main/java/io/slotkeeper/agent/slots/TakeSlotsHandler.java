@@ -40,9 +40,9 @@ public final class TakeSlotsHandler implements CommandHandler<SlotCommand.TakeSl
         return node.refresh().compose(read -> {
             Optional<ReportedNodeState> view = node.state().view().filter(v -> v.role() == NodeRole.PRIMARY);
             if (view.isEmpty()) {
-                return Future.succeededFuture(
-                        Outcome.failed("the node is not a primary, so it cannot own slots; send the command to its primary")
-                                .markFresh());
+                return Future.succeededFuture(Outcome.failed(
+                                "the node is not a primary, so it cannot own slots; send the command to its primary")
+                        .markFresh());
             }
             SlotSet missing = command.slots().minus(view.get().slots());
             return missing.isEmpty()
@@ -79,7 +79,8 @@ public final class TakeSlotsHandler implements CommandHandler<SlotCommand.TakeSl
         SlotSet owned = node.state().view().map(ReportedNodeState::slots).orElse(SlotSet.empty());
         return owned.containsAll(command.slots())
                 ? Outcome.DONE.markFresh()
-                : Outcome.failed("the node still does not own slots " + command.slots().minus(owned) + " after CLUSTER SETSLOT")
+                : Outcome.failed("the node still does not own slots "
+                                + command.slots().minus(owned) + " after CLUSTER SETSLOT")
                         .markFresh();
     }
 }

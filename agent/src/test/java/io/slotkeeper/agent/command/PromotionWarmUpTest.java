@@ -32,8 +32,7 @@ class PromotionWarmUpTest {
         AgentOptions options = AgentOptions.of("a1", RedisAddress.tcp("127.0.0.1", 1));
         // The driver is never started, so it connects to nothing and calls no listener.
         NodeDriver driver = new ClusterDriver(vertx, options, new NodeSettings(), null);
-        assertThat(new PromotionWarmUp(vertx, node, driver).run().succeeded())
-                .isTrue();
+        assertThat(new PromotionWarmUp(vertx, node, driver).run().succeeded()).isTrue();
         assertThat(node.commands).containsExactly("PING");
         vertx.close();
     }

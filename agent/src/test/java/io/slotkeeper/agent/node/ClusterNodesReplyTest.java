@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.slotkeeper.core.map.NodeId;
-import io.slotkeeper.core.protocol.TopologyAnomalies;
 import io.slotkeeper.core.protocol.OpenSlotGroup;
 import io.slotkeeper.core.protocol.OpenSlotGroup.Direction;
+import io.slotkeeper.core.protocol.TopologyAnomalies;
 import io.slotkeeper.core.slot.SlotSet;
 import java.util.List;
 import java.util.Optional;
@@ -61,7 +61,8 @@ class ClusterNodesReplyTest {
             the same, and others agree    | master,fail  | 1795311045575 | connected    | true
             back, and still flagged       | master,fail  | 0             | connected    | false
             """)
-    void unreachablePeersAreDisconnected(String description, String flags, String pingSent, String link, boolean disconnected) {
+    void unreachablePeersAreDisconnected(
+            String description, String flags, String pingSent, String link, boolean disconnected) {
         String reply = REPLICA_62.replace(
                 "master,fail? - 1795311045575 1795311048587 1 connected",
                 flags + " - " + pingSent + " 1795311048587 1 " + link);
@@ -83,7 +84,8 @@ class ClusterNodesReplyTest {
         "127.0.0.1, 26309, down, true",
         "127.0.0.9, 26300, up, true"
     })
-    void aReplicaThatConnectsToItsPrimarysFormerAddressHasNoPrimary(String host, int port, String link, boolean follows) {
+    void aReplicaThatConnectsToItsPrimarysFormerAddressHasNoPrimary(
+            String host, int port, String link, boolean follows) {
         ClusterNodesReply nodes = ClusterNodesReply.parse(REPLICA_62);
         InfoReply replication = InfoReply.parse(
                 "role:slave\nmaster_host:" + host + "\nmaster_port:" + port + "\nmaster_link_status:" + link + "\n");

@@ -62,7 +62,8 @@ class PipelineIT {
     @Test
     void onlyATruncatableReplyIsTruncated() throws TimeoutException {
         List<String> script = List.of("return {'ab', 'cd', 'ef'}", "0");
-        List<Request> lists = List.of(NodeRequests.of("EVAL", script).truncateReplyAfter(3), NodeRequests.of("EVAL", script));
+        List<Request> lists =
+                List.of(NodeRequests.of("EVAL", script).truncateReplyAfter(3), NodeRequests.of("EVAL", script));
 
         List<NodeReply> replies = withPipeline(node -> node.run(lists));
 

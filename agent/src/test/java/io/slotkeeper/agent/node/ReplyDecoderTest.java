@@ -50,8 +50,9 @@ class ReplyDecoderTest {
             int chunk = input.draw("chunk", ints(1, 300));
             Request request = Request.of("DEL");
             words.forEach(request::arg);
-            RespWriter out =
-                    new RespWriter().arrayHeader(request.size()).raw(request.words().toArray());
+            RespWriter out = new RespWriter()
+                    .arrayHeader(request.size())
+                    .raw(request.words().toArray());
 
             List<NodeReply> read = decode(out.toArray(), chunk);
 

@@ -5,8 +5,8 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.slotkeeper.agent.AgentTiming;
-import io.slotkeeper.agent.process.NodeProcess.ProcessInfo;
 import io.slotkeeper.agent.process.NodeProcess.LivenessCheck;
+import io.slotkeeper.agent.process.NodeProcess.ProcessInfo;
 import io.slotkeeper.local.FreePorts;
 import io.slotkeeper.local.RedisBinary;
 import io.slotkeeper.local.RedisServerOptions;
@@ -70,7 +70,8 @@ class ExitAlarmIT {
             await().until(() -> !hasAlarm(pid));
         }
 
-        await().untilAsserted(() -> assertThat(deaths).extracting(LivenessCheck::runId).containsExactly("first", "second"));
+        await().untilAsserted(() ->
+                assertThat(deaths).extracting(LivenessCheck::runId).containsExactly("first", "second"));
         await().until(() -> watchedThreads() == 0);
     }
 

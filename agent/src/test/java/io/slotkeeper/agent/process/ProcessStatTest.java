@@ -28,10 +28,13 @@ class ProcessStatTest {
         "another thread frees the memory, Z, 0x40850c, 2, EXITING",
         "not yet reaped by its parent,    Z, 0x40850c, 1, EXITED"
     })
-    void derivesLivenessFromStateFlagsAndThreads(String description, char state, String flags, int threads, ProcessLiveness liveness) {
+    void derivesLivenessFromStateFlagsAndThreads(
+            String description, char state, String flags, int threads, ProcessLiveness liveness) {
         String line = "4711 (redis-server) " + state + " 1 2 3 4 5 " + Long.decode(flags) + " 7 8 9 10 120 30 0 0 20 0 "
                 + threads + " 0 987654";
 
-        assertThat(ProcessStat.parse(line).map(ProcessStat::liveness)).as(description).contains(liveness);
+        assertThat(ProcessStat.parse(line).map(ProcessStat::liveness))
+                .as(description)
+                .contains(liveness);
     }
 }

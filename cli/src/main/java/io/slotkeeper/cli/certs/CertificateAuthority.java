@@ -44,8 +44,9 @@ public final class CertificateAuthority implements AutoCloseable {
             if (Files.exists(certificate) != Files.exists(key)) {
                 throw new CommandFailure(
                         ExitCode.FAILED,
-                        directory + " contains only one of ca.crt and ca.key. Restore the missing file, or choose another"
-                        + " directory for a new CA.");
+                        directory
+                                + " contains only one of ca.crt and ca.key. Restore the missing file, or choose another"
+                                + " directory for a new CA.");
             }
             Keytool keytool = new Keytool();
             try {

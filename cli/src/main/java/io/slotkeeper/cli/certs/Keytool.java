@@ -55,7 +55,8 @@ final class Keytool implements AutoCloseable {
      * @param days the validity period
      * @param extraArguments additional arguments for keytool
      */
-    Entry generate(String alias, String subject, int days, String... extraArguments) throws IOException, GeneralSecurityException {
+    Entry generate(String alias, String subject, int days, String... extraArguments)
+            throws IOException, GeneralSecurityException {
         List<String> command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "keytool").toString(), "-genkeypair"));
         command.addAll(List.of("-J-XX:TieredStopAtLevel=1", "-J-XX:+UseSerialGC"));

@@ -71,7 +71,8 @@ final class PemFile {
         int begin = text.indexOf(KEY_BEGIN);
         int end = text.indexOf(KEY_END);
         if (begin < 0 || end < begin) {
-            throw new GeneralSecurityException(file + " does not contain the line " + KEY_BEGIN + "; convert the key with `openssl pkcs8 -topk8 -nocrypt`");
+            throw new GeneralSecurityException(file + " does not contain the line " + KEY_BEGIN
+                    + "; convert the key with `openssl pkcs8 -topk8 -nocrypt`");
         }
         byte[] key = Base64.getMimeDecoder().decode(text.substring(begin + KEY_BEGIN.length(), end));
         return KeyFactory.getInstance(algorithm).generatePrivate(new PKCS8EncodedKeySpec(key));

@@ -7,9 +7,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code slotkeeper add-replica}. */
-@Command(
-        name = "add-replica",
-        description = "Adds spare nodes to a shard as replicas, and waits for their full sync.")
+@Command(name = "add-replica", description = "Adds spare nodes to a shard as replicas, and waits for their full sync.")
 public final class AddReplicaCommand extends OperationCommand {
     @Parameters(
             arity = "0..1",
@@ -21,8 +19,7 @@ public final class AddReplicaCommand extends OperationCommand {
             names = "--nodes",
             paramLabel = "AGENT",
             split = ",",
-            description =
-                    "Comma-separated agent names or node IDs. Default: the best-placed spare node.")
+            description = "Comma-separated agent names or node IDs. Default: the best-placed spare node.")
     List<String> nodes = List.of();
 
     @Override

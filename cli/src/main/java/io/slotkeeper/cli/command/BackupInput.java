@@ -19,16 +19,14 @@ final class BackupInput {
     @Parameters(
             arity = "1..*",
             paramLabel = "BACKUP",
-            description =
-                    "Backup directory, s3://BUCKET/PREFIX, archive, RDB files, or - for standard input. If"
-                        + " the location holds several backups, the newest is used.")
+            description = "Backup directory, s3://BUCKET/PREFIX, archive, RDB files, or - for standard input. If"
+                    + " the location holds several backups, the newest is used.")
     List<String> locations;
 
     @Option(
             names = "--buffer",
             paramLabel = "DIRECTORY",
-            description =
-                    "Directory for buffering piped input. Default: the system's temporary directory.")
+            description = "Directory for buffering piped input. Default: the system's temporary directory.")
     Path buffer;
 
     @Mixin

@@ -21,8 +21,7 @@ import picocli.CommandLine.Spec;
 /** {@code slotkeeper backup verify}. */
 @Command(
         name = "backup verify",
-        description =
-                "Checks the format, checksums and slot coverage of a backup or of RDB files. Needs no cluster.")
+        description = "Checks the format, checksums and slot coverage of a backup or of RDB files. Needs no cluster.")
 public final class BackupVerifyCommand implements Callable<Integer> {
     @Spec
     CommandSpec spec;

@@ -37,25 +37,24 @@ public final class CertsCommand implements Callable<Integer> {
             names = "--dir",
             paramLabel = "DIR",
             defaultValue = "certs",
-            description =
-                    "Directory for ca.crt, ca.key, NAME.crt and NAME.key. Keep ca.key off the cluster's"
-                        + " hosts: it can issue coordinator certificates. Default: ${DEFAULT-VALUE}.")
+            description = "Directory for ca.crt, ca.key, NAME.crt and NAME.key. Keep ca.key off the cluster's"
+                    + " hosts: it can issue coordinator certificates. Default: ${DEFAULT-VALUE}.")
     Path dir;
 
     @Option(
             names = "--for-coordinator",
             paramLabel = "NAME[=ADDRESS,…]",
             converter = Member.Converter.class,
-            description =
-                    "Issues a coordinator certificate, with the host names and IP addresses that REST"
-                        + " clients use. Repeatable.")
+            description = "Issues a coordinator certificate, with the host names and IP addresses that REST"
+                    + " clients use. Repeatable.")
     List<Member> coordinators = List.of();
 
     @Option(
             names = "--for-agent",
             paramLabel = "NAME[=ADDRESS,…]",
             converter = Member.Converter.class,
-            description = "Issues an agent certificate, with the addresses of its host; agents may share one. Repeatable.")
+            description =
+                    "Issues an agent certificate, with the addresses of its host; agents may share one. Repeatable.")
     List<Member> agents = List.of();
 
     @Option(
@@ -77,10 +76,9 @@ public final class CertsCommand implements Callable<Integer> {
                 String[] parts = given.split("=", 2);
                 String name = parts[0].strip();
                 if (!NAME.matcher(name).matches() || name.equals("ca") || name.startsWith(".")) {
-                    throw new TypeConversionException(
-                            "'" + name
-                                    + "' is not a valid certificate name: use 1 to 63 letters, digits, dots, dashes and"
-                        + " underscores; the name ca is reserved");
+                    throw new TypeConversionException("'" + name
+                            + "' is not a valid certificate name: use 1 to 63 letters, digits, dots, dashes and"
+                            + " underscores; the name ca is reserved");
                 }
                 List<String> addresses = parts.length == 1
                         ? List.of()
@@ -105,7 +103,7 @@ public final class CertsCommand implements Callable<Integer> {
             throw new ParameterException(
                     spec.commandLine(),
                     "Name at least one certificate to issue, for example: --for-coordinator c1=10.0.0.1"
-                        + " --for-agent a1=10.0.0.4");
+                            + " --for-agent a1=10.0.0.4");
         }
         Set<String> names = new HashSet<>();
         all.stream()
@@ -115,7 +113,8 @@ public final class CertsCommand implements Callable<Integer> {
                 .ifPresent(duplicate -> {
                     throw new ParameterException(
                             spec.commandLine(),
-                            "The certificate name " + duplicate + " is used twice. Give each certificate a unique name.");
+                            "The certificate name " + duplicate
+                                    + " is used twice. Give each certificate a unique name.");
                 });
         Terminal terminal = Terminal.of(spec);
         try (CertificateAuthority authority = CertificateAuthority.open(dir)) {

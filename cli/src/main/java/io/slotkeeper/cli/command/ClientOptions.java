@@ -31,8 +31,7 @@ final class ClientOptions {
     @Option(
             names = "--api-ca-file",
             paramLabel = "FILE",
-            description =
-                    "CA certificates (PEM) for https. Default: Java's trust store.")
+            description = "CA certificates (PEM) for https. Default: Java's trust store.")
     Path apiCaFile;
 
     CoordinatorClient client() {

@@ -31,7 +31,9 @@ public final class CoordinatorBackupCommand extends ClientCommand {
         } catch (IOException e) {
             throw new CommandFailure(ExitCode.FAILED, "Cannot write the backup to " + file + ": " + e + ".", e);
         }
-        terminal.message("Saved the coordinator state (slot map version " + Json.text(Json.parse(answer).path("version")) + ") to " + file + ". Restore it with `slotkeeper coordinator restore`.");
+        terminal.message("Saved the coordinator state (slot map version "
+                + Json.text(Json.parse(answer).path("version")) + ") to " + file
+                + ". Restore it with `slotkeeper coordinator restore`.");
     }
 
     /**

@@ -30,9 +30,8 @@ import picocli.CommandLine.ParameterException;
 /** {@code slotkeeper backup}. */
 @Command(
         name = "backup",
-        description =
-                "Backs up all keys and functions, and the managed users and settings. Takes one RDB per"
-                        + " shard, from an in-sync replica if there is one.")
+        description = "Backs up all keys and functions, and the managed users and settings. Takes one RDB per"
+                + " shard, from an in-sync replica if there is one.")
 public final class DataBackupCommand extends ClientCommand {
     private static final String PIPE = "-";
 
@@ -47,9 +46,8 @@ public final class DataBackupCommand extends ClientCommand {
             names = "--keep",
             paramLabel = "NUMBER",
             converter = CountConverter.Backups.class,
-            description =
-                    "Stores the backup in a timestamped subfolder, and keeps only this many of the newest"
-                        + " backups there, 1 to 10000.")
+            description = "Stores the backup in a timestamped subfolder, and keeps only this many of the newest"
+                    + " backups there, 1 to 10000.")
     Integer keep;
 
     @Option(
@@ -57,8 +55,7 @@ public final class DataBackupCommand extends ClientCommand {
             paramLabel = "BYTES",
             defaultValue = "0",
             converter = ByteSizeConverter.class,
-            description =
-                    "Total bytes per second, such as 50M; 0 for no limit. Default: ${DEFAULT-VALUE}.")
+            description = "Total bytes per second, such as 50M; 0 for no limit. Default: ${DEFAULT-VALUE}.")
     long throttle;
 
     @Mixin
@@ -99,9 +96,7 @@ public final class DataBackupCommand extends ClientCommand {
             throw new CommandFailure(ExitCode.USAGE, e.getFile() + " is a file, not a directory.", e);
         } catch (IOException e) {
             throw new CommandFailure(
-                    ExitCode.FAILED,
-                    "Cannot write the backup to " + to + ": " + StorageFlags.describe(e) + ".",
-                    e);
+                    ExitCode.FAILED, "Cannot write the backup to " + to + ": " + StorageFlags.describe(e) + ".", e);
         }
     }
 
@@ -137,7 +132,8 @@ public final class DataBackupCommand extends ClientCommand {
         }
         contents.incompleteDataWarnings().forEach(terminal::message);
         if (contents.otherDatabases() > 0) {
-            terminal.message("Warning: " + contents.otherDatabases() + " keys are in databases other than 0. They are saved, but `restore` cannot restore them.");
+            terminal.message("Warning: " + contents.otherDatabases()
+                    + " keys are in databases other than 0. They are saved, but `restore` cannot restore them.");
         }
         terminal.message("Saved " + manifest.dumps().size() + " shards with " + contents.keys() + " keys, "
                 + Units.bytes(manifest.bytes()) + ", to " + location + ".");

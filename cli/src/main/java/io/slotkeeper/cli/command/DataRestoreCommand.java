@@ -31,9 +31,8 @@ import picocli.CommandLine.ParameterException;
 /** {@code slotkeeper restore}. */
 @Command(
         name = "restore",
-        description =
-                "Restores a backup into an empty cluster with any number of shards, or selected keys"
-                        + " into a cluster in use. Verifies the whole backup first.")
+        description = "Restores a backup into an empty cluster with any number of shards, or selected keys"
+                + " into a cluster in use. Verifies the whole backup first.")
 public final class DataRestoreCommand extends ClientCommand {
     @Mixin
     BackupInput input;
@@ -49,9 +48,8 @@ public final class DataRestoreCommand extends ClientCommand {
             names = "--shard",
             paramLabel = "SHARD",
             split = ",",
-            description =
-                    "Restores only this shard's slots: its current ones, or else those in the backup. The"
-                        + " cluster need not be empty.")
+            description = "Restores only this shard's slots: its current ones, or else those in the backup. The"
+                    + " cluster need not be empty.")
     List<String> shards = new ArrayList<>();
 
     @Option(
@@ -63,8 +61,7 @@ public final class DataRestoreCommand extends ClientCommand {
     @Option(
             names = "--resume",
             fallbackValue = "true",
-            description =
-                    "Continues an interrupted restore by adding the missing keys, functions, users and settings.")
+            description = "Continues an interrupted restore by adding the missing keys, functions, users and settings.")
     boolean resume;
 
     @Option(
@@ -89,9 +86,8 @@ public final class DataRestoreCommand extends ClientCommand {
     @Option(
             names = "--force",
             fallbackValue = "true",
-            description =
-                    "Restores even if a check fails, for example for unsupported values or a maxmemory that"
-                        + " would evict keys.")
+            description = "Restores even if a check fails, for example for unsupported values or a maxmemory that"
+                    + " would evict keys.")
     boolean force;
 
     @Option(names = "--dry-run", fallbackValue = "true", description = "Only runs the checks.")

@@ -12,9 +12,8 @@ import picocli.CommandLine.Parameters;
 /** {@code slotkeeper drain}. */
 @Command(
         name = "drain",
-        description =
-                "Makes a node safe to stop: a primary is switched over without losing acknowledged"
-                        + " writes. The node is not promoted until it has restarted and is in sync.")
+        description = "Makes a node safe to stop: a primary is switched over without losing acknowledged"
+                + " writes. The node is not promoted until it has restarted and is in sync.")
 public final class DrainCommand extends MaintenanceCommand {
     @Parameters(paramLabel = "NODE", description = "Node ID or agent name.")
     String node;
@@ -34,7 +33,7 @@ public final class DrainCommand extends MaintenanceCommand {
             defaultValue = "2s",
             converter = DurationConverter.class,
             description = "Longest write pause before the switchover is rolled back, 100ms to 60s."
-                        + " Default: ${DEFAULT-VALUE}.")
+                    + " Default: ${DEFAULT-VALUE}.")
     Duration timeout;
 
     @Override
@@ -46,10 +45,11 @@ public final class DrainCommand extends MaintenanceCommand {
     Map<String, Object> request() {
         if (undo && dryRun) {
             throw new ParameterException(
-                    spec.commandLine(),
-                    "--undo and --dry-run cannot be combined. Use only one of them.");
+                    spec.commandLine(), "--undo and --dry-run cannot be combined. Use only one of them.");
         }
-        return undo ? Map.of("undo", true) : Map.of("timeoutMillis", checkedMillis("--timeout", timeout), "dryRun", dryRun);
+        return undo
+                ? Map.of("undo", true)
+                : Map.of("timeoutMillis", checkedMillis("--timeout", timeout), "dryRun", dryRun);
     }
 
     @Override

@@ -33,10 +33,9 @@ import picocli.CommandLine.Parameters;
 /** {@code slotkeeper drill}. */
 @Command(
         name = "drill",
-        description =
-                "Injects faults into a healthy cluster one at a time, and reports the write outage and"
-                        + " data loss of each. Coordinators and agents must run with --allow-drills, as they do"
-                        + " in a quickstart.")
+        description = "Injects faults into a healthy cluster one at a time, and reports the write outage and"
+                + " data loss of each. Coordinators and agents must run with --allow-drills, as they do"
+                + " in a quickstart.")
 public final class DrillCommand extends ClientCommand {
     private static final List<DrilledFault> DEFAULT_FAULTS = List.of(
             DrilledFault.CRASH_PRIMARY,
@@ -66,7 +65,7 @@ public final class DrillCommand extends ClientCommand {
             defaultValue = "5s",
             converter = DurationConverter.class,
             description = "How long a hang lasts, 100ms to 60s. The process resumes even if its agent dies."
-                        + " Default: ${DEFAULT-VALUE}.")
+                    + " Default: ${DEFAULT-VALUE}.")
     Duration hangFor;
 
     @Option(
@@ -90,7 +89,10 @@ public final class DrillCommand extends ClientCommand {
             description = "Only shows the plan and checks that each fault is allowed.")
     boolean dryRun;
 
-    @Option(names = "--yes", fallbackValue = "true", description = "Skips the confirmation. Required without a terminal.")
+    @Option(
+            names = "--yes",
+            fallbackValue = "true",
+            description = "Skips the confirmation. Required without a terminal.")
     boolean yes;
 
     @Mixin
@@ -151,7 +153,8 @@ public final class DrillCommand extends ClientCommand {
             }
             return;
         }
-        terminal.line(dryRun ? "Would inject these faults, in this order:" : "Will inject these faults, in this order:");
+        terminal.line(
+                dryRun ? "Would inject these faults, in this order:" : "Will inject these faults, in this order:");
         terminal.block(drill.plan().render(terminal.ansi()));
         terminal.line(drill.describeWriteLoad());
     }
@@ -164,7 +167,7 @@ public final class DrillCommand extends ClientCommand {
             throw new CommandFailure(
                     ExitCode.USAGE,
                     "Nothing was done: there is no terminal to confirm on. Add --yes to inject these"
-                        + " faults, or --dry-run to only list them.");
+                            + " faults, or --dry-run to only list them.");
         }
         terminal.message("These faults affect a running cluster. Type yes to continue:");
         if (!"yes".equals(readConfirmation().strip())) {

@@ -21,8 +21,7 @@ final class EventStats {
         stats.properties().stream()
                 .filter(stat -> !stat.getKey().equals(EPOCH))
                 .sorted(Comparator.comparingInt(EventStats::sortOrder).thenComparing(Map.Entry::getKey))
-                .forEach(stat ->
-                        parts.add(text(stat.getKey(), stat.getValue().asLong())));
+                .forEach(stat -> parts.add(text(stat.getKey(), stat.getValue().asLong())));
         return String.join(", ", parts);
     }
 

@@ -9,7 +9,7 @@ import picocli.CommandLine.Option;
 @Command(
         name = "failover",
         description = "Promotes a replica immediately, losing any writes that it has not received. Use"
-                        + " switchover if the primary is healthy.")
+                + " switchover if the primary is healthy.")
 public final class FailoverCommand extends PromotionCommand {
     @Option(
             names = "--dry-run",

@@ -11,7 +11,10 @@ import picocli.CommandLine.Parameters;
         description =
                 "Removes permanently lost nodes from the cluster and its node list. Their agents must be stopped.")
 public final class ForgetCommand extends OperationCommand {
-    @Parameters(arity = "1..*", paramLabel = "NODE", description = "Agent names or node IDs of replicas or spare nodes.")
+    @Parameters(
+            arity = "1..*",
+            paramLabel = "NODE",
+            description = "Agent names or node IDs of replicas or spare nodes.")
     List<String> nodes;
 
     @Override

@@ -20,9 +20,7 @@ import picocli.CommandLine.Parameters;
         description =
                 "Loads or replaces a function library on all current and future shards. Requires Redis 7 or later.")
 public final class FunctionsSetCommand extends DeclareCommand {
-    @Parameters(
-            paramLabel = "FILE",
-            description = "Library code as for FUNCTION LOAD, starting with #!lua name=NAME.")
+    @Parameters(paramLabel = "FILE", description = "Library code as for FUNCTION LOAD, starting with #!lua name=NAME.")
     Path file;
 
     @Override
@@ -34,8 +32,7 @@ public final class FunctionsSetCommand extends DeclareCommand {
                     .orElse("");
             if (name.isEmpty()) {
                 throw new CommandFailure(
-                        ExitCode.USAGE,
-                        file + " is not a function library: its first line must be #!lua name=NAME.");
+                        ExitCode.USAGE, file + " is not a function library: its first line must be #!lua name=NAME.");
             }
             return Map.of("function", name, "code", code);
         } catch (MalformedEncodingException e) {

@@ -29,10 +29,9 @@ import picocli.CommandLine.TypeConversionException;
 /** {@code slotkeeper import}. */
 @Command(
         name = "import",
-        description =
-                "Copies a running server, Sentinel group or cluster into this empty cluster, and"
-                        + " replicates its changes. On confirmation it cuts over: the source rejects writes, and"
-                        + " the command exits after the last write has arrived.")
+        description = "Copies a running server, Sentinel group or cluster into this empty cluster, and"
+                + " replicates its changes. On confirmation it cuts over: the source rejects writes, and"
+                + " the command exits after the last write has arrived.")
 public final class ImportCommand extends ClientCommand {
     @Parameters(
             paramLabel = "SOURCE",
@@ -56,36 +55,35 @@ public final class ImportCommand extends ClientCommand {
             names = "--accept-data-loss",
             fallbackValue = "true",
             description = "With --resume, continues even if the source may have lost imported data. That data is"
-                        + " deleted from the cluster.")
+                    + " deleted from the cluster.")
     boolean acceptDataLoss;
 
     @Option(
             names = "--verify",
             fallbackValue = "true",
             description = "Compares the type, TTL and value of all keys, and refuses the cutover if any differ."
-                        + " If the cluster already has keys, only compares.")
+                    + " If the cluster already has keys, only compares.")
     boolean verify;
 
     @Option(
             names = "--match",
             paramLabel = "PATTERN",
             description = "Imports only source keys that match this SCAN pattern. The cutover still blocks all"
-                        + " writes to the source.")
+                    + " writes to the source.")
     String match;
 
     @Option(
             names = "--database",
             paramLabel = "NUMBER[=PREFIX]",
             description = "Source database to import, with an optional prefix for its key names; repeatable."
-                        + " Default: 0, and all others must be empty.")
+                    + " Default: 0, and all others must be empty.")
     List<String> databases = List.of();
 
     @Option(
             names = "--buffer",
             paramLabel = "DIRECTORY",
-            description =
-                    "Directory that buffers the source's RDB and the writes during the copy. Default: the"
-                        + " system's temporary directory.")
+            description = "Directory that buffers the source's RDB and the writes during the copy. Default: the"
+                    + " system's temporary directory.")
     Path buffer;
 
     @Mixin
@@ -144,11 +142,12 @@ public final class ImportCommand extends ClientCommand {
                 : String.format(
                         Locale.ROOT,
                         "Writes were paused for %.1f ms; %s now rejects writes. To roll back, run CONFIG SET"
-                        + " min-replicas-to-write 0 on %s.",
+                                + " min-replicas-to-write 0 on %s.",
                         result.pauseMillis(),
                         source,
                         String.join(", ", result.fenced()));
-        terminal.line("Cut over: " + (match == null ? "all keys are imported" : "all matching keys are imported") + " (" + result.present() + " keys in the cluster). " + fence);
+        terminal.line("Cut over: " + (match == null ? "all keys are imported" : "all matching keys are imported") + " ("
+                + result.present() + " keys in the cluster). " + fence);
     }
 
     private RestoreTarget target(CoordinatorClient client) {

@@ -28,7 +28,8 @@ abstract class MaintenanceCommand extends ClientCommand {
     final void run(CoordinatorClient client, Terminal terminal) {
         output.print(
                 terminal,
-                () -> client.post(path(), Json.write(request()), executionTimeout().plus(ELECTION_ALLOWANCE)),
+                () -> client.post(
+                        path(), Json.write(request()), executionTimeout().plus(ELECTION_ALLOWANCE)),
                 MaintenanceCommand::printSentence);
     }
 

@@ -41,7 +41,8 @@ abstract class ManagementModeCommand extends ClientCommand {
             if (!targetPhases.contains(Json.text(status.path("phase")))) {
                 throw new CommandFailure(
                         ExitCode.FAILED,
-                        "The cluster is now in phase " + Json.text(status.path("phase")) + ". See `slotkeeper history` for the reason.");
+                        "The cluster is now in phase " + Json.text(status.path("phase"))
+                                + ". See `slotkeeper history` for the reason.");
             }
             if (!output.json()) {
                 terminal.line(Json.text(status.path("text")));

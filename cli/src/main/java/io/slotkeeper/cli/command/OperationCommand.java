@@ -23,10 +23,7 @@ abstract class OperationCommand extends ClientCommand {
     @Option(names = "--dry-run", fallbackValue = "true", description = "Only shows what would be done.")
     boolean dryRun;
 
-    @Option(
-            names = "--detach",
-            fallbackValue = "true",
-            description = "Starts the operation without waiting for it.")
+    @Option(names = "--detach", fallbackValue = "true", description = "Starts the operation without waiting for it.")
     boolean detach;
 
     /** Returns the operation's {@code kind} in the REST API. */

@@ -54,7 +54,8 @@ final class OperationFollower {
         try (OperationProgress progress = new OperationProgress(terminal, !output.json(), new ScreenWidth())) {
             if (!operation.hasNonNull("endedAt")) {
                 progress.message("Operation " + id + ": " + Json.text(operation.path("text"))
-                        + " Ctrl-C only stops watching; `slotkeeper operations " + id + " --abort` aborts the operation.");
+                        + " Ctrl-C only stops watching; `slotkeeper operations " + id
+                        + " --abort` aborts the operation.");
             }
             return awaitCompletion(id, progress);
         } catch (CommandFailure e) {
@@ -103,7 +104,8 @@ final class OperationFollower {
                 }
                 if (failedAt.isEmpty()) {
                     failedAt = OptionalLong.of(System.nanoTime());
-                    progress.message("No coordinator reports the state of operation " + id + "; retrying for " + retryTimeout.toSeconds() + " s.");
+                    progress.message("No coordinator reports the state of operation " + id + "; retrying for "
+                            + retryTimeout.toSeconds() + " s.");
                 } else if (System.nanoTime() - failedAt.getAsLong() > retryTimeout.toNanos()) {
                     throw new CommandFailure(e.exitCode(), stillRunningMessage(id) + " " + e.getMessage(), e);
                 }
@@ -113,6 +115,7 @@ final class OperationFollower {
     }
 
     private static String stillRunningMessage(String id) {
-        return "Operation " + id + " continues in the background. Run `slotkeeper operations " + id + " --follow` to watch it again.";
+        return "Operation " + id + " continues in the background. Run `slotkeeper operations " + id
+                + " --follow` to watch it again.";
     }
 }

@@ -52,7 +52,8 @@ public final class OperationsCommand extends ClientCommand {
     @Override
     void run(CoordinatorClient client, Terminal terminal) {
         if (id == null && action != null) {
-            throw new ParameterException(spec.commandLine(), "Missing operation ID. `slotkeeper operations` lists the IDs.");
+            throw new ParameterException(
+                    spec.commandLine(), "Missing operation ID. `slotkeeper operations` lists the IDs.");
         }
         if (id == null) {
             output.print(terminal, () -> client.get("/v1/operations"), OperationView::printAll);
@@ -73,9 +74,11 @@ public final class OperationsCommand extends ClientCommand {
             return client.delete(path, ELECTION_ALLOWANCE);
         }
         if (isRequested("--throttle", action.throttle != null)) {
-            return client.post(path + "/throttle", Json.write(Map.of("keysPerSecond", action.throttle)), ELECTION_ALLOWANCE);
+            return client.post(
+                    path + "/throttle", Json.write(Map.of("keysPerSecond", action.throttle)), ELECTION_ALLOWANCE);
         }
-        return client.post(path + (isRequested("--pause", action.pause) ? "/pause" : "/resume"), "{}", ELECTION_ALLOWANCE);
+        return client.post(
+                path + (isRequested("--pause", action.pause) ? "/pause" : "/resume"), "{}", ELECTION_ALLOWANCE);
     }
 
     /**

@@ -11,9 +11,8 @@ import picocli.CommandLine.ParameterException;
 /** {@code slotkeeper pause}. */
 @Command(
         name = "pause",
-        description =
-                "Pauses automatic failovers and repairs for maintenance. Leases are still renewed, and"
-                        + " manual failover, switchover and drain still work.")
+        description = "Pauses automatic failovers and repairs for maintenance. Leases are still renewed, and"
+                + " manual failover, switchover and drain still work.")
 public final class PauseCommand extends MaintenanceCommand {
     private static final Duration MIN_DURATION = Duration.ofSeconds(1);
 

@@ -9,9 +9,8 @@ import picocli.CommandLine.Parameters;
 /** {@code slotkeeper reassign}. */
 @Command(
         name = "reassign",
-        description =
-                "Assigns the slots of a shard that has lost all its nodes to the other shards, without"
-                        + " the keys. Refused while a node that may hold the keys is available.")
+        description = "Assigns the slots of a shard that has lost all its nodes to the other shards, without"
+                + " the keys. Refused while a node that may hold the keys is available.")
 public final class ReassignCommand extends MaintenanceCommand {
     @Parameters(paramLabel = "SHARD", description = "Shard ID, such as s1.")
     String shard;

@@ -9,7 +9,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "remove-replica",
         description = "Removes replicas from their shards and flushes their data. The nodes are reused only"
-                        + " when named explicitly.")
+                + " when named explicitly.")
 public final class RemoveReplicaCommand extends OperationCommand {
     @Parameters(arity = "1..*", paramLabel = "NODE", description = "Agent names or node IDs of the replicas.")
     List<String> nodes;

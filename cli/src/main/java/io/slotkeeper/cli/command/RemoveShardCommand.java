@@ -13,9 +13,8 @@ import picocli.CommandLine.Parameters;
 /** {@code slotkeeper remove-shard}. */
 @Command(
         name = "remove-shard",
-        description =
-                "Migrates all slots of the given shards to the remaining shards online, then removes"
-                        + " the given shards. Each key moves only once.")
+        description = "Migrates all slots of the given shards to the remaining shards online, then removes"
+                + " the given shards. Each key moves only once.")
 public final class RemoveShardCommand extends SlotOperationCommand {
     @Parameters(arity = "1..*", paramLabel = "SHARD", description = "Shards to remove.")
     List<String> shards;

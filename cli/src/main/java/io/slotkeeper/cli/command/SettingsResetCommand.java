@@ -8,9 +8,8 @@ import picocli.CommandLine.Parameters;
 /** {@code slotkeeper settings reset}. */
 @Command(
         name = "settings reset",
-        description =
-                "Stops managing a Redis setting. Each node keeps the value until it restarts with its"
-                        + " own configuration.")
+        description = "Stops managing a Redis setting. Each node keeps the value until it restarts with its"
+                + " own configuration.")
 public final class SettingsResetCommand extends DeclareCommand {
     @Parameters(paramLabel = "NAME", description = "Setting name.")
     String name;

@@ -13,8 +13,7 @@ abstract class SlotOperationCommand extends OperationCommand {
             paramLabel = "KEYS",
             defaultValue = "0",
             converter = CountConverter.Keys.class,
-            description =
-                    "Maximum keys per second; 0 adapts to the nodes' load. Default: ${DEFAULT-VALUE}.")
+            description = "Maximum keys per second; 0 adapts to the nodes' load. Default: ${DEFAULT-VALUE}.")
     int throttle;
 
     @Option(

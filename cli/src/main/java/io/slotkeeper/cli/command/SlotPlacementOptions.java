@@ -18,9 +18,8 @@ final class SlotPlacementOptions {
             names = "--placement",
             paramLabel = "balanced|ring|merged",
             defaultValue = "balanced",
-            description =
-                    "balanced: even shares, fewest migrations; ring: consistent hashing; merged: even"
-                        + " shares, one slot range per shard. Default: ${DEFAULT-VALUE}.")
+            description = "balanced: even shares, fewest migrations; ring: consistent hashing; merged: even"
+                    + " shares, one slot range per shard. Default: ${DEFAULT-VALUE}.")
     String placement;
 
     void addTo(Map<String, Object> request) {

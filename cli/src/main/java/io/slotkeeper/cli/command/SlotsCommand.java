@@ -27,8 +27,7 @@ public final class SlotsCommand extends ClientCommand {
     void run(CoordinatorClient client, Terminal terminal) {
         if (slot != null && key != null) {
             throw new ParameterException(
-                    spec.commandLine(),
-                    "SLOT " + slot + " and --key cannot be combined. Use only one of them.");
+                    spec.commandLine(), "SLOT " + slot + " and --key cannot be combined. Use only one of them.");
         }
         if (slot != null) {
             output.print(terminal, () -> client.get("/v1/slots/" + slot), SlotsView::printOne);

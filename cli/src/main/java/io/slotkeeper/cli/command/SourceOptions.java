@@ -13,7 +13,10 @@ import picocli.CommandLine.Option;
 final class SourceOptions {
     private static final String PASSWORD_VARIABLE = "SLOTKEEPER_SOURCE_PASSWORD";
 
-    @Option(names = "--source-user", paramLabel = "USER", description = "ACL user on the source. Default: the default user.")
+    @Option(
+            names = "--source-user",
+            paramLabel = "USER",
+            description = "ACL user on the source. Default: the default user.")
     String sourceUser;
 
     @Option(
@@ -29,10 +32,7 @@ final class SourceOptions {
                     "CA certificates (PEM) for rediss://. Default: Java's trust store, with host name verification.")
     Path sourceCaFile;
 
-    @Option(
-            names = "--source-cert-file",
-            paramLabel = "FILE",
-            description = "Client certificate (PEM) for the source.")
+    @Option(names = "--source-cert-file", paramLabel = "FILE", description = "Client certificate (PEM) for the source.")
     Path sourceCertFile;
 
     @Option(
@@ -60,8 +60,8 @@ final class SourceOptions {
     boolean writersStopped;
 
     NodeAccess access(boolean encrypted) {
-        Optional<String> password =
-                SecretFile.read("password", "--source-password-file", sourcePasswordFile, System.getenv(PASSWORD_VARIABLE));
+        Optional<String> password = SecretFile.read(
+                "password", "--source-password-file", sourcePasswordFile, System.getenv(PASSWORD_VARIABLE));
         Optional<SSLContext> context = encrypted
                 ? Optional.of(ClientTls.context("rediss://", sourceCaFile, sourceCertFile, sourceKeyFile))
                 : Optional.empty();

@@ -12,6 +12,6 @@ public final class StandardOptions {
             names = "--config",
             paramLabel = "FILE",
             description = "YAML file whose keys are flag names without the leading dashes. Default:"
-                        + " SLOTKEEPER_CONFIG, if set.")
+                    + " SLOTKEEPER_CONFIG, if set.")
     Path config;
 }

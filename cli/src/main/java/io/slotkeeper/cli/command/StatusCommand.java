@@ -7,8 +7,7 @@ import picocli.CommandLine.Command;
 /** {@code slotkeeper status}. */
 @Command(
         name = "status",
-        description =
-                "Shows cluster health: phase, leader, slot map version, and each shard with its findings.")
+        description = "Shows cluster health: phase, leader, slot map version, and each shard with its findings.")
 public final class StatusCommand extends ClientCommand {
     @Override
     void run(CoordinatorClient client, Terminal terminal) {

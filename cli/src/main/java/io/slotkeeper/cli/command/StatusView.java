@@ -14,7 +14,8 @@ public final class StatusView {
     private StatusView() {}
 
     static void print(Terminal terminal, JsonNode status) {
-        terminal.block(summary(terminal, status, Table.MAX_WIDTH) + shards(status).render(terminal.ansi()));
+        terminal.block(
+                summary(terminal, status, Table.MAX_WIDTH) + shards(status).render(terminal.ansi()));
     }
 
     /** Returns the cluster summary: two or more lines, each ending with a line break. */

@@ -17,7 +17,7 @@ public final class SwitchoverCommand extends PromotionCommand {
             defaultValue = "2s",
             converter = DurationConverter.class,
             description = "Longest write pause before the switchover is rolled back, 100ms to 60s."
-                        + " Default: ${DEFAULT-VALUE}.")
+                    + " Default: ${DEFAULT-VALUE}.")
     Duration timeout;
 
     /** For picocli. */

@@ -27,9 +27,8 @@ import picocli.CommandLine.Parameters;
 /** {@code slotkeeper users import}. */
 @Command(
         name = "users import",
-        description =
-                "Imports the users of an ACL file as managed users on all nodes. Validates the whole"
-                        + " file first, and leaves other users unchanged.")
+        description = "Imports the users of an ACL file as managed users on all nodes. Validates the whole"
+                + " file first, and leaves other users unchanged.")
 public final class UsersImportCommand extends ClientCommand {
     private static final String CHECK_PATH = DeclareCommand.PATH + "/check";
     private static final int MAX_BYTES = 8 << 20;
@@ -37,7 +36,7 @@ public final class UsersImportCommand extends ClientCommand {
     @Parameters(
             paramLabel = "FILE",
             description = "An aclfile or the output of ACL LIST; - for standard input. Passwords are sent only as"
-                        + " SHA-256 hashes.")
+                    + " SHA-256 hashes.")
     Path file;
 
     @Option(names = "--dry-run", fallbackValue = "true", description = "Only validates the file.")
@@ -115,7 +114,9 @@ public final class UsersImportCommand extends ClientCommand {
         }
         int total = countAfterImport(client, accepted);
         if (total > DeclarationRules.MAX_DECLARATIONS) {
-            problems.add("the cluster would have " + total + " managed users, settings and function libraries; the limit is " + DeclarationRules.MAX_DECLARATIONS);
+            problems.add(
+                    "the cluster would have " + total + " managed users, settings and function libraries; the limit is "
+                            + DeclarationRules.MAX_DECLARATIONS);
         }
         failIfAny(problems);
         return accepted;
@@ -142,8 +143,8 @@ public final class UsersImportCommand extends ClientCommand {
         for (int done = 0; done < users.size(); done++) {
             AclFile.User user = users.get(done);
             try {
-                String answer =
-                        output.call(terminal, () -> client.post(DeclareCommand.PATH, request(user), ELECTION_ALLOWANCE));
+                String answer = output.call(
+                        terminal, () -> client.post(DeclareCommand.PATH, request(user), ELECTION_ALLOWANCE));
                 if (!output.json()) {
                     terminal.line(Json.text(Json.parse(answer).path("text")));
                 }
@@ -170,7 +171,8 @@ public final class UsersImportCommand extends ClientCommand {
             result.put("skipped", skipped);
             terminal.line(Json.write(result));
         } else if (dryRun) {
-            terminal.line("Would import " + count + (users.isEmpty() ? "" : ": " + String.join(", ", users)) + ". Nothing was changed.");
+            terminal.line("Would import " + count + (users.isEmpty() ? "" : ": " + String.join(", ", users))
+                    + ". Nothing was changed.");
         } else {
             terminal.line("Imported " + count + ".");
         }

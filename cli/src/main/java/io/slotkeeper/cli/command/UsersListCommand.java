@@ -6,9 +6,7 @@ import io.slotkeeper.commandline.Terminal;
 import picocli.CommandLine.Command;
 
 /** {@code slotkeeper users list}. */
-@Command(
-        name = "users list",
-        description = "Lists the managed ACL users, without their passwords.")
+@Command(name = "users list", description = "Lists the managed ACL users, without their passwords.")
 public final class UsersListCommand extends ClientCommand {
     @Override
     void run(CoordinatorClient client, Terminal terminal) {

@@ -21,9 +21,8 @@ import picocli.CommandLine.Parameters;
 /** {@code slotkeeper users set}. */
 @Command(
         name = "users set",
-        description =
-                "Creates or updates an ACL user on all nodes, including those that join or restart"
-                        + " later. Omitted rules or passwords stay unchanged.")
+        description = "Creates or updates an ACL user on all nodes, including those that join or restart"
+                + " later. Omitted rules or passwords stay unchanged.")
 public final class UsersSetCommand extends DeclareCommand {
     @Parameters(paramLabel = "NAME", description = "User name. The agents' own users are refused.")
     String name;
@@ -31,15 +30,13 @@ public final class UsersSetCommand extends DeclareCommand {
     @Option(
             names = "--rules",
             paramLabel = "RULES",
-            description =
-                    "ACL SETUSER rules that replace the current ones, such as '~app:* +@all -@admin'.")
+            description = "ACL SETUSER rules that replace the current ones, such as '~app:* +@all -@admin'.")
     String rules;
 
     @Option(
             names = "--password-file",
             paramLabel = "FILE",
-            description =
-                    "File with the password that replaces the current one. Only its SHA-256 hash is sent.")
+            description = "File with the password that replaces the current one. Only its SHA-256 hash is sent.")
     Path passwordFile;
 
     @Option(
@@ -48,13 +45,14 @@ public final class UsersSetCommand extends DeclareCommand {
             defaultValue = "0",
             converter = DurationConverter.class,
             description = "Keeps the old password valid this long, so that applications can switch. The command"
-                        + " waits until then. Default: ${DEFAULT-VALUE}.")
+                    + " waits until then. Default: ${DEFAULT-VALUE}.")
     Duration overlap;
 
     @Override
     Map<String, Object> request() {
         if (rules == null && passwordFile == null) {
-            throw new ParameterException(spec.commandLine(), "Nothing to change: specify --rules, --password-file, or both.");
+            throw new ParameterException(
+                    spec.commandLine(), "Nothing to change: specify --rules, --password-file, or both.");
         }
         if (!overlap.isZero() && passwordFile == null) {
             throw new ParameterException(spec.commandLine(), "--overlap needs --password-file.");
@@ -75,7 +73,8 @@ public final class UsersSetCommand extends DeclareCommand {
             Map<String, Object> withOldPasswords = new LinkedHashMap<>(request);
             withOldPasswords.put("keepPasswords", true);
             output.call(terminal, () -> client.post(PATH, Json.write(withOldPasswords), ELECTION_ALLOWANCE));
-            terminal.message("Both passwords are valid for " + overlap.toSeconds() + " s. If this command is interrupted, run it again without --overlap to revoke the old password.");
+            terminal.message("Both passwords are valid for " + overlap.toSeconds()
+                    + " s. If this command is interrupted, run it again without --overlap to revoke the old password.");
             waitForOverlap();
         }
         declare(client, terminal, request);

@@ -112,7 +112,8 @@ public record ConfigFile(Map<String, Entry> entries) {
             int line = line(parser);
             Integer earlier = lines.put(key, line);
             if (earlier != null) {
-                throw errorAt(line, "setting \"" + key + "\" is already set in line " + earlier + ". Remove one of them");
+                throw errorAt(
+                        line, "setting \"" + key + "\" is already set in line " + earlier + ". Remove one of them");
             }
             JsonToken token = parser.nextToken();
             String value = token == JsonToken.START_ARRAY ? list(parser, key) : scalar(parser, key, token);

@@ -18,7 +18,8 @@ final class SettingText {
     static String normalize(OptionSpec option, String value) {
         String text = unquoted(value.strip());
         if (option.splitRegex() != null && !option.splitRegex().isEmpty()) {
-            return SEPARATOR.splitAsStream(text)
+            return SEPARATOR
+                    .splitAsStream(text)
                     .map(SettingText::unquoted)
                     .filter(element -> !element.isEmpty())
                     .reduce((all, next) -> all + "," + next)

@@ -36,15 +36,17 @@ public final class Drill {
     public void check() {
         Optional<String> problem = cluster.healthProblem();
         if (problem.isPresent()) {
-            throw DrillCluster.refused("A drill needs a healthy cluster, but " + withoutFullStop(problem.get()) + ". Fix that first; see `slotkeeper status`.");
+            throw DrillCluster.refused("A drill needs a healthy cluster, but " + withoutFullStop(problem.get())
+                    + ". Fix that first; see `slotkeeper status`.");
         }
         DrillTarget target = target();
         List<String> refusals = new ArrayList<>();
         for (DrilledFault fault : settings.faults()) {
             try {
                 if (fault == DrilledFault.KILL_LEADER && cluster.coordinatorCount() < 2) {
-                    refusals.add(fault.label() + ": the drill needs another coordinator to query after the leader is killed; list all"
-                        + " coordinators in --coordinator");
+                    refusals.add(fault.label()
+                            + ": the drill needs another coordinator to query after the leader is killed; list all"
+                            + " coordinators in --coordinator");
                 }
                 cluster.request(fault, target, settings.hangFor(), true);
             } catch (ProblemException e) {
@@ -80,7 +82,11 @@ public final class Drill {
     /** Describes the write load, for the plan. */
     public String describeWriteLoad() {
         DrillTarget target = target();
-        return "During the drill, two writers set keys " + DrillRun.PREFIX + "* in slots " + target.slots().get(0) + " to " + target.slots().get(target.slots().size() - 1) + " of shard " + target.shard() + ", each about once per millisecond. The keys are deleted afterwards, or expire after " + DrillRun.EXPIRY.toMinutes() + " minutes. The current primary is looked up before each fault.";
+        return "During the drill, two writers set keys " + DrillRun.PREFIX + "* in slots "
+                + target.slots().get(0) + " to "
+                + target.slots().get(target.slots().size() - 1) + " of shard " + target.shard()
+                + ", each about once per millisecond. The keys are deleted afterwards, or expire after "
+                + DrillRun.EXPIRY.toMinutes() + " minutes. The current primary is looked up before each fault.";
     }
 
     /**

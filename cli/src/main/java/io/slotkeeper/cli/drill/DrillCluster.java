@@ -94,8 +94,8 @@ final class DrillCluster {
             body.put("forMillis", hangFor.toMillis());
         }
         body.put("dryRun", dryRun);
-        return Json.text(
-                Json.parse(client.post("/v1/drills", Json.write(body), REQUEST_TIMEOUT)).path("text"));
+        return Json.text(Json.parse(client.post("/v1/drills", Json.write(body), REQUEST_TIMEOUT))
+                .path("text"));
     }
 
     /** Returns the sequence number of the newest history event. */

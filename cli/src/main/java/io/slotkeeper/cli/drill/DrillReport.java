@@ -27,7 +27,8 @@ public record DrillReport(List<DrillOutcome> outcomes, Optional<CommandFailure> 
     /** Returns why the first failing fault failed its check, or empty if all injected faults passed. */
     public Optional<String> failure() {
         return outcomes.stream()
-                .flatMap(outcome -> outcome.failure().map(reason -> outcome.fault().label() + ": " + reason).stream())
+                .flatMap(outcome ->
+                        outcome.failure().map(reason -> outcome.fault().label() + ": " + reason).stream())
                 .findFirst();
     }
 

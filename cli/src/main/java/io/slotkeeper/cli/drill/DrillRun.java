@@ -80,7 +80,9 @@ final class DrillRun {
             long lost = keys.countLost();
             keys.remove();
             if (problem.isPresent()) {
-                throw DrillCluster.refused("After " + fault.label() + " the cluster did not become healthy within " + settings.settle().toSeconds() + " s: " + problem.get() + ". The remaining faults were skipped. Check that your service manager restarts killed"
+                throw DrillCluster.refused("After " + fault.label() + " the cluster did not become healthy within "
+                        + settings.settle().toSeconds() + " s: " + problem.get()
+                        + ". The remaining faults were skipped. Check that your service manager restarts killed"
                         + " processes.");
             }
             return outcome(fault, target, load, faultNanos, lost, historySequence, recoveryMillis);
@@ -111,8 +113,10 @@ final class DrillRun {
 
     private static void warmUp(DrillLoad load, DrillTarget target) {
         if (!load.awaitWrites(WARM_UP_WRITES, WARM_UP_TIMEOUT)) {
-            throw DrillCluster.refused("Cannot write to shard " + target.shard() + " (" + load.errors() + " at " + target.nodes() + "), so no fault was injected. Check that its nodes are reachable from this machine, and"
-                        + " check --redis-user and --redis-password-file.");
+            throw DrillCluster.refused(
+                    "Cannot write to shard " + target.shard() + " (" + load.errors() + " at " + target.nodes()
+                            + "), so no fault was injected. Check that its nodes are reachable from this machine, and"
+                            + " check --redis-user and --redis-password-file.");
         }
     }
 
@@ -126,7 +130,10 @@ final class DrillRun {
         try {
             redis.call(target.primary(), "SET", key, "1", "PX", Long.toString(EXPIRY.toMillis()));
             String reached = redis.call(
-                    target.primary(), "WAIT", Integer.toString(replicas), Long.toString(REPLICATION_TIMEOUT.toMillis()));
+                    target.primary(),
+                    "WAIT",
+                    Integer.toString(replicas),
+                    Long.toString(REPLICATION_TIMEOUT.toMillis()));
             redis.call(target.primary(), "DEL", key);
             if (Long.parseLong(reached) < replicas) {
                 throw DrillCluster.refused("Only " + reached + " of " + replicas + " replicas of shard "
@@ -151,7 +158,8 @@ final class DrillRun {
 
     /** Waits until a hang has ended, and at least long enough for any fault to appear in the status. */
     private void awaitFaultEnd(DrilledFault fault, long faultNanos) {
-        long durationNanos = fault.hasDuration() ? settings.hangFor().plus(PAUSE).toNanos() : 0;
+        long durationNanos =
+                fault.hasDuration() ? settings.hangFor().plus(PAUSE).toNanos() : 0;
         long until = faultNanos + Math.max(durationNanos, MIN_OBSERVATION_TIME.toNanos());
         while (System.nanoTime() - until < 0) {
             LockSupport.parkNanos(until - System.nanoTime());

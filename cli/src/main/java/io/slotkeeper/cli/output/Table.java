@@ -144,7 +144,8 @@ public final class Table {
         while (Arrays.stream(widths).sum() + GAP * (widths.length - 1) > columns) {
             int widest = -1;
             for (int i = 0; i < widths.length; i++) {
-                if (widths[i] > Math.max(MIN_COLUMN_WIDTH, minWidths[i]) && (widest < 0 || widths[i] >= widths[widest])) {
+                if (widths[i] > Math.max(MIN_COLUMN_WIDTH, minWidths[i])
+                        && (widest < 0 || widths[i] >= widths[widest])) {
                     widest = i;
                 }
             }

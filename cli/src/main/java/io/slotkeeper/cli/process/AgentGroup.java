@@ -93,7 +93,8 @@ final class AgentGroup implements RunningServer {
 
     private AgentOptions options(AgentSettings settings) {
         AgentTiming timing = AgentTiming.defaults()
-                .withHangTimeouts(settings.hangTimeouts().after(), settings.hangTimeouts().busyAfter());
+                .withHangTimeouts(
+                        settings.hangTimeouts().after(), settings.hangTimeouts().busyAfter());
         return new AgentOptions(
                 settings.name(),
                 RedisAddress.parse(settings.node().redis()),

@@ -55,7 +55,7 @@ public final class BackupFile {
                     ExitCode.FAILED,
                     file
                             + " is not a coordinator backup, or is truncated. Use a file written by `slotkeeper"
-                        + " coordinator backup`.",
+                            + " coordinator backup`.",
                     e);
         } catch (IOException e) {
             throw new CommandFailure(ExitCode.FAILED, file + " cannot be read (" + e + ").", e);

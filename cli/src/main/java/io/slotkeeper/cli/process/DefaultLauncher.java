@@ -60,7 +60,8 @@ public final class DefaultLauncher implements ProcessLauncher {
                 .withPolicies(new Policies(
                         cluster.fencing().writeSafety(),
                         new ShardLoss(
-                                cluster.shardLoss().reassign(), cluster.shardLoss().after().toMillis()),
+                                cluster.shardLoss().reassign(),
+                                cluster.shardLoss().after().toMillis()),
                         cluster.drift().foreignChange(),
                         cluster.drift().spares(),
                         cluster.grouping()))

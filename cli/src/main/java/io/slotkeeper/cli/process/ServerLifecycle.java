@@ -27,7 +27,8 @@ public final class ServerLifecycle {
         } catch (TimeoutException e) {
             throw new CommandFailure(
                     ExitCode.FAILED,
-                    name + " did not start within " + timeout.toSeconds() + " s. The log shows what it was waiting for.",
+                    name + " did not start within " + timeout.toSeconds()
+                            + " s. The log shows what it was waiting for.",
                     e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

@@ -21,7 +21,7 @@ public final class TlsFiles {
             PemFiles.require(
                     caFile == null && certificate == null && key == null,
                     "--redis-ca-file, --redis-cert-file and --redis-key-file need --redis-tls. Add that"
-                        + " flag, or remove them.");
+                            + " flag, or remove them.");
             return Optional.empty();
         }
         PemFiles.require(

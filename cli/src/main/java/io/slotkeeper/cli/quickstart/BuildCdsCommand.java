@@ -75,8 +75,8 @@ public final class BuildCdsCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         QuickstartConsole console = new QuickstartConsole(Terminal.of(spec));
-        Optional<ForkedAgentLauncher> forkedAgent =
-                Optional.ofNullable(agentsArchive).map(file -> new ForkedAgentLauncher(launcher, file, FreePorts.reserve()));
+        Optional<ForkedAgentLauncher> forkedAgent = Optional.ofNullable(agentsArchive)
+                .map(file -> new ForkedAgentLauncher(launcher, file, FreePorts.reserve()));
         QuickstartCluster cluster = new QuickstartCluster(
                 settings(), forkedAgent.map(ProcessLauncher.class::cast).orElse(launcher), console);
         Thread shutdownHook = new Thread(cluster::close, "build-cds-close");

@@ -73,7 +73,8 @@ final class CdsArchive {
                 writer.destroyForcibly();
                 throw failure(
                         file,
-                        "java -Xshare:dump did not finish within " + DUMP_TIMEOUT_SECONDS + " s; the machine may be overloaded",
+                        "java -Xshare:dump did not finish within " + DUMP_TIMEOUT_SECONDS
+                                + " s; the machine may be overloaded",
                         null);
             }
             if (writer.exitValue() != 0) {
@@ -89,7 +90,8 @@ final class CdsArchive {
             throw failure(file, e.toString(), e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new CommandFailure(ExitCode.INTERRUPTED, "Interrupted while writing the CDS archive " + file + ".", e);
+            throw new CommandFailure(
+                    ExitCode.INTERRUPTED, "Interrupted while writing the CDS archive " + file + ".", e);
         }
     }
 

@@ -2,10 +2,10 @@ package io.slotkeeper.cli.quickstart;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.slotkeeper.admin.CoordinatorClient;
-import io.slotkeeper.admin.SlotMapFollower;
 import io.slotkeeper.admin.Health;
 import io.slotkeeper.admin.Json;
 import io.slotkeeper.admin.ProblemException;
+import io.slotkeeper.admin.SlotMapFollower;
 import io.slotkeeper.cli.redis.NodeAddress;
 import io.slotkeeper.cli.redis.RedisCallException;
 import io.slotkeeper.cli.redis.RedisSession;
@@ -127,7 +127,8 @@ final class CdsWorkload {
             }
             LockSupport.parkNanos(POLL_NANOS);
         }
-        throw new CommandFailure(ExitCode.FAILED, timeoutMessage + " within " + STEP_TIMEOUT.toSeconds() + " s" + refusal);
+        throw new CommandFailure(
+                ExitCode.FAILED, timeoutMessage + " within " + STEP_TIMEOUT.toSeconds() + " s" + refusal);
     }
 
     private static void writeKeys(JsonNode primary) {

@@ -63,7 +63,8 @@ record ClassList(List<String> lines) {
                 .map(option -> Path.of(option.substring(OPTION.length())))
                 .reduce((earlier, later) -> later)
                 .orElseThrow(() -> new CommandFailure(
-                        ExitCode.FAILED, "This JVM does not record its loaded classes. Start it with " + OPTION + "FILE.")));
+                        ExitCode.FAILED,
+                        "This JVM does not record its loaded classes. Start it with " + OPTION + "FILE.")));
     }
 
     /** Reads a list, and deletes its file. */

@@ -47,7 +47,10 @@ final class PortPlan {
                 plan.add(topology.port(), "the topology port of " + id, "--topology-port");
             }
         }
-        plan.add(settings.ports().agents(), "the membership port of the agents (the cluster port + 10)", "--cluster-port");
+        plan.add(
+                settings.ports().agents(),
+                "the membership port of the agents (the cluster port + 10)",
+                "--cluster-port");
         return plan;
     }
 
@@ -62,7 +65,8 @@ final class PortPlan {
             if (use.port() > MAX_PORT) {
                 throw new CommandFailure(
                         ExitCode.USAGE,
-                        "Port " + use.port() + " is needed for " + use.purpose() + ", but the highest port is " + MAX_PORT + ". Choose a lower " + use.flag() + ".");
+                        "Port " + use.port() + " is needed for " + use.purpose() + ", but the highest port is "
+                                + MAX_PORT + ". Choose a lower " + use.flag() + ".");
             }
             Use other = seen.put(use.port(), use);
             if (other != null) {
@@ -91,7 +95,9 @@ final class PortPlan {
                     : " is taken";
             throw new CommandFailure(
                     ExitCode.FAILED,
-                    "Port " + use.port() + " on " + QuickstartSettings.HOST + cause + ", but it is needed for " + use.purpose() + ". Stop the process that listens there, or choose another " + use.flag() + ".",
+                    "Port " + use.port() + " on " + QuickstartSettings.HOST + cause + ", but it is needed for "
+                            + use.purpose() + ". Stop the process that listens there, or choose another " + use.flag()
+                            + ".",
                     e);
         }
     }

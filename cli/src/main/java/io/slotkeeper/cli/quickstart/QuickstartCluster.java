@@ -8,9 +8,9 @@ import io.slotkeeper.cli.certs.CertificateAuthority;
 import io.slotkeeper.cli.process.AgentSettings;
 import io.slotkeeper.cli.process.CoordinatorSettings;
 import io.slotkeeper.cli.process.JoinSettings;
-import io.slotkeeper.cli.process.ServerLifecycle;
 import io.slotkeeper.cli.process.ProcessLauncher;
 import io.slotkeeper.cli.process.RunningServer;
+import io.slotkeeper.cli.process.ServerLifecycle;
 import io.slotkeeper.cli.process.StartingServer;
 import io.slotkeeper.coordinator.Replacement;
 import io.slotkeeper.coordinator.notify.NotifyOptions;
@@ -113,7 +113,10 @@ public final class QuickstartCluster implements AutoCloseable {
         scheduler.shutdownNow();
         // Stop the agents, then the coordinators, then the nodes, so that no stopped node is mistaken for a crash.
         for (int i = servers.size() - 1; i >= 0; i--) {
-            servers.get(i).getValue().stop(servers.get(i).getKey(), STOP_TIMEOUT).ifPresent(console::log);
+            servers.get(i)
+                    .getValue()
+                    .stop(servers.get(i).getKey(), STOP_TIMEOUT)
+                    .ifPresent(console::log);
         }
         if (nodes != null) {
             nodes.close();
@@ -238,7 +241,8 @@ public final class QuickstartCluster implements AutoCloseable {
 
     private void awaitServers() {
         for (var server : List.copyOf(servers)) {
-            RunningServer running = ServerLifecycle.awaitStart(server.getValue().server(), server.getKey(), START_TIMEOUT);
+            RunningServer running =
+                    ServerLifecycle.awaitStart(server.getValue().server(), server.getKey(), START_TIMEOUT);
             console.log(server.getKey() + " up");
             // Printing cannot fail, so the future is ignored.
             CompletableFuture<Void> unused = running.ended().thenAccept(console::log);

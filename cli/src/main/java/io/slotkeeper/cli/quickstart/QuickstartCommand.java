@@ -27,9 +27,8 @@ import picocli.CommandLine.Spec;
         name = "quickstart",
         mixinStandardHelpOptions = true,
         sortOptions = false,
-        description =
-                "Runs a whole cluster on this machine: redis-server processes, their agents and a"
-                        + " coordinator. Prints READY and the URL once it is writable; Ctrl-C stops everything.")
+        description = "Runs a whole cluster on this machine: redis-server processes, their agents and a"
+                + " coordinator. Prints READY and the URL once it is writable; Ctrl-C stops everything.")
 public final class QuickstartCommand implements Callable<Integer> {
     @Spec
     CommandSpec spec;
@@ -38,7 +37,7 @@ public final class QuickstartCommand implements Callable<Integer> {
             names = "--config",
             paramLabel = "FILE",
             description = "YAML file whose keys are flag names without the leading dashes. Default:"
-                        + " SLOTKEEPER_CONFIG, if set.")
+                    + " SLOTKEEPER_CONFIG, if set.")
     Path config;
 
     @Option(
@@ -63,7 +62,7 @@ public final class QuickstartCommand implements Callable<Integer> {
             defaultValue = "7000",
             converter = PortConverter.class,
             description = "First of the consecutive Redis ports. Each node also uses its port + 10000."
-                        + " Default: ${DEFAULT-VALUE}.")
+                    + " Default: ${DEFAULT-VALUE}.")
     int redisPort;
 
     @Option(
@@ -102,16 +101,15 @@ public final class QuickstartCommand implements Callable<Integer> {
             names = "--topology-port",
             paramLabel = "PORT",
             converter = PortConverter.OrZero.class,
-            description =
-                    "Port for topology discovery by Redis Cluster and Sentinel clients; 0 disables it."
-                        + " Default: 26379, if free.")
+            description = "Port for topology discovery by Redis Cluster and Sentinel clients; 0 disables it."
+                    + " Default: 26379, if free.")
     Integer topologyPort;
 
     @Option(
             names = "--data-dir",
             paramLabel = "DIR",
             description = "Directory that keeps the data, slot map and history across restarts. Default: a"
-                        + " temporary directory.")
+                    + " temporary directory.")
     Path dataDir;
 
     @Option(
@@ -153,9 +151,8 @@ public final class QuickstartCommand implements Callable<Integer> {
     @Option(
             names = "--tls",
             fallbackValue = "true",
-            description =
-                    "Enables mutual TLS between agents and coordinators, with certificates generated in the"
-                        + " data directory.")
+            description = "Enables mutual TLS between agents and coordinators, with certificates generated in the"
+                    + " data directory.")
     boolean tls;
 
     @Mixin

@@ -133,7 +133,9 @@ final class QuickstartDirectory implements AutoCloseable {
             if (unrelated.isPresent()) {
                 throw new CommandFailure(
                         ExitCode.FAILED,
-                        root + " contains " + unrelated.get().getFileName() + ", but no " + QuickstartManifest.FILE + ", so it is not a complete quickstart data directory. Restore " + QuickstartManifest.FILE + ", or choose an empty or new --data-dir.");
+                        root + " contains " + unrelated.get().getFileName() + ", but no " + QuickstartManifest.FILE
+                                + ", so it is not a complete quickstart data directory. Restore "
+                                + QuickstartManifest.FILE + ", or choose an empty or new --data-dir.");
             }
         }
     }
@@ -144,15 +146,16 @@ final class QuickstartDirectory implements AutoCloseable {
         }
         topology.members()
                 .forEach(member -> requireContent(
-                        node(member.port()).resolve("nodes.conf"),
-                        "the cluster state of node " + member.agent()));
+                        node(member.port()).resolve("nodes.conf"), "the cluster state of node " + member.agent()));
     }
 
     private void requireContent(Path path, String description) {
         if (isEmpty(path)) {
             throw new CommandFailure(
                     ExitCode.FAILED,
-                    path + " is missing or empty. It holds " + description + ", and the other files of the cluster still exist. Restore it from a backup, or delete " + root + " to start a new, empty cluster.");
+                    path + " is missing or empty. It holds " + description
+                            + ", and the other files of the cluster still exist. Restore it from a backup, or delete "
+                            + root + " to start a new, empty cluster.");
         }
     }
 
@@ -199,8 +202,7 @@ final class QuickstartDirectory implements AutoCloseable {
 
     private static String errorMessage(Path path, IOException failure) {
         String subject = path == null ? "A temporary directory" : "The data directory " + path;
-        String advice =
-                path == null ? "Check java.io.tmpdir, or specify --data-dir." : "Choose another --data-dir.";
+        String advice = path == null ? "Check java.io.tmpdir, or specify --data-dir." : "Choose another --data-dir.";
         if (failure instanceof AccessDeniedException denied) {
             return subject + " cannot be used: no permission for " + denied.getFile()
                     + ", which this user must be able to read and write. Change its permissions or owner. " + advice;

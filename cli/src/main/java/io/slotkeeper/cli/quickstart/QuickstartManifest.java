@@ -44,7 +44,11 @@ record QuickstartManifest(int shards, int replicas, int redisPort, int coordinat
                 coordinators: %d
                 formed: %s
                 """.formatted(shards, replicas, redisPort, coordinators, formed));
-        Files.move(temporary, directory.resolve(FILE), StandardCopyOption.REPLACE_EXISTING, StandardCopyOption.ATOMIC_MOVE);
+        Files.move(
+                temporary,
+                directory.resolve(FILE),
+                StandardCopyOption.REPLACE_EXISTING,
+                StandardCopyOption.ATOMIC_MOVE);
     }
 
     /**
@@ -88,7 +92,8 @@ record QuickstartManifest(int shards, int replicas, int redisPort, int coordinat
         if (stored != requested) {
             throw new CommandFailure(
                     ExitCode.FAILED,
-                    flag + " is " + requested + ", but the cluster in " + directory + " was created with " + stored + ", which cannot be changed. Start it with " + flag + " " + stored
+                    flag + " is " + requested + ", but the cluster in " + directory + " was created with " + stored
+                            + ", which cannot be changed. Start it with " + flag + " " + stored
                             + ", or choose another --data-dir.");
         }
     }

@@ -97,7 +97,8 @@ final class RedisNodes implements AutoCloseable {
         for (LocalServer server : servers) {
             if (!stopping && !server.isAlive() && running.remove(server)) {
                 messages.accept("redis-server " + server.port() + " (pid " + server.pid() + ") "
-                        + describeExit(server.onExit().join()) + "; restart in " + restartDelay.toMillis() / 1000.0 + " s");
+                        + describeExit(server.onExit().join()) + "; restart in " + restartDelay.toMillis() / 1000.0
+                        + " s");
                 scheduleRestart(server);
             }
         }

@@ -21,9 +21,8 @@ final class AgentEndpointOptions {
             paramLabel = "PORT",
             defaultValue = "0",
             converter = PortConverter.OrZero.class,
-            description =
-                    "Port on which the shard's agents renew the primary's lease while no coordinator is"
-                        + " reachable; 0 picks a free port. Default: ${DEFAULT-VALUE}.")
+            description = "Port on which the shard's agents renew the primary's lease while no coordinator is"
+                    + " reachable; 0 picks a free port. Default: ${DEFAULT-VALUE}.")
     int peerLeasePort;
 
     @Option(
@@ -31,17 +30,15 @@ final class AgentEndpointOptions {
             paramLabel = "PORT",
             defaultValue = "0",
             converter = PortConverter.OrZero.class,
-            description =
-                    "Port that receives keys by MIGRATE, to finish slot migrations started by other tools;"
-                        + " 0 picks a free port. Default: ${DEFAULT-VALUE}.")
+            description = "Port that receives keys by MIGRATE, to finish slot migrations started by other tools;"
+                    + " 0 picks a free port. Default: ${DEFAULT-VALUE}.")
     int migrationPort;
 
     @Option(
             names = "--api-tokens-file",
             paramLabel = "FILE",
-            description =
-                    "File with the tokens that /metrics accepts; the coordinators' file works. Default: no"
-                        + " authentication.")
+            description = "File with the tokens that /metrics accepts; the coordinators' file works. Default: no"
+                    + " authentication.")
     Path apiTokensFile;
 
     @Option(

@@ -15,16 +15,14 @@ final class ApiAccessOptions {
     @Option(
             names = "--api-tokens-file",
             paramLabel = "FILE",
-            description =
-                    "File with `admin TOKEN` and `read TOKEN` lines for REST, the stream and the bridge."
-                        + " Without it, anyone who reaches the ports has admin access.")
+            description = "File with `admin TOKEN` and `read TOKEN` lines for REST, the stream and the bridge."
+                    + " Without it, anyone who reaches the ports has admin access.")
     Path apiTokensFile;
 
     @Option(
             names = "--api-cert-file",
             paramLabel = "FILE",
-            description =
-                    "Certificate (PEM) that makes REST, the stream and the bridge require TLS.")
+            description = "Certificate (PEM) that makes REST, the stream and the bridge require TLS.")
     Path apiCertFile;
 
     @Option(
@@ -58,7 +56,8 @@ final class ApiAccessOptions {
             throw new CommandFailure(
                     ExitCode.USAGE,
                     "--api-tokens-file " + file + " cannot be read ("
-                            + e.getClass().getSimpleName() + "). Check that the file exists and that this user can read it.",
+                            + e.getClass().getSimpleName()
+                            + "). Check that the file exists and that this user can read it.",
                     e);
         }
     }

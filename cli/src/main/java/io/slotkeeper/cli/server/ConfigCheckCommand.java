@@ -16,8 +16,7 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "config check",
         mixinStandardHelpOptions = true,
-        description =
-                "Validates a server's configuration file without starting anything.")
+        description = "Validates a server's configuration file without starting anything.")
 public final class ConfigCheckCommand implements Callable<Integer> {
     @Spec
     CommandSpec spec;

@@ -27,9 +27,8 @@ final class ConfigFileArguments {
     @Option(
             names = "--for",
             paramLabel = "COMMAND",
-            description =
-                    "Command that reads the file: coordinator, agent or quickstart. Default: the one that"
-                        + " matches most keys.")
+            description = "Command that reads the file: coordinator, agent or quickstart. Default: the one that"
+                    + " matches most keys.")
     String command;
 
     /** A server command with its loaded configuration. */

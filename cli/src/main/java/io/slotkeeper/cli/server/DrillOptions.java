@@ -8,9 +8,8 @@ final class DrillOptions {
     @Option(
             names = "--allow-drills",
             fallbackValue = "true",
-            description =
-                    "Lets `slotkeeper drill` kill or stop Redis and kill this process. Anyone with access"
-                        + " to a coordinator can then do so.")
+            description = "Lets `slotkeeper drill` kill or stop Redis and kill this process. Anyone with access"
+                    + " to a coordinator can then do so.")
     boolean allowed;
 
     DrillPermission permission() {

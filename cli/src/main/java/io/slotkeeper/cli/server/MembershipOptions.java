@@ -29,22 +29,20 @@ final class MembershipOptions {
             defaultValue = "127.0.0.1:5701",
             converter = HostPortConverter.class,
             description = "Comma-separated coordinator addresses, each with its --cluster-port."
-                        + " Default: ${DEFAULT-VALUE}.")
+                    + " Default: ${DEFAULT-VALUE}.")
     List<String> seeds;
 
     @Option(
             names = "--cluster-ca-file",
             paramLabel = "FILE",
-            description =
-                    "CA certificates (PEM) for mutual TLS between agents and coordinators; see `slotkeeper"
-                        + " certs`. Without it, anyone who reaches the ports can send or receive commands.")
+            description = "CA certificates (PEM) for mutual TLS between agents and coordinators; see `slotkeeper"
+                    + " certs`. Without it, anyone who reaches the ports can send or receive commands.")
     Path clusterCaFile;
 
     @Option(
             names = "--cluster-cert-file",
             paramLabel = "FILE",
-            description =
-                    "Certificate (PEM) of this process, with OU=slotkeeper-coordinator or OU=slotkeeper-agent.")
+            description = "Certificate (PEM) of this process, with OU=slotkeeper-coordinator or OU=slotkeeper-agent.")
     Path clusterCertFile;
 
     @Option(
@@ -68,7 +66,7 @@ final class MembershipOptions {
             throw new CommandFailure(
                     ExitCode.USAGE,
                     "--cluster-ca-file, --cluster-cert-file and --cluster-key-file must be used together."
-                        + " Set all or none of them.");
+                            + " Set all or none of them.");
         }
         return Optional.of(new ClusterFiles(clusterCaFile, clusterCertFile, clusterKeyFile));
     }

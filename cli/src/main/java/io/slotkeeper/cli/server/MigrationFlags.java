@@ -20,7 +20,7 @@ final class MigrationFlags {
             defaultValue = "20ms",
             converter = DurationConverter.class,
             description = "Longest time that one MIGRATE may block a node, 1ms to 1s. Slot copies slow down when"
-                        + " client latency exceeds a quarter of this, except at 1s. Default: ${DEFAULT-VALUE}.")
+                    + " client latency exceeds a quarter of this, except at 1s. Default: ${DEFAULT-VALUE}.")
     Duration maxBlock;
 
     @Option(
@@ -36,8 +36,7 @@ final class MigrationFlags {
             paramLabel = "N",
             defaultValue = "1",
             converter = CountConverter.Sources.class,
-            description =
-                    "Maximum shards that send keys to one shard at once, 1 to 1000. Default: ${DEFAULT-VALUE}.")
+            description = "Maximum shards that send keys to one shard at once, 1 to 1000. Default: ${DEFAULT-VALUE}.")
     int sourcesPerTarget;
 
     @Option(
@@ -46,15 +45,14 @@ final class MigrationFlags {
             defaultValue = "1024",
             converter = CountConverter.BatchSlots.class,
             description = "Maximum slots per migration batch, 1 to 1024. Slots with many keys form smaller"
-                        + " batches. Default: ${DEFAULT-VALUE}.")
+                    + " batches. Default: ${DEFAULT-VALUE}.")
     int batchSlots;
 
     @Option(
             names = "--migrate-atomic",
             fallbackValue = "true",
-            description =
-                    "Uses the atomic slot migration of Valkey 9 and Redis 8.4, unless a throttle is set. It"
-                        + " is twice as fast on Valkey, but raises client latency on the source.")
+            description = "Uses the atomic slot migration of Valkey 9 and Redis 8.4, unless a throttle is set. It"
+                    + " is twice as fast on Valkey, but raises client latency on the source.")
     boolean atomic;
 
     /** Returns the migration options, or throws a usage error that names the invalid flag. */

@@ -22,8 +22,7 @@ final class NotificationFlags {
     @Option(
             names = "--notify-url-file",
             paramLabel = "FILE",
-            description =
-                    "File with a webhook URL (http or https). The leader posts history events to it as JSON.")
+            description = "File with a webhook URL (http or https). The leader posts history events to it as JSON.")
     Path notifyUrlFile;
 
     @Option(
@@ -37,10 +36,9 @@ final class NotificationFlags {
             paramLabel = "CODE",
             split = ",",
             converter = CodeConverter.class,
-            description =
-                    "Comma-separated reason codes to notify about, as shown by `slotkeeper history`."
-                        + " Default: the loss of a primary, write availability, the last replica or an agent;"
-                        + " paused operations; RECOVERED.")
+            description = "Comma-separated reason codes to notify about, as shown by `slotkeeper history`."
+                    + " Default: the loss of a primary, write availability, the last replica or an agent;"
+                    + " paused operations; RECOVERED.")
     List<String> notifyCodes = List.of();
 
     /** Fails if a code can never cause a notification. Only {@code config check} is this strict. */
@@ -68,7 +66,8 @@ final class NotificationFlags {
         if (notifyCommand != null && !Files.isExecutable(notifyCommand)) {
             throw new CommandFailure(
                     ExitCode.USAGE,
-                    "--notify-command " + notifyCommand + " is not executable by this user. Check the path, or run chmod +x on it.");
+                    "--notify-command " + notifyCommand
+                            + " is not executable by this user. Check the path, or run chmod +x on it.");
         }
         return new NotifyOptions(
                 Optional.ofNullable(notifyUrlFile),

@@ -22,7 +22,8 @@ final class OwnPeerAddress {
         if (own.equalsIgnoreCase(configured) || configured.equals(ANY_ADDRESS)) {
             return Optional.empty();
         }
-        boolean bothNumeric = IPV4.matcher(own).matches() && IPV4.matcher(configured).matches();
+        boolean bothNumeric =
+                IPV4.matcher(own).matches() && IPV4.matcher(configured).matches();
         boolean ofAnother = peers.values().stream().anyMatch(peer -> host(peer).equalsIgnoreCase(configured));
         return bothNumeric || ofAnother
                 ? Optional.of("--host is " + host + ", but --peers lists " + id + " at " + peers.get(id)

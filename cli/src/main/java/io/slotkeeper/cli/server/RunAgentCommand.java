@@ -20,7 +20,7 @@ import picocli.CommandLine.ParameterException;
 @Command(
         name = "agent",
         description = "Runs the sidecar of one Redis node. It monitors the node, sends heartbeats and"
-                        + " executes the leader's commands.")
+                + " executes the leader's commands.")
 public final class RunAgentCommand extends ServerCommand {
     private static final Duration ZONE_FILE_TIMEOUT = Duration.ofSeconds(30);
 
@@ -47,9 +47,8 @@ public final class RunAgentCommand extends ServerCommand {
     @Option(
             names = "--outside",
             paramLabel = "HOST:PORT",
-            description =
-                    "Additional address in the slot map, for clients behind NAT or a load balancer."
-                        + " Default: the node's cluster-announce-hostname, if set.")
+            description = "Additional address in the slot map, for clients behind NAT or a load balancer."
+                    + " Default: the node's cluster-announce-hostname, if set.")
     String outside;
 
     @Option(
@@ -62,9 +61,8 @@ public final class RunAgentCommand extends ServerCommand {
     @Option(
             names = "--zone-file",
             paramLabel = "FILE",
-            description =
-                    "File with the zone, such as a Kubernetes downward API file. The agent waits up to 30s"
-                        + " for its content.")
+            description = "File with the zone, such as a Kubernetes downward API file. The agent waits up to 30s"
+                    + " for its content.")
     Path zoneFile;
 
     @Option(
@@ -81,7 +79,7 @@ public final class RunAgentCommand extends ServerCommand {
             defaultValue = "1s",
             converter = DurationConverter.class,
             description = "Time without a reply after which the node is reported as unresponsive."
-                        + " Default: ${DEFAULT-VALUE}.")
+                    + " Default: ${DEFAULT-VALUE}.")
     Duration hangAfter;
 
     @Option(
@@ -90,7 +88,7 @@ public final class RunAgentCommand extends ServerCommand {
             defaultValue = "15s",
             converter = DurationConverter.class,
             description = "Time without a reply after which even a busy node (a long script, for example) counts"
-                        + " as hung. Must exceed --hang-after. Default: ${DEFAULT-VALUE}.")
+                    + " as hung. Must exceed --hang-after. Default: ${DEFAULT-VALUE}.")
     Duration busyAfter;
 
     @Mixin

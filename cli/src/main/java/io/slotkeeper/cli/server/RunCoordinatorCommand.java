@@ -75,19 +75,17 @@ public final class RunCoordinatorCommand extends ServerCommand {
             paramLabel = "PORT",
             defaultValue = "0",
             converter = PortConverter.OrZero.class,
-            description =
-                    "Event bus port for clustered Vert.x applications; 0 picks a free port. Closed with"
-                        + " --cluster-ca-file. Default: ${DEFAULT-VALUE}.")
+            description = "Event bus port for clustered Vert.x applications; 0 picks a free port. Closed with"
+                    + " --cluster-ca-file. Default: ${DEFAULT-VALUE}.")
     int eventBusPort;
 
     @Option(
             names = "--peers",
             paramLabel = "ID=HOST:PORT",
             split = ",",
-            description =
-                    "Comma-separated Raft addresses of all coordinators of a new group, including this one."
-                        + " `slotkeeper coordinator list` shows the current group. Default: only this"
-                        + " coordinator.")
+            description = "Comma-separated Raft addresses of all coordinators of a new group, including this one."
+                    + " `slotkeeper coordinator list` shows the current group. Default: only this"
+                    + " coordinator.")
     List<String> peers = List.of();
 
     @Option(
@@ -100,28 +98,25 @@ public final class RunCoordinatorCommand extends ServerCommand {
     @Option(
             names = "--replace",
             fallbackValue = "true",
-            description =
-                    "Replaces the coordinator with this --id after its data directory is lost, and votes"
-                        + " only after copying the Raft log from the others. Needs an empty --data-dir and a"
-                        + " group of 3 or 5.")
+            description = "Replaces the coordinator with this --id after its data directory is lost, and votes"
+                    + " only after copying the Raft log from the others. Needs an empty --data-dir and a"
+                    + " group of 3 or 5.")
     boolean replace;
 
     @Option(
             names = "--replace-when-empty",
             fallbackValue = "true",
-            description =
-                    "Applies --replace whenever --data-dir is empty at startup. Safe only if volumes return"
-                        + " intact or never, as in Kubernetes; needs a group of 3 or 5.")
+            description = "Applies --replace whenever --data-dir is empty at startup. Safe only if volumes return"
+                    + " intact or never, as in Kubernetes; needs a group of 3 or 5.")
     boolean replaceWhenEmpty;
 
     @Option(
             names = "--allow-rollback",
             fallbackValue = "true",
-            description =
-                    "Keeps the Raft log readable by the previous release, so that the coordinators can be"
-                        + " downgraded. While any coordinator has this flag, these are unavailable: managed"
-                        + " users, settings and functions, adaptive leases, outside addresses, adding or moving"
-                        + " coordinators, and the protection of slot migrations against double failures.")
+            description = "Keeps the Raft log readable by the previous release, so that the coordinators can be"
+                    + " downgraded. While any coordinator has this flag, these are unavailable: managed"
+                    + " users, settings and functions, adaptive leases, outside addresses, adding or moving"
+                    + " coordinators, and the protection of slot migrations against double failures.")
     boolean allowRollback;
 
     @Option(
@@ -145,18 +140,16 @@ public final class RunCoordinatorCommand extends ServerCommand {
             paramLabel = "spread|names",
             defaultValue = "spread",
             converter = GroupingConverter.class,
-            description =
-                    "How a new cluster's nodes form shards. spread: across hosts and zones; names: waits"
-                        + " for all agents named NAME-S-N (node N of shard S, both from 0)."
-                        + " Default: ${DEFAULT-VALUE}.")
+            description = "How a new cluster's nodes form shards. spread: across hosts and zones; names: waits"
+                    + " for all agents named NAME-S-N (node N of shard S, both from 0)."
+                    + " Default: ${DEFAULT-VALUE}.")
     Grouping grouping;
 
     @Option(
             names = "--adopt",
             fallbackValue = "true",
-            description =
-                    "Waits for `slotkeeper adopt` or `slotkeeper observe` instead of forming a cluster, and"
-                        + " changes no node until then. Ignores --shards and --replicas.")
+            description = "Waits for `slotkeeper adopt` or `slotkeeper observe` instead of forming a cluster, and"
+                    + " changes no node until then. Ignores --shards and --replicas.")
     boolean adopt;
 
     @Option(
@@ -173,8 +166,8 @@ public final class RunCoordinatorCommand extends ServerCommand {
             defaultValue = "1s",
             converter = DurationConverter.class,
             description = "How long a primary may accept writes without a renewal, 500ms to 60s; use the same"
-                        + " value on all coordinators. An unreachable host fails over after about 1.3 leases."
-                        + " Default: ${DEFAULT-VALUE}.")
+                    + " value on all coordinators. An unreachable host fails over after about 1.3 leases."
+                    + " Default: ${DEFAULT-VALUE}.")
     Duration lease;
 
     @Option(
@@ -182,9 +175,8 @@ public final class RunCoordinatorCommand extends ServerCommand {
             paramLabel = "true|false",
             arity = "1",
             defaultValue = "false",
-            description =
-                    "Fails over a primary that is partitioned from the leader once its lease expires, even"
-                        + " if a replica still reaches it. Default: ${DEFAULT-VALUE}.")
+            description = "Fails over a primary that is partitioned from the leader once its lease expires, even"
+                    + " if a replica still reaches it. Default: ${DEFAULT-VALUE}.")
     boolean promotePartitioned;
 
     @Mixin
@@ -195,9 +187,8 @@ public final class RunCoordinatorCommand extends ServerCommand {
             paramLabel = "wait|reassign",
             defaultValue = "wait",
             converter = ShardLostConverter.class,
-            description =
-                    "Policy when all nodes of a shard are down. wait: for a node to return; reassign: give"
-                        + " its slots to the other shards, losing the keys. Default: ${DEFAULT-VALUE}.")
+            description = "Policy when all nodes of a shard are down. wait: for a node to return; reassign: give"
+                    + " its slots to the other shards, losing the keys. Default: ${DEFAULT-VALUE}.")
     ShardLost shardLost;
 
     @Option(
@@ -206,7 +197,7 @@ public final class RunCoordinatorCommand extends ServerCommand {
             defaultValue = "60s",
             converter = DurationConverter.class,
             description = "How long a shard must be down before its slots are reassigned, 5s to 24h."
-                        + " Default: ${DEFAULT-VALUE}.")
+                    + " Default: ${DEFAULT-VALUE}.")
     Duration reassignAfter;
 
     @Option(
@@ -214,10 +205,9 @@ public final class RunCoordinatorCommand extends ServerCommand {
             paramLabel = "revert|adopt",
             defaultValue = "revert",
             converter = ForeignChangeConverter.class,
-            description =
-                    "Policy for slots, managed users, settings and functions that are changed outside"
-                        + " Slotkeeper. revert: undo the change, migrating slots back with their keys; adopt:"
-                        + " keep it, on all nodes. Default: ${DEFAULT-VALUE}.")
+            description = "Policy for slots, managed users, settings and functions that are changed outside"
+                    + " Slotkeeper. revert: undo the change, migrating slots back with their keys; adopt:"
+                    + " keep it, on all nodes. Default: ${DEFAULT-VALUE}.")
     ForeignChangePolicy foreignChange;
 
     @Option(
@@ -225,19 +215,17 @@ public final class RunCoordinatorCommand extends ServerCommand {
             paramLabel = "wait|replica|shard",
             defaultValue = "wait",
             converter = SparePolicyConverter.class,
-            description =
-                    "Policy for spare nodes of a formed cluster. wait: leave them unused; replica: replace"
-                        + " missing replicas; shard: also form new shards from the rest."
-                        + " Default: ${DEFAULT-VALUE}.")
+            description = "Policy for spare nodes of a formed cluster. wait: leave them unused; replica: replace"
+                    + " missing replicas; shard: also form new shards from the rest."
+                    + " Default: ${DEFAULT-VALUE}.")
     SparePolicy spares;
 
     @Parameters(
             arity = "0..2",
             paramLabel = "[restore FILE]",
             hideParamSyntax = true,
-            description =
-                    "Fills the empty --data-dir from a `slotkeeper coordinator backup` file, then exits."
-                        + " Use the same file for every coordinator of the group.")
+            description = "Fills the empty --data-dir from a `slotkeeper coordinator backup` file, then exits."
+                    + " Use the same file for every coordinator of the group.")
     List<String> restoreArguments = List.of();
 
     @Mixin
@@ -273,11 +261,13 @@ public final class RunCoordinatorCommand extends ServerCommand {
 
     private int restore() {
         if (restoreArguments.size() != 2 || !restoreArguments.get(0).equals("restore")) {
-            throw usageError("'" + String.join(" ", restoreArguments) + "' is not a valid argument: use restore FILE, or only flags to run the coordinator.");
+            throw usageError("'" + String.join(" ", restoreArguments)
+                    + "' is not a valid argument: use restore FILE, or only flags to run the coordinator.");
         }
         long version = BackupFile.restore(Path.of(restoreArguments.get(1)), settings());
         Terminal.of(spec)
-                .message("Restored coordinator " + id + " to slot map version " + version + ". Once all coordinators of the group are running, they only observe the nodes. Run"
+                .message("Restored coordinator " + id + " to slot map version " + version
+                        + ". Once all coordinators of the group are running, they only observe the nodes. Run"
                         + " `slotkeeper adopt` to manage the nodes again.");
         return 0;
     }
@@ -303,7 +293,8 @@ public final class RunCoordinatorCommand extends ServerCommand {
     private CoordinatorSettings settings() {
         Map<String, String> all = peers.isEmpty() ? Map.of(id, membership.host + ":" + raftPort) : peersById();
         if (!all.containsKey(id)) {
-            throw usageError("--peers " + all.keySet() + " does not include this coordinator (--id " + id + "). List every coordinator, including this one.");
+            throw usageError("--peers " + all.keySet() + " does not include this coordinator (--id " + id
+                    + "). List every coordinator, including this one.");
         }
         AccessOptions access = apiAccess.access();
         return new CoordinatorSettings(
@@ -349,7 +340,8 @@ public final class RunCoordinatorCommand extends ServerCommand {
             String name = peer.substring(0, separator).strip();
             String other = all.put(name, address);
             if (other != null) {
-                throw usageError("--peers lists " + name + " twice, at " + other + " and at " + address + ". Give every coordinator a unique ID.");
+                throw usageError("--peers lists " + name + " twice, at " + other + " and at " + address
+                        + ". Give every coordinator a unique ID.");
             }
         }
         return all;

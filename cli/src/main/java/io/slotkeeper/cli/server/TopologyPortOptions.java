@@ -20,9 +20,8 @@ final class TopologyPortOptions {
             names = "--topology-port",
             paramLabel = "PORT",
             converter = PortConverter.OrZero.class,
-            description =
-                    "Port for topology discovery by Redis Cluster and Sentinel clients; 0 disables it."
-                        + " Default: 26379, if free.")
+            description = "Port for topology discovery by Redis Cluster and Sentinel clients; 0 disables it."
+                    + " Default: 26379, if free.")
     Integer topologyPort;
 
     @Option(
@@ -30,24 +29,21 @@ final class TopologyPortOptions {
             paramLabel = "PORT",
             defaultValue = "0",
             converter = PortConverter.OrZero.class,
-            description =
-                    "Topology port that returns the nodes' --outside addresses; 0 disables it."
-                        + " Default: ${DEFAULT-VALUE}.")
+            description = "Topology port that returns the nodes' --outside addresses; 0 disables it."
+                    + " Default: ${DEFAULT-VALUE}.")
     int topologyOutsidePort;
 
     @Option(
             names = "--topology-passwords",
             paramLabel = "FILE|none",
-            description =
-                    "File or directory with the Redis passwords that the topology port accepts, one per"
-                        + " line; none disables AUTH. Default: the tokens of --api-tokens-file, if set.")
+            description = "File or directory with the Redis passwords that the topology port accepts, one per"
+                    + " line; none disables AUTH. Default: the tokens of --api-tokens-file, if set.")
     String topologyPasswords;
 
     @Option(
             names = "--topology-cert-file",
             paramLabel = "FILE",
-            description =
-                    "Certificate (PEM) of the topology port, for clusters that use TLS.")
+            description = "Certificate (PEM) of the topology port, for clusters that use TLS.")
     Path topologyCertFile;
 
     @Option(

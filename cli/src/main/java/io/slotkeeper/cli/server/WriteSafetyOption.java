@@ -11,11 +11,10 @@ public final class WriteSafetyOption {
             paramLabel = "lease|strict",
             defaultValue = "lease",
             converter = Converter.class,
-            description =
-                    "What fences an isolated primary; use the same value on all coordinators. lease: its"
-                        + " agent; strict: also min-replicas-to-write, which acts after about 2 s even without"
-                        + " the agent, but pauses writes briefly if the only replica is lost."
-                        + " Default: ${DEFAULT-VALUE}.")
+            description = "What fences an isolated primary; use the same value on all coordinators. lease: its"
+                    + " agent; strict: also min-replicas-to-write, which acts after about 2 s even without"
+                    + " the agent, but pauses writes briefly if the only replica is lost."
+                    + " Default: ${DEFAULT-VALUE}.")
     WriteSafety value;
 
     /** Returns the selected mode. */

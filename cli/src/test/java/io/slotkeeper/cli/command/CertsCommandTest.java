@@ -42,7 +42,8 @@ class CertsCommandTest {
         assertThat(certs().err()).contains("Name at least one certificate to issue");
         assertThat(certs("--for-agent=ca").err()).contains("'ca' is not a valid certificate name");
         assertThat(certs("--for-agent=a1=10.0.0.1;x").err()).contains("is neither a host name nor an IP address");
-        assertThat(certs("--for-agent=a1", "--for-coordinator=a1").err()).contains("The certificate name a1 is used twice");
+        assertThat(certs("--for-agent=a1", "--for-coordinator=a1").err())
+                .contains("The certificate name a1 is used twice");
         assertThat(directory.resolve("certs")).doesNotExist();
     }
 

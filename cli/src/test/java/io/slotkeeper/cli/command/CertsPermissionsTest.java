@@ -18,7 +18,9 @@ class CertsPermissionsTest {
         Path renewed = Files.writeString(directory.resolve("a1.key"), "old");
         Files.setPosixFilePermissions(renewed, PosixFilePermissions.fromString("rw-r--r--"));
 
-        assertThat(CommandRun.of("certs", "--dir", directory.toString(), "--for-agent", "a1").code()).isZero();
+        assertThat(CommandRun.of("certs", "--dir", directory.toString(), "--for-agent", "a1")
+                        .code())
+                .isZero();
 
         for (String key : List.of("ca.key", "a1.key")) {
             assertThat(Files.getPosixFilePermissions(directory.resolve(key)))

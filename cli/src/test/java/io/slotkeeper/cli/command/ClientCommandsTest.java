@@ -196,7 +196,12 @@ class ClientCommandsTest {
         try (FakeCoordinator follower = new FakeCoordinator(503, unavailable);
                 FakeCoordinator leader = new FakeCoordinator(200, "{\"version\":1}")) {
             CommandRun run = CommandRun.of(
-                    "failover", "s1", "--coordinator", UNREACHABLE_URL, "--coordinator", follower.url() + "," + leader.url());
+                    "failover",
+                    "s1",
+                    "--coordinator",
+                    UNREACHABLE_URL,
+                    "--coordinator",
+                    follower.url() + "," + leader.url());
             assertThat(run.code()).isZero();
             assertThat(leader.requests()).hasSize(1);
         }

@@ -42,7 +42,8 @@ class OperationProgressTest {
         for (int i = 0; i < 10; i++) {
             progress.show(running("a5 has not finished its full sync", 4096));
         }
-        assertThat(err.toString().lines()).containsExactly("Operation 4 is waiting: a5 has not finished its full sync.");
+        assertThat(err.toString().lines())
+                .containsExactly("Operation 4 is waiting: a5 has not finished its full sync.");
         assertThat(out.toString()).doesNotContain("a5");
     }
 

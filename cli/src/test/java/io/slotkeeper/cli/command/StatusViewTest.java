@@ -16,7 +16,11 @@ class StatusViewTest {
     void theFirstLineEndsWithTheClusterNameIfThereIsOne() {
         PrintWriter unused = new PrintWriter(new StringWriter());
         Terminal terminal = new Terminal(unused, unused, Ansi.OFF);
-        ObjectNode status = JsonNodeFactory.instance.objectNode().put("phase", "active").put("version", 4).put("leader", "c1");
+        ObjectNode status = JsonNodeFactory.instance
+                .objectNode()
+                .put("phase", "active")
+                .put("version", 4)
+                .put("leader", "c1");
 
         assertThat(StatusView.summary(terminal, status, 100)).startsWith("active  version 4  leader c1\n");
         assertThat(StatusView.summary(terminal, status.put("clusterName", "eu-1"), 100))

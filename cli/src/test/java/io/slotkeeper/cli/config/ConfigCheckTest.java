@@ -44,8 +44,11 @@ class ConfigCheckTest {
     @Test
     void acceptsPortsThatAreUnusedOrOnAnotherHost() throws IOException {
         assertThat(check("coordinator", "http-port: 26379").code()).isZero();
-        assertThat(check("coordinator", "http-port: 6701", "peers: c1=127.0.0.1:6702").code()).isZero();
-        assertThat(check("agent", "http-port: 6379", "redis: 127.0.0.2:6379").code()).isZero();
+        assertThat(check("coordinator", "http-port: 6701", "peers: c1=127.0.0.1:6702")
+                        .code())
+                .isZero();
+        assertThat(check("agent", "http-port: 6379", "redis: 127.0.0.2:6379").code())
+                .isZero();
     }
 
     @ParameterizedTest
@@ -66,23 +69,27 @@ class ConfigCheckTest {
 
     @Test
     void aStartOnlyWarnsAboutTheHost() {
-        assertThat(CommandRun.of("coordinator", "--data-dir=d", "--peers=c1=127.0.0.2:6701").err())
+        assertThat(CommandRun.of("coordinator", "--data-dir=d", "--peers=c1=127.0.0.2:6701")
+                        .err())
                 .contains("Warning: --host is 127.0.0.1", "CoordinatorSettings[");
     }
 
     @Test
     void passesTheClusterNameToTheCoordinator() {
         String name = "eu-1." + "x".repeat(58);
-        assertThat(CommandRun.of("coordinator", "--data-dir=d", "--cluster-name", name).err())
+        assertThat(CommandRun.of("coordinator", "--data-dir=d", "--cluster-name", name)
+                        .err())
                 .contains("clusterName=Optional[" + name + "]");
-        assertThat(CommandRun.of("coordinator", "--data-dir=d", "--cluster-name", name + "x").err())
+        assertThat(CommandRun.of("coordinator", "--data-dir=d", "--cluster-name", name + "x")
+                        .err())
                 .contains("not a valid cluster name");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"", "a b", "<b>"})
     void rejectsInvalidClusterNames(String name) {
-        assertThat(CommandRun.of("coordinator", "--data-dir=d", "--cluster-name", name).err())
+        assertThat(CommandRun.of("coordinator", "--data-dir=d", "--cluster-name", name)
+                        .err())
                 .contains("not a valid cluster name");
     }
 

@@ -92,7 +92,8 @@ final class CoordinatorLink {
         return new Trouble(
                 coordinator,
                 Trouble.Kind.NOT_A_COORDINATOR,
-                "the server is not a Slotkeeper coordinator, or uses an incompatible protocol version (" + detail + ")");
+                "the server is not a Slotkeeper coordinator, or uses an incompatible protocol version (" + detail
+                        + ")");
     }
 
     private Optional<String> token(URI coordinator) throws RefusedException {
@@ -101,7 +102,8 @@ final class CoordinatorLink {
             // Validate the token here, because the JDK would reject the header with a message that contains the token.
             if (token.filter(text -> text.isEmpty() || !text.chars().allMatch(c -> c > ' ' && c < ASCII_DEL))
                     .isPresent()) {
-                String text = "the API token is empty, or contains whitespace or characters that are not printable ASCII";
+                String text =
+                        "the API token is empty, or contains whitespace or characters that are not printable ASCII";
                 throw new RefusedException(new Trouble(coordinator, Trouble.Kind.TOKEN, text), null);
             }
             return token.map(text -> "Bearer " + text);
@@ -111,7 +113,8 @@ final class CoordinatorLink {
         }
     }
 
-    private <T> T response(URI coordinator, CompletableFuture<T> pending) throws RefusedException, InterruptedException {
+    private <T> T response(URI coordinator, CompletableFuture<T> pending)
+            throws RefusedException, InterruptedException {
         try {
             // The timeout of the JDK's HTTP client covers only the response headers.
             return pending.get(2 * timeout.toMillis(), TimeUnit.MILLISECONDS);

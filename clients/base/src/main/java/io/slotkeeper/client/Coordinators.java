@@ -90,8 +90,8 @@ public final class Coordinators {
     private static void check(URI address) {
         String scheme = address.getScheme() == null ? "" : address.getScheme().toLowerCase(Locale.ROOT);
         if (!(scheme.equals("http") || scheme.equals("https")) || address.getHost() == null) {
-            throw new IllegalArgumentException("'" + address
-                    + "' is not the address of a coordinator; use http://HOST:PORT or https://HOST:PORT");
+            throw new IllegalArgumentException(
+                    "'" + address + "' is not the address of a coordinator; use http://HOST:PORT or https://HOST:PORT");
         }
     }
 

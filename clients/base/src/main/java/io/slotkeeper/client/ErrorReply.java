@@ -39,6 +39,7 @@ public final class ErrorReply {
     public static boolean isPassing(String message) {
         return message != null
                 && (message.startsWith(DEMOTED)
-                        || TRANSIENT_CODES.stream().anyMatch(code -> message.equals(code) || message.startsWith(code + " ")));
+                        || TRANSIENT_CODES.stream()
+                                .anyMatch(code -> message.equals(code) || message.startsWith(code + " ")));
     }
 }

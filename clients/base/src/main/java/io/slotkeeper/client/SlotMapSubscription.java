@@ -213,7 +213,9 @@ public final class SlotMapSubscription implements AutoCloseable {
                     listener.accept(map);
                 } catch (RuntimeException e) {
                     LOG.warn(
-                            "A slot map listener failed on version {}. It stays registered for later versions.", map.version(), e);
+                            "A slot map listener failed on version {}. It stays registered for later versions.",
+                            map.version(),
+                            e);
                 }
             }
             // Wake the waiters last, so that the adapters' listeners have already applied this map.
@@ -234,7 +236,9 @@ public final class SlotMapSubscription implements AutoCloseable {
                 LOG.debug("Still no slot map from {}", trouble);
             } else {
                 LOG.warn(
-                        "No slot map from {}. Keeping version {} until a coordinator answers.", trouble, map().version());
+                        "No slot map from {}. Keeping version {} until a coordinator answers.",
+                        trouble,
+                        map().version());
             }
         }
     }

@@ -152,9 +152,10 @@ public final class SlotStream implements AutoCloseable {
                     progress.restart();
                     continue;
                 }
-                failures = System.nanoTime() - startNanos > STABLE_CONNECTION_NANOS && trouble.kind() == Trouble.Kind.ENDED
-                        ? 0
-                        : failures + 1;
+                failures =
+                        System.nanoTime() - startNanos > STABLE_CONNECTION_NANOS && trouble.kind() == Trouble.Kind.ENDED
+                                ? 0
+                                : failures + 1;
                 if (failures > 0 && failures % coordinators.size() == 0) {
                     backOff(failures / coordinators.size());
                 }
@@ -213,7 +214,12 @@ public final class SlotStream implements AutoCloseable {
                         from.reject(new Trouble(from.coordinator(), Trouble.Kind.ENDED, missing));
                     }
                     case OTHER_CLUSTER -> from.reject(otherCluster(from.coordinator()));
-                    case IGNORE -> LOG.debug("Ignored {} frame with version {} from {}", frame.type(), frame.version(), from.coordinator());
+                    case IGNORE ->
+                        LOG.debug(
+                                "Ignored {} frame with version {} from {}",
+                                frame.type(),
+                                frame.version(),
+                                from.coordinator());
                 }
             } catch (IOException e) {
                 from.reject(CoordinatorLink.notSlotkeeper(from.coordinator(), e.getMessage()));
@@ -225,7 +231,10 @@ public final class SlotStream implements AutoCloseable {
         try {
             listener.frame(frame);
         } catch (RuntimeException e) {
-            LOG.warn("A slot map listener failed on version {}. It stays registered for later versions.", frame.version(), e);
+            LOG.warn(
+                    "A slot map listener failed on version {}. It stays registered for later versions.",
+                    frame.version(),
+                    e);
         }
     }
 

@@ -57,7 +57,8 @@ final class StreamConnection implements WebSocket.Listener {
             long now = System.nanoTime();
             if (delivering) {
                 lastReceivedNanos = now;
-            } else if (now - lastReceivedNanos > IDLE_TIMEOUT_NANOS || (livenessCheckNanos != 0 && now - livenessCheckNanos > LIVENESS_CHECK_TIMEOUT_NANOS)) {
+            } else if (now - lastReceivedNanos > IDLE_TIMEOUT_NANOS
+                    || (livenessCheckNanos != 0 && now - livenessCheckNanos > LIVENESS_CHECK_TIMEOUT_NANOS)) {
                 return ended("the coordinator stopped responding");
             } else if (now - lastReceivedNanos > PING_AFTER_NANOS) {
                 ping();

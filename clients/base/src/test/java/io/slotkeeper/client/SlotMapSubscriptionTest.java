@@ -92,8 +92,7 @@ class SlotMapSubscriptionTest {
     void dropsTheMapOfAnUnexpectedCluster() throws Exception {
         try (StreamServer foreign = new StreamServer().serving(Frames.snapshot("b", 9));
                 StreamServer own = new StreamServer().serving(Frames.snapshot("a", 3));
-                SlotMapSubscription slots =
-                        SlotMapSubscription.to(Coordinators.at(foreign.address(), own.address()))) {
+                SlotMapSubscription slots = SlotMapSubscription.to(Coordinators.at(foreign.address(), own.address()))) {
             foreign.next().writeTextMessage(Frames.snapshot("b", 9));
             SlotMap foreignMap = slots.awaitMap(SOON);
             assertThat(foreignMap.version()).isEqualTo(9);

@@ -181,7 +181,10 @@ class SlotStreamTest implements SlotStream.Listener {
         try (StreamServer secured = new StreamServer().requiringToken("right");
                 StreamServer notACoordinator = new StreamServer()) {
             stream = SlotStream.open(
-                    Coordinators.at(secured.address(), notACoordinator.address()).withToken("wrong"), -1, this);
+                    Coordinators.at(secured.address(), notACoordinator.address())
+                            .withToken("wrong"),
+                    -1,
+                    this);
             awaitTrouble(Trouble.Kind.TOKEN);
             notACoordinator.next().writeTextMessage("hello");
             awaitTrouble(Trouble.Kind.NOT_A_COORDINATOR);

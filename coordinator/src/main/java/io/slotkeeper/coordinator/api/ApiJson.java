@@ -83,7 +83,8 @@ public final class ApiJson {
                 .put("lagBytes", status.lagBytes())
                 .put("drained", status.drained());
         json.put(
-                "serverVersion", status.reportedState().map(view -> view.serverVersion()).orElse(null));
+                "serverVersion",
+                status.reportedState().map(view -> view.serverVersion()).orElse(null));
         json.put("offset", status.reportedState().map(view -> view.offset()).orElse(null));
         json.put("keys", status.reportedState().map(view -> view.keys()).orElse(null));
         json.put("linkUp", status.reportedState().map(view -> view.linkUp()).orElse(null));

@@ -81,7 +81,9 @@ final class ClusterEndpoints {
 
     private static boolean isNamed(NodeStatus status, String idOrName) {
         return status.agent().equals(idOrName)
-                || status.node().filter(node -> node.id().hex().equals(idOrName)).isPresent();
+                || status.node()
+                        .filter(node -> node.id().hex().equals(idOrName))
+                        .isPresent();
     }
 
     private void history(RoutingContext ctx) {

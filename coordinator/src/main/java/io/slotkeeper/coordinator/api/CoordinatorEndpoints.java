@@ -42,7 +42,9 @@ final class CoordinatorEndpoints {
                     .put("id", coordinator.id())
                     .put("address", coordinator.address())
                     .put("votes", coordinator.votes())
-                    .put("leads", operations.leader().filter(coordinator.id()::equals).isPresent()));
+                    .put(
+                            "leads",
+                            operations.leader().filter(coordinator.id()::equals).isPresent()));
             return json;
         });
     }
@@ -50,7 +52,8 @@ final class CoordinatorEndpoints {
     private void add(RoutingContext ctx) {
         JsonNode body = JsonBody.read(JsonBody.bytesOf(ctx), FIELDS);
         GroupChange change = new GroupChange(
-                text(body, "id", ID, "a name without whitespace, ',', '=' or '@'"), Optional.of(text(body, "address", ADDRESS, "host:port, the coordinator's Raft address")));
+                text(body, "id", ID, "a name without whitespace, ',', '=' or '@'"),
+                Optional.of(text(body, "address", ADDRESS, "host:port, the coordinator's Raft address")));
         Responses.json(ctx, group.request(change), result -> reply(change, result));
     }
 

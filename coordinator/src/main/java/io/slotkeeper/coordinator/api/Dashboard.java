@@ -137,7 +137,8 @@ final class Dashboard {
     private String contentSecurityPolicy() {
         String coordinatorOrigins = coordinatorOrigins();
         return "default-src 'none'; script-src 'self'; style-src 'self'; connect-src 'self'" + coordinatorOrigins
-                + "; img-src data:; base-uri 'none'; form-action 'self'" + coordinatorOrigins + "; frame-ancestors 'none'";
+                + "; img-src data:; base-uri 'none'; form-action 'self'" + coordinatorOrigins
+                + "; frame-ancestors 'none'";
     }
 
     private String coordinatorOrigins() {

@@ -59,7 +59,8 @@ final class DashboardState {
             NodeLoad.SLOWEST_ANSWER_MICROS);
 
     /** The shard fields that the digest covers. The dashboard gets the other fields from the slot map stream. */
-    private static final List<String> SHARD_FIELDS = List.of("id", "refusal", "leaseMillis", "silenceMillis", "findings");
+    private static final List<String> SHARD_FIELDS =
+            List.of("id", "refusal", "leaseMillis", "silenceMillis", "findings");
 
     private final CoordinatorOperations operations;
     private final MembersJson members;
@@ -106,7 +107,8 @@ final class DashboardState {
         long now = System.nanoTime();
         long versionNow = operations.state().map().version();
         long entryNow = lastEntry();
-        boolean cacheValid = version == versionNow && entry == entryNow && now - cachedAtNanos < CACHE_NANOS && !cached.failed();
+        boolean cacheValid =
+                version == versionNow && entry == entryNow && now - cachedAtNanos < CACHE_NANOS && !cached.failed();
         if (!cacheValid) {
             version = versionNow;
             entry = entryNow;
@@ -136,12 +138,15 @@ final class DashboardState {
 
     private ObjectNode metrics(List<NodeStatus> nodes) {
         ObjectNode json = ApiJson.object();
-        column(json, "keys", nodes, node -> node.reportedState().map(ReportedNodeState::keys).orElse(-1L));
+        column(json, "keys", nodes, node -> node.reportedState()
+                .map(ReportedNodeState::keys)
+                .orElse(-1L));
         column(json, "lagBytes", nodes, NodeStatus::lagBytes);
         List<Optional<NodeLoad>> loads =
                 nodes.stream().map(node -> operations.load().of(node.agent())).toList();
         for (String name : LOAD_METRICS) {
-            column(json, name, loads, load -> load.map(nodeLoad -> nodeLoad.stats().get(name))
+            column(json, name, loads, load -> load.map(
+                            nodeLoad -> nodeLoad.stats().get(name))
                     .orElse(-1L));
         }
         return json;

@@ -3,9 +3,9 @@ package io.slotkeeper.coordinator.api;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.slotkeeper.coordinator.publish.SlotMapPublisher;
 import io.slotkeeper.core.record.ElectionKind;
-import io.slotkeeper.core.request.ManagementRequest;
-import io.slotkeeper.core.request.ManagementAction;
 import io.slotkeeper.core.request.MaintenanceRequest;
+import io.slotkeeper.core.request.ManagementAction;
+import io.slotkeeper.core.request.ManagementRequest;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import io.vertx.core.Vertx;
@@ -153,6 +153,7 @@ public final class EventBusApi {
         LOG.error("Event-bus request to {} failed", message.address(), cause);
         message.fail(
                 ProblemCode.INTERNAL_ERROR.httpStatus(),
-                ProblemCode.INTERNAL_ERROR + ": the coordinator failed to process the request; see its log for details");
+                ProblemCode.INTERNAL_ERROR
+                        + ": the coordinator failed to process the request; see its log for details");
     }
 }

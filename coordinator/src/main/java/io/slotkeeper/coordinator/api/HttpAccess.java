@@ -69,7 +69,8 @@ final class HttpAccess {
                 ctx.response().putHeader("WWW-Authenticate", "Bearer realm=\"slotkeeper\"");
                 throw new ApiException(
                         ProblemCode.TOKEN_REQUIRED,
-                        "this coordinator requires a valid API token; pass a file that contains one with --api-token-file, or" + " send it as `Authorization: Bearer TOKEN`");
+                        "this coordinator requires a valid API token; pass a file that contains one with --api-token-file, or"
+                                + " send it as `Authorization: Bearer TOKEN`");
             }
             case FORBIDDEN ->
                 throw new ApiException(

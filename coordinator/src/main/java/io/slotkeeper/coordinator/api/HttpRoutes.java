@@ -109,7 +109,8 @@ final class HttpRoutes {
         if (origin != null && !isSameOrigin(origin, ctx.request().getHeader("Host"))) {
             throw new ApiException(
                     ProblemCode.CROSS_ORIGIN,
-                    "cross-origin requests are not allowed; use the coordinator's own dashboard, or call the API" + " without a browser");
+                    "cross-origin requests are not allowed; use the coordinator's own dashboard, or call the API"
+                            + " without a browser");
         }
         ctx.next();
     }

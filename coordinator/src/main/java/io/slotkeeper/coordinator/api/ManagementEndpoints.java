@@ -1,9 +1,9 @@
 package io.slotkeeper.coordinator.api;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.slotkeeper.core.request.ManagementAction;
 import io.slotkeeper.core.request.ManagementRequest;
 import io.slotkeeper.core.request.ManagementResult;
-import io.slotkeeper.core.request.ManagementAction;
 import io.slotkeeper.core.request.Result;
 import io.vertx.ext.web.RoutingContext;
 import java.util.Arrays;

@@ -75,7 +75,11 @@ final class OperationBody {
         Optional<String> slots = JsonBody.text(json, "slots");
         boolean needsShard =
                 kind == OperationKind.MOVE || kind == OperationKind.DRAIN_SHARD || kind == OperationKind.REMOVE_SHARD;
-        require("shard", shard.isPresent(), needsShard || (kind == OperationKind.ADD_REPLICA && shard.isPresent()), kind);
+        require(
+                "shard",
+                shard.isPresent(),
+                needsShard || (kind == OperationKind.ADD_REPLICA && shard.isPresent()),
+                kind);
         require("slots", slots.isPresent(), kind == OperationKind.MOVE, kind);
         try {
             return new OperationRequest.Start(
@@ -154,7 +158,8 @@ final class OperationBody {
                         ProblemCode.INVALID_REQUEST, "field id is missing; specify an ID from the list of operations"));
         Action action = choice(json, "action", Action.values(), a -> a.name().toLowerCase(Locale.ROOT))
                 .orElseThrow(() -> new ApiException(
-                        ProblemCode.INVALID_REQUEST, "field action is missing; specify pause, resume, throttle or abort"));
+                        ProblemCode.INVALID_REQUEST,
+                        "field action is missing; specify pause, resume, throttle or abort"));
         return control(id, action, json);
     }
 

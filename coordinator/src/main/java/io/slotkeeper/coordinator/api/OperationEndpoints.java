@@ -63,8 +63,7 @@ record OperationEndpoints(CoordinatorOperations operations) {
         String given = ctx.pathParam("id");
         if (!given.matches("[0-9]{1,18}")) {
             throw new ApiException(
-                    RefusalCode.UNKNOWN_OPERATION,
-                    "'" + given + "' is not an operation ID; see /v1/operations");
+                    RefusalCode.UNKNOWN_OPERATION, "'" + given + "' is not an operation ID; see /v1/operations");
         }
         return Long.parseLong(given);
     }

@@ -7,11 +7,11 @@ import io.slotkeeper.coordinator.publish.FrameEncoder;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.map.SlotMove;
 import io.slotkeeper.core.operation.MoveJournal;
-import io.slotkeeper.core.operation.SlotBatch;
 import io.slotkeeper.core.operation.Operation;
 import io.slotkeeper.core.operation.OperationPlan;
 import io.slotkeeper.core.operation.OperationState;
 import io.slotkeeper.core.operation.Operations;
+import io.slotkeeper.core.operation.SlotBatch;
 import io.slotkeeper.core.overview.LiveProgress;
 import io.slotkeeper.core.protocol.MoveProblem;
 import io.slotkeeper.core.protocol.ScanStats;
@@ -67,7 +67,8 @@ final class OperationJson {
                 .mapToInt(w -> w.move().slots().size())
                 .sum();
         // After replanning, the plan no longer includes the slots that have already been migrated.
-        int known = journal.progress().slotsDone() + journal.progress().slotsSkipped() + open + journal.pendingSlotCount();
+        int known =
+                journal.progress().slotsDone() + journal.progress().slotsSkipped() + open + journal.pendingSlotCount();
         json.putObject("progress")
                 .put("slots", Math.max(operation.plan().slots().size(), known))
                 .put("slotsDone", journal.progress().slotsDone())
@@ -76,19 +77,31 @@ final class OperationJson {
                 .put("slotsSkipped", journal.progress().slotsSkipped())
                 .put(
                         "keys",
-                        ownProgress.map(LiveProgress::keys).orElse(journal.progress().keys()))
+                        ownProgress
+                                .map(LiveProgress::keys)
+                                .orElse(journal.progress().keys()))
                 .put(
                         "bytes",
-                        ownProgress.map(LiveProgress::bytes).orElse(journal.progress().bytes()))
+                        ownProgress
+                                .map(LiveProgress::bytes)
+                                .orElse(journal.progress().bytes()))
                 .put(
                         "keysTotal",
-                        ownProgress.map(LiveProgress::keysTotal)
+                        ownProgress
+                                .map(LiveProgress::keysTotal)
                                 .orElse(journal.progress().keys()))
-                .put("keysPerSecond", ownProgress.map(LiveProgress::keysPerSecond).orElse(0L))
-                .put("bytesPerSecond", ownProgress.map(LiveProgress::bytesPerSecond).orElse(0L))
+                .put(
+                        "keysPerSecond",
+                        ownProgress.map(LiveProgress::keysPerSecond).orElse(0L))
+                .put(
+                        "bytesPerSecond",
+                        ownProgress.map(LiveProgress::bytesPerSecond).orElse(0L))
                 .put(
                         "etaMillis",
-                        ownProgress.map(LiveProgress::etaMillis).filter(eta -> eta >= 0).orElse(null));
+                        ownProgress
+                                .map(LiveProgress::etaMillis)
+                                .filter(eta -> eta >= 0)
+                                .orElse(null));
         json.set("nodes", nodes(operation.plan()));
         json.set("moves", moves(operation.plan().moves()));
         return json;

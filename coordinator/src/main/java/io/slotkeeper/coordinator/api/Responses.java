@@ -78,7 +78,10 @@ final class Responses {
             case 405 ->
                 new ApiException(
                         ProblemCode.METHOD_NOT_ALLOWED,
-                        ctx.request().method() + " is not allowed for " + ctx.request().path() + "; use " + Optional.ofNullable(ctx.response().headers().get(HttpHeaders.ALLOW)) .orElse("another method"));
+                        ctx.request().method() + " is not allowed for "
+                                + ctx.request().path() + "; use "
+                                + Optional.ofNullable(ctx.response().headers().get(HttpHeaders.ALLOW))
+                                        .orElse("another method"));
             case 413 ->
                 new ApiException(
                         ProblemCode.BODY_TOO_LARGE,
@@ -89,7 +92,9 @@ final class Responses {
                         ProblemCode.MALFORMED_URL,
                         "the path or query is not correctly URL-encoded; write special bytes as percent escapes");
             default ->
-                new ApiException(ProblemCode.INTERNAL_ERROR, "the coordinator failed to process the request; see its log for details");
+                new ApiException(
+                        ProblemCode.INTERNAL_ERROR,
+                        "the coordinator failed to process the request; see its log for details");
         };
     }
 

@@ -62,8 +62,9 @@ public final class TcpBridge {
                 Optional<String> authorization = headers.map(all -> all.getString("authorization"));
                 // Remove the token, because the rest of the frame is sent over the event bus.
                 headers.ifPresent(all -> all.remove("authorization"));
-                Role needed =
-                        event.type() != BridgeEventType.REGISTER && EventBusApi.isMutating(frame) ? Role.ADMIN : Role.READ;
+                Role needed = event.type() != BridgeEventType.REGISTER && EventBusApi.isMutating(frame)
+                        ? Role.ADMIN
+                        : Role.READ;
                 yield access.check(authorization, needed) == Access.Verdict.ALLOWED;
             }
             default -> true;

@@ -38,7 +38,8 @@ final class DataDirectory implements AutoCloseable {
      * Files that an empty directory may contain: leftovers of an interrupted first start, and the {@code lost+found} of
      * a dedicated file system.
      */
-    private static final Set<String> ALLOWED_WHEN_EMPTY = Set.of(LOCK, Watermark.FILE, GroupManifest.TEMPORARY, "lost+found");
+    private static final Set<String> ALLOWED_WHEN_EMPTY =
+            Set.of(LOCK, Watermark.FILE, GroupManifest.TEMPORARY, "lost+found");
 
     private final Path root;
     private final FileChannel lock;
@@ -77,7 +78,8 @@ final class DataDirectory implements AutoCloseable {
             if (Files.exists(directory.root.resolve(GroupManifest.FILE))) {
                 throw DataDirectoryException.unusable(
                         directory.root,
-                        "it already contains a coordinator's Raft log", "choose an empty --data-dir, or move this directory away first");
+                        "it already contains a coordinator's Raft log",
+                        "choose an empty --data-dir, or move this directory away first");
             }
             directory.requireEmpty();
         });

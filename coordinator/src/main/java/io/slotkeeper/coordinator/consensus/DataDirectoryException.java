@@ -9,7 +9,8 @@ import java.nio.file.Path;
  */
 public final class DataDirectoryException extends RuntimeException {
     private static final String RESTORE =
-            "restore the whole directory from a backup; or, in a group of 3 or 5, move it away and start once with --replace;" + " or, for a single coordinator whose records may be discarded, move it away to start with an empty log";
+            "restore the whole directory from a backup; or, in a group of 3 or 5, move it away and start once with --replace;"
+                    + " or, for a single coordinator whose records may be discarded, move it away to start with an empty log";
 
     private DataDirectoryException(String message, Throwable cause) {
         super(message, cause);

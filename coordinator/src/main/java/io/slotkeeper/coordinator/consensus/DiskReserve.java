@@ -40,7 +40,8 @@ final class DiskReserve {
             reserve.release();
             throw DataDirectoryException.unusable(
                     directory,
-                    "its disk is full or failing (" + e.getMessage() + ")", "free up disk space, then start the coordinator again",
+                    "its disk is full or failing (" + e.getMessage() + ")",
+                    "free up disk space, then start the coordinator again",
                     e);
         }
     }

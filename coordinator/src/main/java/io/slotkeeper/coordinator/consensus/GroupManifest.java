@@ -147,7 +147,8 @@ record GroupManifest(String group, String id, String name, String peers, List<Vo
         if (!id.equals(options.id())) {
             throw DataDirectoryException.unusable(
                     root.resolve(FILE),
-                    "it belongs to another coordinator: it contains id=" + id + " instead of id=" + options.id(), "start with that --id, or choose another --data-dir");
+                    "it belongs to another coordinator: it contains id=" + id + " instead of id=" + options.id(),
+                    "start with that --id, or choose another --data-dir");
         }
         if (state == State.DISMISSED) {
             throw DataDirectoryException.unusable(

@@ -142,7 +142,8 @@ final class GroupMembers {
                     .anyMatch(name -> Voter.idOf(name.toString()).equals(id) && known.getPeer(name) == null);
             if (stale) {
                 leaveToNextLeader(
-                        server, "an election interrupted the last change of the group, so the next leader has to complete it");
+                        server,
+                        "an election interrupted the last change of the group, so the next leader has to complete it");
             }
         } catch (IOException e) {
             throw failed("cannot read the Raft configuration", e);

@@ -210,8 +210,10 @@ final class LeaderWatch implements AutoCloseable {
      * because that voter may consider itself first.
      */
     private boolean isNextAfter(RaftPeer failedLeader) {
-        List<String> remaining = ids().filter(id -> !id.equals(id(failedLeader))).toList();
-        List<String> order = oldestFirst.get().stream().filter(remaining::contains).toList();
+        List<String> remaining =
+                ids().filter(id -> !id.equals(id(failedLeader))).toList();
+        List<String> order =
+                oldestFirst.get().stream().filter(remaining::contains).toList();
         return order.containsAll(remaining) && order.indexOf(self) == 0;
     }
 

@@ -58,7 +58,8 @@ final class LeadershipTransfer {
     /** Returns whether this leader and the followers that responded recently form a quorum. */
     static boolean hasQuorum(RaftServer server, RaftGroupId group) {
         List<ServerRpcProto> followers = followers(server, group);
-        long responding = 1 + followers.stream().filter(LeadershipTransfer::isResponding).count();
+        long responding =
+                1 + followers.stream().filter(LeadershipTransfer::isResponding).count();
         return 2 * responding > 1 + followers.size();
     }
 
@@ -116,7 +117,10 @@ final class LeadershipTransfer {
             next.ifPresent(id -> LOG.info("{} transferred the leadership to {}.", server.getId(), id));
             return next;
         } catch (IOException e) {
-            LOG.warn("{} could not transfer the leadership; the other coordinators will elect a leader.", server.getId(), e);
+            LOG.warn(
+                    "{} could not transfer the leadership; the other coordinators will elect a leader.",
+                    server.getId(),
+                    e);
             return Optional.empty();
         }
     }

@@ -124,7 +124,9 @@ final class LogInspection {
         }
         SegmentScan scan = SegmentScan.of(segment.file(), segment.first());
         if (segment.open() && scan.isUnwritten() && lastIndex >= watermark) {
-            LOG.warn("Deleting {}, which was created but never written, probably because the disk was full.", segment.file());
+            LOG.warn(
+                    "Deleting {}, which was created but never written, probably because the disk was full.",
+                    segment.file());
             Files.delete(segment.file());
             return;
         }

@@ -10,7 +10,8 @@ public final class NotLeaderException extends RuntimeException {
     private final transient Optional<String> leader;
 
     public NotLeaderException(Optional<String> leader) {
-        super("this coordinator is not the leader; " + leader.map(l -> "ask " + l).orElse("no leader is known yet"));
+        super("this coordinator is not the leader; "
+                + leader.map(l -> "ask " + l).orElse("no leader is known yet"));
         this.leader = leader;
     }
 

@@ -269,7 +269,10 @@ public final class RatisConsensusLog implements ConsensusLog {
         return failure.thenApply(
                 cause -> (cause instanceof LaterReleaseException || cause instanceof LogClosedException)
                         ? cause.getMessage()
-                        : "its Raft log in " + directory.storage() + " cannot be written any more (" + rootOf(cause).getMessage() + "), so it can neither vote nor commit. Free up space or repair the disk," + " then start it again; the other coordinators continue without it if they have a quorum");
+                        : "its Raft log in " + directory.storage() + " cannot be written any more ("
+                                + rootOf(cause).getMessage()
+                                + "), so it can neither vote nor commit. Free up space or repair the disk,"
+                                + " then start it again; the other coordinators continue without it if they have a quorum");
     }
 
     private static Throwable rootOf(Throwable failure) {
@@ -312,7 +315,8 @@ public final class RatisConsensusLog implements ConsensusLog {
         pauseMonitor.close();
         try {
             closeServer();
-            divisionInfo.ifPresent(last -> directory.voteFile().restoreIfEmptied(last.getCurrentTerm(), self.toString()));
+            divisionInfo.ifPresent(
+                    last -> directory.voteFile().restoreIfEmptied(last.getCurrentTerm(), self.toString()));
         } finally {
             proposals.close();
             directory.close();

@@ -48,23 +48,30 @@ final class ControlEventLogger {
         if (applied instanceof OperationChanged change) {
             writeOperationChange(change, after);
         } else if (applied instanceof LeaseChanged change) {
-            write(new Effect.ReportEvent(Effect.ReportEvent.Level.INFO, change.shard(), change.code(), change.text()), after);
+            write(
+                    new Effect.ReportEvent(Effect.ReportEvent.Level.INFO, change.shard(), change.code(), change.text()),
+                    after);
         }
     }
 
     private static void writeOperationChange(OperationChanged change, ClusterState after) {
         after.operations().find(change.id()).ifPresent(operation -> {
             OperationStatus status = operation.status();
-            Effect.ReportEvent.Level level =
-                    MoveProblem.isProblem(status.code()) ? Effect.ReportEvent.Level.WARNING : Effect.ReportEvent.Level.INFO;
-            write(new Effect.ReportEvent(level, operation.plan().shard(), status.code(), change.historyText(status)), after);
+            Effect.ReportEvent.Level level = MoveProblem.isProblem(status.code())
+                    ? Effect.ReportEvent.Level.WARNING
+                    : Effect.ReportEvent.Level.INFO;
+            write(
+                    new Effect.ReportEvent(level, operation.plan().shard(), status.code(), change.historyText(status)),
+                    after);
         });
     }
 
     static void leadership(boolean gained, long term) {
         withMdc(
                 Map.of("term", Long.toString(term)),
-                () -> LOG.info(gained ? "This coordinator is the leader in term {}." : "Leadership of term {} is over.", term));
+                () -> LOG.info(
+                        gained ? "This coordinator is the leader in term {}." : "Leadership of term {} is over.",
+                        term));
     }
 
     private static String version(ClusterState state) {

@@ -68,15 +68,21 @@ final class ControlMetrics {
                 "slotkeeper.replication.lag.bytes",
                 "largest replication lag among the replicas of a shard, -1 when unknown");
         leases = gauge("slotkeeper.lease.seconds", "lease duration of the primary of a shard");
-        operationKeys = gauge("slotkeeper.operation.keys", "estimated total number of keys that the running operation migrates");
-        operationRates = gauge("slotkeeper.operation.keys.per.second", "keys per second that the running operation migrates");
-        operationBytes =
-                gauge("slotkeeper.operation.bytes.per.second", "bytes of memory per second that the running operation migrates");
-        operationMovedKeys = gauge("slotkeeper.operation.moved.keys", "keys that the running operation has migrated so far");
-        operationMovedBytes =
-                gauge("slotkeeper.operation.moved.bytes", "memory size of the keys that the running operation has migrated so far");
-        operationLeft =
-                gauge("slotkeeper.operation.left.seconds", "estimated time until the running operation completes, -1 when unknown");
+        operationKeys = gauge(
+                "slotkeeper.operation.keys", "estimated total number of keys that the running operation migrates");
+        operationRates =
+                gauge("slotkeeper.operation.keys.per.second", "keys per second that the running operation migrates");
+        operationBytes = gauge(
+                "slotkeeper.operation.bytes.per.second",
+                "bytes of memory per second that the running operation migrates");
+        operationMovedKeys =
+                gauge("slotkeeper.operation.moved.keys", "keys that the running operation has migrated so far");
+        operationMovedBytes = gauge(
+                "slotkeeper.operation.moved.bytes",
+                "memory size of the keys that the running operation has migrated so far");
+        operationLeft = gauge(
+                "slotkeeper.operation.left.seconds",
+                "estimated time until the running operation completes, -1 when unknown");
     }
 
     private GaugeSeries gauge(String name, String description) {
@@ -130,7 +136,10 @@ final class ControlMetrics {
     }
 
     void phase(String name, long micros) {
-        timer("slotkeeper.promotion.phase", "duration of each phase of a failover or switchover", Tags.of("phase", name))
+        timer(
+                        "slotkeeper.promotion.phase",
+                        "duration of each phase of a failover or switchover",
+                        Tags.of("phase", name))
                 .record(micros, TimeUnit.MICROSECONDS);
     }
 
@@ -157,7 +166,8 @@ final class ControlMetrics {
     private static List<Tags> findings(ClusterOverview overview) {
         Stream<Tags> shardFindings = overview.shards().stream().flatMap(status -> status.findings().stream()
                 .map(finding -> Tags.of("shard", status.shard().id(), "code", finding.code())));
-        Stream<Tags> clusterWarnings = overview.warnings().stream().map(finding -> Tags.of("shard", "", "code", finding.code()));
+        Stream<Tags> clusterWarnings =
+                overview.warnings().stream().map(finding -> Tags.of("shard", "", "code", finding.code()));
         return Stream.concat(shardFindings, clusterWarnings).toList();
     }
 }

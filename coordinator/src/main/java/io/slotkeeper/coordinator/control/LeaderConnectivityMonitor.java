@@ -35,8 +35,8 @@ final class LeaderConnectivityMonitor {
         ports.lines()
                 .handleRequests(
                         AddressNames.connectivity(ports.id()),
-                        question ->
-                                Future.succeededFuture(Integer.toString(reachableAgents).getBytes(StandardCharsets.US_ASCII)));
+                        question -> Future.succeededFuture(
+                                Integer.toString(reachableAgents).getBytes(StandardCharsets.US_ASCII)));
     }
 
     /** Runs one round of the check. Called once per second. */
@@ -67,7 +67,8 @@ final class LeaderConnectivityMonitor {
 
     private void transferLeadership(String successor, int reachableFromSuccessor, int agents) {
         LOG.warn(
-                "This leader receives heartbeats from only {} of {} agents, but {} receives them from {}. Transferring the leadership." + " Check the network between this host and the agents.",
+                "This leader receives heartbeats from only {} of {} agents, but {} receives them from {}. Transferring the leadership."
+                        + " Check the network between this host and the agents.",
                 reachableAgents,
                 agents,
                 successor,

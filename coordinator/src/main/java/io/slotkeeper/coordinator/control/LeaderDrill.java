@@ -40,7 +40,8 @@ record LeaderDrill(String id, IntSupplier coordinators, DrillPermission permissi
         return leaderless
                 ? Optional.of(refused(
                         RefusalCode.DRILL_NOT_POSSIBLE,
-                        "there is only one coordinator, so no other could take over as leader; this drill needs a group of" + " " + MIN_GROUP_SIZE))
+                        "there is only one coordinator, so no other could take over as leader; this drill needs a group of"
+                                + " " + MIN_GROUP_SIZE))
                 : Optional.empty();
     }
 

@@ -1,7 +1,7 @@
 package io.slotkeeper.coordinator.control;
 
-import io.slotkeeper.bus.line.RequestFailedException;
 import io.slotkeeper.bus.line.MessageTransport;
+import io.slotkeeper.bus.line.RequestFailedException;
 import io.slotkeeper.coordinator.JsonMessage;
 import io.slotkeeper.core.migrate.PlanEstimator;
 import io.slotkeeper.core.request.MaintenanceRequest;
@@ -28,9 +28,9 @@ record LeaderForwarder(MessageTransport lines, AppliedPosition progress) {
     /** Starts accepting requests that other coordinators forward to this coordinator. */
     void serve(String self, Function<Request<?>, Future<? extends Result>> answer) {
         for (RequestCodec codec : RequestCodec.values()) {
-            lines.handleRequests(
-                    address(self, codec.address()), bytes -> answer.apply(codec.readRequest(JsonMessage.decode(bytes)))
-                            .map(result -> JsonMessage.encode(codec.write(result).put(PROGRESS, progress.now()))));
+            lines.handleRequests(address(self, codec.address()), bytes -> answer.apply(
+                            codec.readRequest(JsonMessage.decode(bytes)))
+                    .map(result -> JsonMessage.encode(codec.write(result).put(PROGRESS, progress.now()))));
         }
     }
 

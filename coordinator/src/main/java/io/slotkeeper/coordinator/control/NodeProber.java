@@ -20,11 +20,14 @@ final class NodeProber {
     }
 
     void probe(Node node) {
-        ping.probe(node.host(), node.port(), node.id()).otherwise(Presence.NOBODY).onSuccess(found -> {
-            loop.accept(new ControlEvent.NodeProbed(node.id(), found, ""));
-            if (found == Presence.ITSELF) {
-                runIds.of(node).onSuccess(runId -> loop.accept(new ControlEvent.NodeProbed(node.id(), found, runId)));
-            }
-        });
+        ping.probe(node.host(), node.port(), node.id())
+                .otherwise(Presence.NOBODY)
+                .onSuccess(found -> {
+                    loop.accept(new ControlEvent.NodeProbed(node.id(), found, ""));
+                    if (found == Presence.ITSELF) {
+                        runIds.of(node)
+                                .onSuccess(runId -> loop.accept(new ControlEvent.NodeProbed(node.id(), found, runId)));
+                    }
+                });
     }
 }

@@ -1,11 +1,11 @@
 package io.slotkeeper.coordinator.control;
 
-import io.slotkeeper.core.request.ManagementRequest;
-import io.slotkeeper.core.request.ManagementResult;
 import io.slotkeeper.core.request.DrillRequest;
 import io.slotkeeper.core.request.DrillResult;
 import io.slotkeeper.core.request.MaintenanceRequest;
 import io.slotkeeper.core.request.MaintenanceResult;
+import io.slotkeeper.core.request.ManagementRequest;
+import io.slotkeeper.core.request.ManagementResult;
 import io.slotkeeper.core.request.OperationCodec;
 import io.slotkeeper.core.request.OperationRequest;
 import io.slotkeeper.core.request.OperationResult;

@@ -68,8 +68,9 @@ final class AdmissionRules {
             Optional<CoordinatorInfo> member = member(others.values());
             return switch (self.directoryState()) {
                 case MEMBER ->
-                    member.flatMap(each ->
-                                    each.isLeader() ? checkAgainstLeader(self, each) : checkWithoutLeader(self, each, others.values()))
+                    member.flatMap(each -> each.isLeader()
+                                    ? checkAgainstLeader(self, each)
+                                    : checkWithoutLeader(self, each, others.values()))
                             .orElseGet(() -> verdict(Step.ADMIT, "it has its Raft log"));
                 case EMPTY ->
                     member.map(each -> decideForEmptyDirectory(self, replace, each))
@@ -95,14 +96,19 @@ final class AdmissionRules {
             if (other.protocol() != self.protocol()) {
                 return Optional.of(verdict(
                         Step.REFUSE,
-                        "coordinator " + other.id() + " uses protocol version " + other.protocol() + ", but this release uses " + self.protocol() + "; run the same release on all coordinators, or releases that the" + " changelog lists as compatible"));
+                        "coordinator " + other.id() + " uses protocol version " + other.protocol()
+                                + ", but this release uses " + self.protocol()
+                                + "; run the same release on all coordinators, or releases that the"
+                                + " changelog lists as compatible"));
             }
             if (!self.group().isEmpty()
                     && !other.group().isEmpty()
                     && !other.group().equals(self.group())) {
                 return Optional.of(verdict(
                         Step.REFUSE,
-                        "the data directory belongs to group " + self.group() + ", but coordinator " + other.id() + " belongs to " + other.group() + ": the directory is from another cluster; choose the right --data-dir"));
+                        "the data directory belongs to group " + self.group() + ", but coordinator " + other.id()
+                                + " belongs to " + other.group()
+                                + ": the directory is from another cluster; choose the right --data-dir"));
             }
         }
         return Optional.empty();
@@ -115,7 +121,8 @@ final class AdmissionRules {
         if (registeredAddress == null) {
             return Optional.of(verdict(
                     Step.REFUSE,
-                    "it was removed from its group, which now consists of " + list(leader.peers()) + ". To add it again, empty its --data-dir, start it, and run `" + command(self) + "`"));
+                    "it was removed from its group, which now consists of " + list(leader.peers())
+                            + ". To add it again, empty its --data-dir, start it, and run `" + command(self) + "`"));
         }
         return registeredAddress.equals(address(self)) ? Optional.empty() : Optional.of(joining(self, leader));
     }
@@ -127,14 +134,17 @@ final class AdmissionRules {
     private static Optional<Verdict> checkWithoutLeader(
             CoordinatorInfo self, CoordinatorInfo member, Collection<CoordinatorInfo> others) {
         String registeredAddress = member.peers().get(self.id());
-        long voters = others.stream().filter(each -> isAtRegisteredAddress(each, others)).count();
+        long voters = others.stream()
+                .filter(each -> isAtRegisteredAddress(each, others))
+                .count();
         return registeredAddress == null
                         || registeredAddress.equals(address(self))
                         || 2 * voters <= member.peers().size()
                 ? Optional.empty()
                 : Optional.of(verdict(
                         Step.WAIT,
-                        "its group has it registered at " + registeredAddress + ", and has no leader yet that could add it at the new address"));
+                        "its group has it registered at " + registeredAddress
+                                + ", and has no leader yet that could add it at the new address"));
     }
 
     private static boolean isAtRegisteredAddress(CoordinatorInfo one, Collection<CoordinatorInfo> others) {
@@ -152,14 +162,18 @@ final class AdmissionRules {
         return address(self).equals(registeredAddress)
                 ? verdict(
                         Step.REFUSE,
-                        "the data directory is empty, but coordinator " + member.id() + " reports that the group already exists. If the disk of " + self.id() + " is permanently lost, start it once with --replace; otherwise set the right" + " --data-dir")
+                        "the data directory is empty, but coordinator " + member.id()
+                                + " reports that the group already exists. If the disk of " + self.id()
+                                + " is permanently lost, start it once with --replace; otherwise set the right"
+                                + " --data-dir")
                 : joining(self, member);
     }
 
     private static Verdict joining(CoordinatorInfo self, CoordinatorInfo member) {
         String registeredAddress = member.peers().get(self.id());
-        String reason =
-                registeredAddress == null ? "a group already exists: " + list(member.peers()) : "its group has it registered at " + registeredAddress;
+        String reason = registeredAddress == null
+                ? "a group already exists: " + list(member.peers())
+                : "its group has it registered at " + registeredAddress;
         return new Verdict(Step.JOIN, reason + "; to add it, run `" + command(self) + "`", Optional.of(member.group()));
     }
 

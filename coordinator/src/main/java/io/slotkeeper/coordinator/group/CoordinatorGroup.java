@@ -119,8 +119,12 @@ public final class CoordinatorGroup implements Admission {
     public void admit(Candidate candidate) {
         loadState(candidate);
         requireUniqueId();
-        if (replacement == Replacement.ONCE && directoryState != DirectoryState.EMPTY && directoryState != DirectoryState.REPLACING) {
-            throw new IllegalStateException("--replace is for a coordinator whose data directory is lost, but the directory of " + id + " contains its Raft log; start it without --replace");
+        if (replacement == Replacement.ONCE
+                && directoryState != DirectoryState.EMPTY
+                && directoryState != DirectoryState.REPLACING) {
+            throw new IllegalStateException(
+                    "--replace is for a coordinator whose data directory is lost, but the directory of " + id
+                            + " contains its Raft log; start it without --replace");
         }
         serve();
         awaitConnections();
@@ -138,7 +142,8 @@ public final class CoordinatorGroup implements Admission {
                 case REFUSE ->
                     throw new IllegalStateException("coordinator " + id + " cannot start: " + verdict.text());
                 case ENTER -> {
-                    candidate.enter(verdict.group().orElseGet(() -> "slotkeeper-" + UUID.randomUUID()), DirectoryState.READY);
+                    candidate.enter(
+                            verdict.group().orElseGet(() -> "slotkeeper-" + UUID.randomUUID()), DirectoryState.READY);
                     entered(candidate, verdict.text());
                 }
                 case REPLACE -> {
@@ -223,8 +228,9 @@ public final class CoordinatorGroup implements Admission {
             // This coordinator does not answer requests yet, so any reply comes from the other process.
             boolean alive = await(ask(id)).isPresent();
             if (alive || System.nanoTime() - deadline > 0) {
-                throw new IllegalStateException("another coordinator with the id " + id
-                        + " is running in this cluster; stop it, or start this one with the --id that --peers lists for it");
+                throw new IllegalStateException(
+                        "another coordinator with the id " + id
+                                + " is running in this cluster; stop it, or start this one with the --id that --peers lists for it");
             }
             pause();
         }
@@ -238,8 +244,7 @@ public final class CoordinatorGroup implements Admission {
         Map<String, Future<Optional<CoordinatorInfo>>> asked = new TreeMap<>();
         ids.forEach(peer -> asked.put(peer, ask(peer)));
         Map<String, CoordinatorInfo> answers = new TreeMap<>();
-        asked.forEach(
-                (peer, answer) -> await(answer).ifPresent(info -> answers.put(peer, normalizeOwnAddress(info))));
+        asked.forEach((peer, answer) -> await(answer).ifPresent(info -> answers.put(peer, normalizeOwnAddress(info))));
         return answers;
     }
 
@@ -280,7 +285,10 @@ public final class CoordinatorGroup implements Admission {
         registrationOf(opened.self()).register(opened.failed().toCompletableFuture());
         opened.markJoined();
         directoryState = DirectoryState.MEMBER;
-        LOG.info("Coordinator {} {} and is now a voter.", id, invited ? "was added" : "has replaced the lost coordinator");
+        LOG.info(
+                "Coordinator {} {} and is now a voter.",
+                id,
+                invited ? "was added" : "has replaced the lost coordinator");
     }
 
     private VoterRegistration registrationOf(Voter self) {
@@ -310,9 +318,7 @@ public final class CoordinatorGroup implements Admission {
     private void serve() {
         MessageTransport lines = bus.transport();
         lines.handleRequests(
-                address(id, "introduction"),
-                question ->
-                        Future.succeededFuture(JsonMessage.encode(info().toJson())));
+                address(id, "introduction"), question -> Future.succeededFuture(JsonMessage.encode(info().toJson())));
         lines.handleRequests(
                 address(id, "expel"),
                 message -> changeVoters("Removing", message, (leaderLog, voter) -> leaderLog.removeVoter(voter.id())));
@@ -356,10 +362,8 @@ public final class CoordinatorGroup implements Admission {
         };
         return bus.vertx()
                 .executeBlocking(markRemoved, false)
-                .onSuccess(
-                        marked -> removed.tryComplete(
-                                "Coordinator " + id
-                                        + " was removed from its group by `slotkeeper coordinator remove` and is no longer needed."));
+                .onSuccess(marked -> removed.tryComplete("Coordinator " + id
+                        + " was removed from its group by `slotkeeper coordinator remove` and is no longer needed."));
     }
 
     private CoordinatorInfo info() {
@@ -368,8 +372,7 @@ public final class CoordinatorGroup implements Admission {
                 .orElse(recordedVoters);
         return voters.isEmpty()
                 ? info(peers, new TreeMap<>())
-                : info(byId(voters, Voter::address), byId(voters, Voter::name))
-                        .withPeerAddress(id, peers.get(id));
+                : info(byId(voters, Voter::address), byId(voters, Voter::name)).withPeerAddress(id, peers.get(id));
     }
 
     private CoordinatorInfo info(SortedMap<String, String> addresses, SortedMap<String, String> names) {

@@ -2,8 +2,8 @@ package io.slotkeeper.coordinator.group;
 
 import io.slotkeeper.bus.BusMember;
 import io.slotkeeper.bus.ClusterBus;
-import io.slotkeeper.bus.line.RequestFailedException;
 import io.slotkeeper.bus.line.MessageTransport;
+import io.slotkeeper.bus.line.RequestFailedException;
 import io.slotkeeper.coordinator.Blocking;
 import io.slotkeeper.coordinator.JsonMessage;
 import io.slotkeeper.coordinator.consensus.Admission.DirectoryState;
@@ -78,7 +78,8 @@ public final class GroupReconfigurer implements GroupOperations {
                     .filter(name -> !name.equals(id))
                     .toList()
                     .forEach(name -> CoordinatorGroup.await(CoordinatorGroup.ask(lines, name))
-                            .map(found -> new ListedCoordinator(name, found.peers().get(name), false))
+                            .map(found ->
+                                    new ListedCoordinator(name, found.peers().get(name), false))
                             .ifPresent(found -> all.put(name, found)));
             // A coordinator that waits at a new address is still a voter at its old address.
             log.voters()
@@ -128,7 +129,8 @@ public final class GroupReconfigurer implements GroupOperations {
 
     private static GroupChangeResult outcomeUnknown(String reason) {
         return GroupChangeResult.refused(
-                RefusalCode.OUTCOME_UNKNOWN, reason + "; check `slotkeeper coordinator list` before repeating the request");
+                RefusalCode.OUTCOME_UNKNOWN,
+                reason + "; check `slotkeeper coordinator list` before repeating the request");
     }
 
     // --- on the leader -------------------------------------------------------------------------------------------
@@ -170,7 +172,9 @@ public final class GroupReconfigurer implements GroupOperations {
         if (others.size() >= MAX_COORDINATORS) {
             return GroupChangeResult.refused(
                     RefusalCode.WRONG_STATE,
-                    "there are " + MAX_COORDINATORS + " coordinators already, and more would slow down every decision without adding" + " safety; remove one first");
+                    "there are " + MAX_COORDINATORS
+                            + " coordinators already, and more would slow down every decision without adding"
+                            + " safety; remove one first");
         }
         return RollbackCheck.refusalReason(lines, log.voters())
                 .map(reason -> GroupChangeResult.refused(RefusalCode.WRONG_STATE, reason))
@@ -193,7 +197,8 @@ public final class GroupReconfigurer implements GroupOperations {
         }
         return Optional.of(notReady(
                 found.get().directoryState() == DirectoryState.MEMBER
-                        ? added + " is still running at " + reportedAddress + ": stop it, and start it with its new address in --peers"
+                        ? added + " is still running at " + reportedAddress
+                                + ": stop it, and start it with its new address in --peers"
                         : added + " is waiting at " + reportedAddress + ", not at " + address));
     }
 
@@ -215,7 +220,8 @@ public final class GroupReconfigurer implements GroupOperations {
     private GroupChangeResult invite(String added, String address) {
         LOG.info("Inviting coordinator {} at {} to join the group.", added, address);
         try {
-            CoordinatorGroup.await(lines.request(CoordinatorGroup.address(added, "invite"), EMPTY, REPLY_TIMEOUT_MILLIS));
+            CoordinatorGroup.await(
+                    lines.request(CoordinatorGroup.address(added, "invite"), EMPTY, REPLY_TIMEOUT_MILLIS));
         } catch (CompletionException e) {
             return notReady(e.getCause().getMessage());
         }
@@ -247,16 +253,19 @@ public final class GroupReconfigurer implements GroupOperations {
         }
         if (removed.equals(id)) {
             return log.transferLeadership()
-                    .map(next -> GroupChangeResult.refused(RefusalCode.NOT_LEADER, next + " is now the leader; try again"))
-                    .orElseGet(() -> notReady(removed + " is the leader, and no other coordinator took over; try again"));
+                    .map(next ->
+                            GroupChangeResult.refused(RefusalCode.NOT_LEADER, next + " is now the leader; try again"))
+                    .orElseGet(
+                            () -> notReady(removed + " is the leader, and no other coordinator took over; try again"));
         }
         log.removeVoter(removed);
         LOG.info("Coordinator {} was removed from the group.", removed);
-        boolean notified =
-                CoordinatorGroup.await(lines.request(CoordinatorGroup.address(removed, "dismiss"), EMPTY, REPLY_TIMEOUT_MILLIS)
+        boolean notified = CoordinatorGroup.await(
+                lines.request(CoordinatorGroup.address(removed, "dismiss"), EMPTY, REPLY_TIMEOUT_MILLIS)
                         .map(answer -> true)
                         .otherwise(false));
-        return GroupChangeResult.done(removed + " was removed from the group" + (notified ? " and is shutting down. " : ", but did not respond: do not start it again. ") + size());
+        return GroupChangeResult.done(removed + " was removed from the group"
+                + (notified ? " and is shutting down. " : ", but did not respond: do not start it again. ") + size());
     }
 
     /** Checks the quorum with retries, because a new leader has not had a response from every follower yet. */
@@ -284,7 +293,9 @@ public final class GroupReconfigurer implements GroupOperations {
                 ? Optional.empty()
                 : Optional.of(GroupChangeResult.refused(
                         RefusalCode.MAJORITY_AWAY,
-                        "only " + reachable + " of the " + size + " coordinators would be reachable, which is not a quorum;" + " start " + names(unreachable) + " first, or remove the coordinators that are permanently lost"));
+                        "only " + reachable + " of the " + size
+                                + " coordinators would be reachable, which is not a quorum;" + " start "
+                                + names(unreachable) + " first, or remove the coordinators that are permanently lost"));
     }
 
     private List<Voter> votersExcept(String other) {
@@ -297,9 +308,11 @@ public final class GroupReconfigurer implements GroupOperations {
 
     private String size() {
         List<Voter> voters = log.voters();
-        return "The group has " + voters.size() + (voters.size() == 1 ? " member: " : " members: ") + names(voters) + "."
+        return "The group has " + voters.size() + (voters.size() == 1 ? " member: " : " members: ") + names(voters)
+                + "."
                 + (voters.size() % 2 == 0
-                        ? " An even number tolerates no more failures than one coordinator fewer: continue to " + (voters.size() - 1) + " or " + (voters.size() + 1) + "."
+                        ? " An even number tolerates no more failures than one coordinator fewer: continue to "
+                                + (voters.size() - 1) + " or " + (voters.size() + 1) + "."
                         : "");
     }
 }

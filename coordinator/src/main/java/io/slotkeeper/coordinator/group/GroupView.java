@@ -45,7 +45,8 @@ public final class GroupView {
     public PeerAddresses start(ClusterBus bus, ConsensusLog log, int httpPort) {
         Voter self = log.self();
         Address own = new Address(host(self), httpPort);
-        PeerAddresses peerAddresses = new PeerAddresses(bus.vertx(), bus.transport(), AddressNames.HTTP, self.id(), own);
+        PeerAddresses peerAddresses =
+                new PeerAddresses(bus.vertx(), bus.transport(), AddressNames.HTTP, self.id(), own);
         peerAddresses.start();
         toMember = voter -> {
             if (voter.id().equals(self.id())) {
@@ -57,7 +58,8 @@ public final class GroupView {
                     .findFirst();
             // The membership service can split for 30 s when its oldest member exits, while messages and the log keep
             // working.
-            boolean present = peerAddresses.hasAnnouncedRecently(voter.id()) || present(bus).contains(voter.id());
+            boolean present = peerAddresses.hasAnnouncedRecently(voter.id())
+                    || present(bus).contains(voter.id());
             return new Member(voter.id(), present, http);
         };
         voters = log::voters;

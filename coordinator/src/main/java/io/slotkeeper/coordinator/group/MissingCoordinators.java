@@ -23,10 +23,15 @@ public record MissingCoordinators(boolean quorumLost, String text) {
         int quorum = members.size() / 2 + 1;
         boolean quorumLost = members.size() - missing.size() < quorum;
         String headline = missing.size() == 1
-                ? "Coordinator " + missing.get(0) + " is unreachable: start it again." : "Coordinators " + missing.stream().collect(Collectors.joining(", ")) + " are unreachable: start them again.";
+                ? "Coordinator " + missing.get(0) + " is unreachable: start it again."
+                : "Coordinators " + missing.stream().collect(Collectors.joining(", "))
+                        + " are unreachable: start them again.";
         return Optional.of(new MissingCoordinators(
                 quorumLost,
-                headline + " Failovers need a quorum of " + quorum + " of the " + members.size() + " coordinators" + (quorumLost ? ". Without it, no shard can fail over, and a primary accepts writes only while the agents of all its" + " replicas grant it a peer lease."
+                headline + " Failovers need a quorum of " + quorum + " of the " + members.size() + " coordinators"
+                        + (quorumLost
+                                ? ". Without it, no shard can fail over, and a primary accepts writes only while the agents of all its"
+                                        + " replicas grant it a peer lease."
                                 : ".")));
     }
 }

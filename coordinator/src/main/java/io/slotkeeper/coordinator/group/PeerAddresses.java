@@ -81,13 +81,18 @@ public final class PeerAddresses {
 
     /** Returns the addresses of the other coordinators, sorted by coordinator ID. */
     public List<Address> addresses() {
-        return announcements.values().stream().filter(AddressEntry::isValid).map(AddressEntry::address).toList();
+        return announcements.values().stream()
+                .filter(AddressEntry::isValid)
+                .map(AddressEntry::address)
+                .toList();
     }
 
     /** Returns the port of a coordinator, unless its announcement has expired. */
     OptionalInt port(String coordinator) {
         AddressEntry announcement = announcements.get(coordinator);
-        return announcement != null && announcement.isValid() ? OptionalInt.of(announcement.address().port()) : OptionalInt.empty();
+        return announcement != null && announcement.isValid()
+                ? OptionalInt.of(announcement.address().port())
+                : OptionalInt.empty();
     }
 
     /** Returns whether the coordinator's latest announcement is recent. */

@@ -39,6 +39,8 @@ final class RollbackCheck {
         return blockers.isEmpty()
                 ? Optional.empty()
                 : Optional.of(
-                        "this would prevent a rollback to the previous release, which does not support coordinators that were added" + " or changed their address; first upgrade these coordinators, or restart them without --allow-rollback: " + blockers);
+                        "this would prevent a rollback to the previous release, which does not support coordinators that were added"
+                                + " or changed their address; first upgrade these coordinators, or restart them without --allow-rollback: "
+                                + blockers);
     }
 }

@@ -18,7 +18,8 @@ import java.util.function.Supplier;
  * @param others supplies the current state of the other coordinators by ID
  * @param pause receives the reason for a failed attempt, and returns when the next attempt is due
  */
-record VoterRegistration(MessageTransport lines, Voter self, Supplier<Map<String, CoordinatorInfo>> others, Consumer<String> pause) {
+record VoterRegistration(
+        MessageTransport lines, Voter self, Supplier<Map<String, CoordinatorInfo>> others, Consumer<String> pause) {
     private static final long CHANGE_TIMEOUT_MILLIS = 20_000;
 
     /**
@@ -58,7 +59,8 @@ record VoterRegistration(MessageTransport lines, Voter self, Supplier<Map<String
     private void retry(CompletableFuture<String> logFailed, Consumer<Map<String, CoordinatorInfo>> step) {
         for (Optional<String> failure = attempt(step); failure.isPresent(); failure = attempt(step)) {
             if (logFailed.isDone()) {
-                throw new IllegalStateException("coordinator " + self.id() + " could not become a voter: " + logFailed.join());
+                throw new IllegalStateException(
+                        "coordinator " + self.id() + " could not become a voter: " + logFailed.join());
             }
             pause.accept(failure.get());
         }
@@ -95,8 +97,8 @@ record VoterRegistration(MessageTransport lines, Voter self, Supplier<Map<String
         JsonObject body =
                 new JsonObject().put("id", self.id()).put("name", self.name()).put("address", self.address());
         try {
-            CoordinatorGroup.await(
-                    lines.request(CoordinatorGroup.address(leader, action), JsonMessage.encode(body), CHANGE_TIMEOUT_MILLIS));
+            CoordinatorGroup.await(lines.request(
+                    CoordinatorGroup.address(leader, action), JsonMessage.encode(body), CHANGE_TIMEOUT_MILLIS));
         } catch (CompletionException e) {
             throw new IllegalStateException(e.getCause().getMessage(), e);
         }

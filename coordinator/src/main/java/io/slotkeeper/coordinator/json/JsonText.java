@@ -53,7 +53,8 @@ public final class JsonText {
         try (JsonParser parser = STREAMS.createParser(bytes)) {
             JsonNode json = parser.nextToken() == null ? NODES.missingNode() : value(parser);
             if (parser.nextToken() != null) {
-                throw new JsonParseException(parser, "unexpected content after the first value", parser.currentTokenLocation());
+                throw new JsonParseException(
+                        parser, "unexpected content after the first value", parser.currentTokenLocation());
             }
             return json;
         }

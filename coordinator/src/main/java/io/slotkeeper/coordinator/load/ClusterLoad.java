@@ -69,7 +69,8 @@ public final class ClusterLoad {
      *
      * @param isLeader whether this coordinator is the leader; the leader broadcasts the delay of its control loop
      */
-    public void observe(ClusterOverview overview, List<HistoryEntry> history, boolean isLeader, MessageTransport lines) {
+    public void observe(
+            ClusterOverview overview, List<HistoryEntry> history, boolean isLeader, MessageTransport lines) {
         if (isLeader) {
             lines.send(AddressNames.LEADER_DELAY, Long.toString(delayMillis).getBytes(StandardCharsets.US_ASCII));
         }

@@ -133,7 +133,8 @@ public final class Notifications implements AutoCloseable {
                 return;
             } catch (IOException | IllegalArgumentException e) {
                 if (attempt == backoffMillis.size()) {
-                    LOG.warn("Dropped notification {} after {} attempts: {}", entry.code(), attempt + 1, e.getMessage());
+                    LOG.warn(
+                            "Dropped notification {} after {} attempts: {}", entry.code(), attempt + 1, e.getMessage());
                     counter("lost").increment();
                     return;
                 }

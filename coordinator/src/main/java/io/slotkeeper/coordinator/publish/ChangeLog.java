@@ -40,8 +40,8 @@ public final class ChangeLog {
      */
     public void append(MapFrame change) {
         if (change.version() != head + 1) {
-            throw new IllegalArgumentException(
-                    "change " + change.version() + " does not follow " + head + "; reset the change log to its version");
+            throw new IllegalArgumentException("change " + change.version() + " does not follow " + head
+                    + "; reset the change log to its version");
         }
         ring.set(index(change.version()), change);
         head = change.version();

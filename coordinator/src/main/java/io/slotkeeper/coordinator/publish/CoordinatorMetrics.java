@@ -19,8 +19,16 @@ public final class CoordinatorMetrics {
 
     public CoordinatorMetrics(MeterRegistry registry) {
         gauge(registry, "slotkeeper.subscribers", "open slot map streams", subscribers);
-        gauge(registry, "slotkeeper.subscribers.buffered.bytes", "bytes of frames that are queued for subscriber sockets", bufferedBytes);
-        gauge(registry, "slotkeeper.map.version", "version of the slot map that this coordinator has published", mapVersion);
+        gauge(
+                registry,
+                "slotkeeper.subscribers.buffered.bytes",
+                "bytes of frames that are queued for subscriber sockets",
+                bufferedBytes);
+        gauge(
+                registry,
+                "slotkeeper.map.version",
+                "version of the slot map that this coordinator has published",
+                mapVersion);
         changes = sent(registry, MapFrame.Type.CHANGE);
         snapshots = sent(registry, MapFrame.Type.SNAPSHOT);
         slowReaderSnapshots = Counter.builder("slotkeeper.slow.reader.snapshots")

@@ -50,7 +50,8 @@ public final class SlotMapPublisher {
      * @param metrics the metrics to update
      * @param listener notified when a change has been sent to all subscribers
      */
-    public SlotMapPublisher(EventBus bus, BooleanSupplier isLeader, CoordinatorMetrics metrics, PublishListener listener) {
+    public SlotMapPublisher(
+            EventBus bus, BooleanSupplier isLeader, CoordinatorMetrics metrics, PublishListener listener) {
         this(bus, true, isLeader, metrics, listener, PING_MILLIS);
     }
 
@@ -158,7 +159,8 @@ public final class SlotMapPublisher {
         if (now) {
             LOG.info("This coordinator has a leader again, and resumes streaming the slot map.");
         } else {
-            LOG.warn("This coordinator has no leader. Closing its slot map streams, so that subscribers switch to other coordinators.");
+            LOG.warn(
+                    "This coordinator has no leader. Closing its slot map streams, so that subscribers switch to other coordinators.");
             groups.forEach(SubscriberGroup::onLeaderContactLost);
         }
     }

@@ -136,14 +136,16 @@ final class Subscriber {
     void closeAsAhead() {
         close(
                 TRY_AGAIN_LATER,
-                "this coordinator is at version " + source.head() + " and does not have version " + (next - 1) + " yet; connect to another one");
+                "this coordinator is at version " + source.head() + " and does not have version " + (next - 1)
+                        + " yet; connect to another one");
     }
 
     /** Closes the stream because this coordinator has no leader and receives no changes. */
     void closeWithoutLeader() {
         close(
                 TRY_AGAIN_LATER,
-                "this coordinator has no leader, and its map may be stale; connect to another one with since=" + (next - 1));
+                "this coordinator has no leader, and its map may be stale; connect to another one with since="
+                        + (next - 1));
     }
 
     /** Pings the client, or closes the stream if the client has not responded for too long. */

@@ -4,25 +4,25 @@ import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.map.ShardState;
+import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.AgentIdentity;
 import io.slotkeeper.core.protocol.AgentLeaseStatus;
 import io.slotkeeper.core.protocol.AgentReport;
 import io.slotkeeper.core.protocol.CommandReply;
 import io.slotkeeper.core.protocol.CommandReply.Result;
 import io.slotkeeper.core.protocol.FeatureLevel;
-import io.slotkeeper.core.protocol.GuardedCommand;
 import io.slotkeeper.core.protocol.GuardStatus;
+import io.slotkeeper.core.protocol.GuardedCommand;
 import io.slotkeeper.core.protocol.Heartbeat;
 import io.slotkeeper.core.protocol.KillReason;
-import io.slotkeeper.core.protocol.TopologyAnomalies;
 import io.slotkeeper.core.protocol.NodeConfig;
 import io.slotkeeper.core.protocol.NodeProblem;
 import io.slotkeeper.core.protocol.NodeRole;
-import io.slotkeeper.core.protocol.ReportedNodeState;
-import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.ProcessState;
 import io.slotkeeper.core.protocol.ReplicaRequirement;
+import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.slotkeeper.core.protocol.ResumePoint;
+import io.slotkeeper.core.protocol.TopologyAnomalies;
 import io.slotkeeper.core.slot.SlotSet;
 import java.util.List;
 import java.util.Optional;
@@ -76,7 +76,8 @@ final class WarmUpNodes {
     /** Returns the heartbeat of the primary's agent under the lowest CPU limit. */
     Heartbeat cpuLimitedHeartbeat(long nanos) {
         AgentIdentity agent = identity(primary);
-        AgentLeaseStatus note = new AgentLeaseStatus(agent.name(), agent.instance(), 0, "", KillReason.NONE, 0, 1, Optional.empty());
+        AgentLeaseStatus note =
+                new AgentLeaseStatus(agent.name(), agent.instance(), 0, "", KillReason.NONE, 0, 1, Optional.empty());
         return new Heartbeat(
                 FeatureLevel.LATEST,
                 report(primary, ProcessState.UP, nanos),

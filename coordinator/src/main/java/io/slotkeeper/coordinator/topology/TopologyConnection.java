@@ -1,8 +1,8 @@
 package io.slotkeeper.coordinator.topology;
 
-import io.slotkeeper.coordinator.topology.emulation.TopologyView;
 import io.slotkeeper.coordinator.topology.emulation.ClientSession;
 import io.slotkeeper.coordinator.topology.emulation.SentinelEvents;
+import io.slotkeeper.coordinator.topology.emulation.TopologyView;
 import io.slotkeeper.resp.Reply;
 import io.slotkeeper.resp.ReplyEncoder;
 import io.vertx.core.buffer.Buffer;
@@ -112,7 +112,9 @@ final class TopologyConnection {
     void sendEvent(SentinelEvents.Published event) {
         List<Reply> messages = session.messagesFor(event);
         if (!messages.isEmpty() && socket.writeQueueFull()) {
-            LOG.info("Disconnecting subscriber {} from the topology port because it does not read its messages.", socket.remoteAddress());
+            LOG.info(
+                    "Disconnecting subscriber {} from the topology port because it does not read its messages.",
+                    socket.remoteAddress());
             close();
             return;
         }

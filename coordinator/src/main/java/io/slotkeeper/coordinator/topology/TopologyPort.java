@@ -37,7 +37,10 @@ public final class TopologyPort {
      * @param advertisedHost the host name or address at which others reach this coordinator
      */
     public record Sources(
-            CoordinatorOperations operations, SlotMapPublisher publisher, MessageTransport lines, String advertisedHost) {}
+            CoordinatorOperations operations,
+            SlotMapPublisher publisher,
+            MessageTransport lines,
+            String advertisedHost) {}
 
     /**
      * Starts listening.
@@ -72,14 +75,15 @@ public final class TopologyPort {
         }
         if (options.optional() && address.port() == options.port()) {
             LOG.warn(
-                    "{} is in use, so this coordinator has no topology port for Redis Cluster and Sentinel clients;" + " choose another port with {}, or set it to 0 to disable the port.",
+                    "{} is in use, so this coordinator has no topology port for Redis Cluster and Sentinel clients;"
+                            + " choose another port with {}, or set it to 0 to disable the port.",
                     address,
                     flag);
             return Future.succeededFuture();
         }
         return Future.failedFuture(new IOException(
-                "cannot listen on " + address + " (" + failure.getMessage() + "); free that port, or choose another with "
-                        + flag,
+                "cannot listen on " + address + " (" + failure.getMessage()
+                        + "); free that port, or choose another with " + flag,
                 failure));
     }
 

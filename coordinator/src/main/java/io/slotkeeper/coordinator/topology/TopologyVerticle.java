@@ -3,10 +3,10 @@ package io.slotkeeper.coordinator.topology;
 import com.sun.management.UnixOperatingSystemMXBean;
 import io.slotkeeper.bus.access.Access;
 import io.slotkeeper.coordinator.group.PeerAddresses;
-import io.slotkeeper.coordinator.topology.emulation.TopologyView;
-import io.slotkeeper.coordinator.topology.emulation.CommandTable;
 import io.slotkeeper.coordinator.topology.emulation.ClientSession;
+import io.slotkeeper.coordinator.topology.emulation.CommandTable;
 import io.slotkeeper.coordinator.topology.emulation.SentinelEvents;
+import io.slotkeeper.coordinator.topology.emulation.TopologyView;
 import io.slotkeeper.core.map.Address;
 import io.slotkeeper.core.map.SlotMap;
 import io.slotkeeper.core.protocol.AddressNames;
@@ -129,27 +129,32 @@ final class TopologyVerticle extends VerticleBase {
                 new Address(socket.localAddress().host(), socket.localAddress().port());
         ClientSession session =
                 new ClientSession(++lastClientId, commands, new PasswordAuthenticator(access, socket.remoteAddress()));
-        TopologyConnection client = new TopologyConnection(socket, session, () -> topologyView(map, health, here, socket.isSsl()));
+        TopologyConnection client =
+                new TopologyConnection(socket, session, () -> topologyView(map, health, here, socket.isSsl()));
         client.onCommand(() -> clients.markActive(client));
         clients.add(client);
         socket.closeHandler(closed -> clients.remove(client));
-        socket.exceptionHandler(e -> LOG.debug("The topology connection of {} failed: {}", socket.remoteAddress(), e.toString()));
+        socket.exceptionHandler(
+                e -> LOG.debug("The topology connection of {} failed: {}", socket.remoteAddress(), e.toString()));
         // Refresh first, so that the client's first reply is not older than what other clients get.
         refresh().onComplete(refreshed -> client.listen());
     }
 
     private TopologyView topologyView(SlotMap slotMap, NodeHealthSummary nodeHealth, Address here, boolean encrypted) {
         List<Address> others = peerAddresses.map(PeerAddresses::addresses).orElse(List.of());
-        return new TopologyView(slotMap, nodeHealth.down(), nodeHealth.serverVersion(), here, others, outside, encrypted);
+        return new TopologyView(
+                slotMap, nodeHealth.down(), nodeHealth.serverVersion(), here, others, outside, encrypted);
     }
 
     // --- topology state ------------------------------------------------------------------------------------------
 
     /** Refreshes the node health, unless a refresh has just run or is in progress. */
     private Future<?> refresh() {
-        if (refreshing.isComplete() && System.nanoTime() - refreshedNanos > TimeUnit.MILLISECONDS.toNanos(REFRESH_MILLIS) / 2) {
+        if (refreshing.isComplete()
+                && System.nanoTime() - refreshedNanos > TimeUnit.MILLISECONDS.toNanos(REFRESH_MILLIS) / 2) {
             refreshedNanos = System.nanoTime();
-            refreshing = sources.operations().overview().onSuccess(overview -> changed(map, NodeHealthSummary.of(overview)));
+            refreshing =
+                    sources.operations().overview().onSuccess(overview -> changed(map, NodeHealthSummary.of(overview)));
         }
         return refreshing;
     }

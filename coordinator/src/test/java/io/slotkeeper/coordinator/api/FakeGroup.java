@@ -17,8 +17,8 @@ final class FakeGroup implements GroupOperations {
 
     @Override
     public Future<List<ListedCoordinator>> list() {
-        return Future.succeededFuture(
-                List.of(new ListedCoordinator("c1", "127.0.0.1:1", true), new ListedCoordinator("c2", "127.0.0.1:2", false)));
+        return Future.succeededFuture(List.of(
+                new ListedCoordinator("c1", "127.0.0.1:1", true), new ListedCoordinator("c2", "127.0.0.1:2", false)));
     }
 
     @Override

@@ -141,7 +141,8 @@ class OpenApiTest {
     void examplesMatchTheirSchemas() {
         document.at("/components/schemas").properties().forEach(schema -> {
             if (schema.getValue().has("example")) {
-                assertMatchesSchema(schema.getKey(), schema.getValue(), schema.getValue().path("example"));
+                assertMatchesSchema(
+                        schema.getKey(), schema.getValue(), schema.getValue().path("example"));
             }
         });
         JsonNode problem = document.at("/components/responses/Problem/content/application~1problem+json");
@@ -366,14 +367,18 @@ class OpenApiTest {
         assertThat(response.statusCode()).as(description).isEqualTo(status);
         JsonNode described = resolved(
                 document.path("paths").path(path).path(method).path("responses").path("" + status));
-        assertThat(described.isMissingNode()).as(description + " is not documented").isFalse();
+        assertThat(described.isMissingNode())
+                .as(description + " is not documented")
+                .isFalse();
         if (response.body().isEmpty()) {
             assertThat(described.has("content")).as(description).isFalse();
             return;
         }
         String type = response.headers().firstValue("content-type").orElse("").split(";", 2)[0];
         JsonNode content = described.path("content").path(type);
-        assertThat(content.isMissingNode()).as(description + " has type " + type).isFalse();
+        assertThat(content.isMissingNode())
+                .as(description + " has type " + type)
+                .isFalse();
         if (type.endsWith("json")) {
             assertMatchesSchema(description, content.path("schema"), parse(response.body()));
         }

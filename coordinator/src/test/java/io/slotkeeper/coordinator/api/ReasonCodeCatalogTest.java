@@ -60,7 +60,11 @@ class ReasonCodeCatalogTest {
         Set<String> codes = literals(CORE);
         codes.removeAll(NOT_IN_HISTORY);
         codes.addAll(names(
-                AnalysisCode.values(), SkipReason.values(), AbortCode.values(), MoveProblem.values(), Shortfall.values()));
+                AnalysisCode.values(),
+                SkipReason.values(),
+                AbortCode.values(),
+                MoveProblem.values(),
+                Shortfall.values()));
         codes.add(RecordType.OPERATION_REPLANNED.name());
         RECORDED_REFUSALS.forEach(refusal -> codes.add(refusal.name()));
         Stream.of(AbortCode.values()).forEach(abort -> codes.add(abort.refusal().name()));
@@ -91,8 +95,8 @@ class ReasonCodeCatalogTest {
         codes.removeAll(ReasonCodes.all());
         var rows = ROW.matcher(Files.readString(GUIDE)).results().toList();
 
-        assertThat(rows)
-                .allSatisfy(row -> assertThat(row.group(1)).isEqualTo(row.group(2).toLowerCase(Locale.ROOT)));
+        assertThat(rows).allSatisfy(row -> assertThat(row.group(1))
+                .isEqualTo(row.group(2).toLowerCase(Locale.ROOT)));
         List<String> documented = rows.stream().map(row -> row.group(2)).toList();
         assertThat(documented).doesNotHaveDuplicates();
         assertSameCodes("the tables of " + GUIDE, Set.copyOf(documented), codes);
@@ -129,7 +133,8 @@ class ReasonCodeCatalogTest {
     private static Set<String> literals(Path sources) throws IOException {
         Set<String> found = new TreeSet<>();
         try (Stream<Path> files = Files.walk(sources)) {
-            for (Path file : files.filter(path -> path.toString().endsWith(".java")).toList()) {
+            for (Path file :
+                    files.filter(path -> path.toString().endsWith(".java")).toList()) {
                 LITERAL.matcher(Files.readString(file)).results().forEach(literal -> found.add(literal.group(1)));
             }
         }

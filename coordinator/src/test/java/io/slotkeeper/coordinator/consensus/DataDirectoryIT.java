@@ -190,7 +190,10 @@ class DataDirectoryIT {
         kill();
         assertDamageRefused(findFile("watermark"), bytes -> Arrays.copyOf(bytes, 5), "has 5 bytes");
         assertDamageRefused(findFile("watermark"), DataDirectoryIT::flipLast, "checksum");
-        assertDamageRefused(findFile("raft-meta"), bytes -> "votedFor=c1\nterm=-1\n".getBytes(StandardCharsets.UTF_8), "contains term -1");
+        assertDamageRefused(
+                findFile("raft-meta"),
+                bytes -> "votedFor=c1\nterm=-1\n".getBytes(StandardCharsets.UTF_8),
+                "contains term -1");
         assertDamageRefused(
                 findFile("raft-meta"),
                 bytes -> "votedFor=c1\nterm=x\n".getBytes(StandardCharsets.UTF_8),

@@ -58,7 +58,8 @@ class ElectionStormIT {
             group.running.values().stream().filter(ConsensusLog::isLeader).forEach(leader -> {
                 int number = proposed.incrementAndGet();
                 CompletionStage<Void> unused = leader.propose(LogGroup.sampleRecord(number))
-                        .thenRun(() -> acknowledged.add(LogGroup.sampleRecord(number).text()));
+                        .thenRun(() ->
+                                acknowledged.add(LogGroup.sampleRecord(number).text()));
                 if (number % 10 == 1) {
                     leader.stepDown();
                 }

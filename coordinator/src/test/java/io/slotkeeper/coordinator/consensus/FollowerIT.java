@@ -37,14 +37,21 @@ class FollowerIT {
     }
 
     @ParameterizedTest(name = "{0}")
-    @CsvSource({"the same entries again, 1, 2", "more entries from the same leader, 1, 4", "entries from the next leader, 2, 2"})
+    @CsvSource({
+        "the same entries again, 1, 2",
+        "more entries from the same leader, 1, 4",
+        "entries from the next leader, 2, 2"
+    })
     void entriesAreAcknowledgedOnlyAfterTheyAreOnDisk(String description, long term, int count) {
         follower.stallDisk();
         Future<Long> first = follower.send(follower.entries(1, 2));
         await(() -> follower.lastEntry().getIndex() == 1);
 
         Future<Long> second = follower.send(follower.entries(term, count));
-        assertThat(second).as(description).failsWithin(Duration.ofMillis(300)).withThrowableOfType(TimeoutException.class);
+        assertThat(second)
+                .as(description)
+                .failsWithin(Duration.ofMillis(300))
+                .withThrowableOfType(TimeoutException.class);
         follower.resumeDisk();
 
         assertThat(first).succeedsWithin(TIMEOUT);

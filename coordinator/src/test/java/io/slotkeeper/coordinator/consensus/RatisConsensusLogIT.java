@@ -321,14 +321,16 @@ class RatisConsensusLogIT {
             LogGroup.commit(log, 1);
             ScheduledExecutorService proposer = Executors.newSingleThreadScheduledExecutor();
             try {
-                var busy =
-                        proposer.scheduleAtFixedRate(() -> log.propose(LogGroup.sampleRecord(1)), 0, 5, TimeUnit.MILLISECONDS);
+                var busy = proposer.scheduleAtFixedRate(
+                        () -> log.propose(LogGroup.sampleRecord(1)), 0, 5, TimeUnit.MILLISECONDS);
                 assertThat(log.isIsolated()).isFalse();
                 group.options(leader).peers().keySet().stream()
                         .filter(id -> !id.equals(leader))
                         .forEach(group::stop);
                 await().atMost(Duration.ofSeconds(30)).until(log::isIsolated);
-                assertThat(log.isLeader()).as("Ratis does not detect the lost quorum by itself").isTrue();
+                assertThat(log.isLeader())
+                        .as("Ratis does not detect the lost quorum by itself")
+                        .isTrue();
 
                 log.stepDown();
                 await().atMost(Duration.ofSeconds(30)).until(() -> !log.isLeader());
@@ -365,8 +367,9 @@ class RatisConsensusLogIT {
     }
 
     private static void assertNotLeader(ConsensusLog follower, String leader) {
-        assertThatThrownBy(() ->
-                        follower.propose(LogGroup.sampleRecord(0)).toCompletableFuture().get(20, TimeUnit.SECONDS))
+        assertThatThrownBy(() -> follower.propose(LogGroup.sampleRecord(0))
+                        .toCompletableFuture()
+                        .get(20, TimeUnit.SECONDS))
                 .cause()
                 .isInstanceOfSatisfying(
                         NotLeaderException.class, e -> assertThat(e.leader()).contains(leader));

@@ -138,7 +138,8 @@ class LeadershipCheckTest {
     }
 
     private void replies(String coordinator, String answer) {
-        transport.handleRequests(AddressNames.term(coordinator), request -> Future.succeededFuture(answer.getBytes(US_ASCII)));
+        transport.handleRequests(
+                AddressNames.term(coordinator), request -> Future.succeededFuture(answer.getBytes(US_ASCII)));
     }
 
     private ControlEvent check(ConsensusLog log, String... peers) {

@@ -10,13 +10,13 @@ import io.slotkeeper.core.operation.OperationKind;
 import io.slotkeeper.core.plan.Placement;
 import io.slotkeeper.core.protocol.DrillFault;
 import io.slotkeeper.core.record.ElectionKind;
-import io.slotkeeper.core.request.ManagementRequest;
-import io.slotkeeper.core.request.ManagementResult;
-import io.slotkeeper.core.request.ManagementAction;
 import io.slotkeeper.core.request.DrillRequest;
 import io.slotkeeper.core.request.DrillResult;
 import io.slotkeeper.core.request.MaintenanceRequest;
 import io.slotkeeper.core.request.MaintenanceResult;
+import io.slotkeeper.core.request.ManagementAction;
+import io.slotkeeper.core.request.ManagementRequest;
+import io.slotkeeper.core.request.ManagementResult;
 import io.slotkeeper.core.request.OperationRequest;
 import io.slotkeeper.core.request.PromotionRequest;
 import io.slotkeeper.core.request.PromotionResult;
@@ -62,7 +62,10 @@ class RequestCodecTest {
                         new MaintenanceRequest.Drain("a1", 2000, true),
                         "{'drain':'a1','timeoutMillis':2000,'dryRun':true}"),
                 Arguments.of("upkeep", new MaintenanceRequest.Undrain("a1"), "{'undrain':'a1'}"),
-                Arguments.of("custody", new ManagementRequest(ManagementAction.ADOPT, true), "{'wish':'ADOPT','dryRun':true}"),
+                Arguments.of(
+                        "custody",
+                        new ManagementRequest(ManagementAction.ADOPT, true),
+                        "{'wish':'ADOPT','dryRun':true}"),
                 Arguments.of(
                         "drill",
                         new DrillRequest(DrillFault.HANG, "a1", 5000, false),
@@ -89,7 +92,8 @@ class RequestCodecTest {
                         RequestCodec.MAINTENANCE,
                         new MaintenanceResult.Done("", Optional.empty(), 5000, "It is paused."),
                         "{'shard':'','node':null,'leftMillis':5000,'text':'It is paused.'}"),
-                Arguments.of(RequestCodec.CUSTODY, new ManagementResult.Accepted("Three nodes."), "{'text':'Three nodes.'}"),
+                Arguments.of(
+                        RequestCodec.CUSTODY, new ManagementResult.Accepted("Three nodes."), "{'text':'Three nodes.'}"),
                 Arguments.of(
                         RequestCodec.DRILL,
                         new DrillResult.Started(DrillFault.HANG, "It hangs.", false),

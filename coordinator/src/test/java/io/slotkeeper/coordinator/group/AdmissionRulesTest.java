@@ -48,8 +48,7 @@ class AdmissionRulesTest {
         String[] rest = PEERS.keySet().stream().filter(each -> !each.equals(id)).toArray(String[]::new);
         add(others, rest[0], second);
         add(others, rest[1], third);
-        assertThat(AdmissionRules.decide(of(id, state), replace, others).step())
-                .isEqualTo(step);
+        assertThat(AdmissionRules.decide(of(id, state), replace, others).step()).isEqualTo(step);
     }
 
     private static void add(Map<String, CoordinatorInfo> others, String id, String state) {
@@ -65,21 +64,24 @@ class AdmissionRulesTest {
 
     @Test
     void aWaitingCoordinatorNamesTheMissingPeers() {
-        Verdict verdict = AdmissionRules.decide(of("c1", DirectoryState.EMPTY), false, Map.of("c2", of("c2", DirectoryState.EMPTY)));
+        Verdict verdict = AdmissionRules.decide(
+                of("c1", DirectoryState.EMPTY), false, Map.of("c2", of("c2", DirectoryState.EMPTY)));
         assertThat(verdict.text()).contains("c3 (h3:6701)").doesNotContain("c2 (");
     }
 
     @Test
     void anEnteringCoordinatorUsesTheGroupIdOfTheFirst() {
-        Map<String, CoordinatorInfo> others = Map.of("c1", of("c1", DirectoryState.READY), "c3", of("c3", DirectoryState.EMPTY));
-        assertThat(AdmissionRules.decide(of("c2", DirectoryState.EMPTY), false, others).group())
+        Map<String, CoordinatorInfo> others =
+                Map.of("c1", of("c1", DirectoryState.READY), "c3", of("c3", DirectoryState.EMPTY));
+        assertThat(AdmissionRules.decide(of("c2", DirectoryState.EMPTY), false, others)
+                        .group())
                 .contains("g");
     }
 
     @Test
     void aGroupThatExistsIsNotEnteredWithALostDisk() {
-        Verdict verdict =
-                AdmissionRules.decide(of("c2", DirectoryState.EMPTY), false, Map.of("c1", of("c1", DirectoryState.MEMBER)));
+        Verdict verdict = AdmissionRules.decide(
+                of("c2", DirectoryState.EMPTY), false, Map.of("c1", of("c1", DirectoryState.MEMBER)));
         assertThat(verdict.text()).contains("--replace").contains("--data-dir").contains("c1");
     }
 
@@ -115,8 +117,8 @@ class AdmissionRulesTest {
         if (!known.equals("-")) {
             group.put("c3", known);
         }
-        CoordinatorInfo member =
-                new CoordinatorInfo("c1", CoordinatorInfo.PROTOCOL, group, NAMES, DirectoryState.MEMBER, "g", leads ? "c1" : "c4");
+        CoordinatorInfo member = new CoordinatorInfo(
+                "c1", CoordinatorInfo.PROTOCOL, group, NAMES, DirectoryState.MEMBER, "g", leads ? "c1" : "c4");
         Verdict verdict = AdmissionRules.decide(of("c3", state), replace, Map.of("c1", member));
         assertThat(verdict.step()).as(verdict.text()).isEqualTo(step);
         if (step == Step.JOIN) {
@@ -148,7 +150,8 @@ class AdmissionRulesTest {
 
     @Test
     void anotherProtocolIsRefused() {
-        CoordinatorInfo other = new CoordinatorInfo("c2", CoordinatorInfo.PROTOCOL + 1, PEERS, NAMES, DirectoryState.MEMBER, "g", "");
+        CoordinatorInfo other =
+                new CoordinatorInfo("c2", CoordinatorInfo.PROTOCOL + 1, PEERS, NAMES, DirectoryState.MEMBER, "g", "");
         Verdict verdict = AdmissionRules.decide(of("c1", DirectoryState.MEMBER), false, Map.of("c2", other));
         assertThat(verdict.step()).isEqualTo(Step.REFUSE);
         assertThat(verdict.text()).contains("protocol version 2").contains("run the same release on all coordinators");
@@ -156,7 +159,8 @@ class AdmissionRulesTest {
 
     @Test
     void theDirectoryOfAnotherClusterIsRefused() {
-        CoordinatorInfo other = new CoordinatorInfo("c2", CoordinatorInfo.PROTOCOL, PEERS, NAMES, DirectoryState.MEMBER, "h", "");
+        CoordinatorInfo other =
+                new CoordinatorInfo("c2", CoordinatorInfo.PROTOCOL, PEERS, NAMES, DirectoryState.MEMBER, "h", "");
         Verdict verdict = AdmissionRules.decide(of("c1", DirectoryState.MEMBER), false, Map.of("c2", other));
         assertThat(verdict.step()).isEqualTo(Step.REFUSE);
         assertThat(verdict.text()).contains("from another cluster");
@@ -167,7 +171,6 @@ class AdmissionRulesTest {
         CoordinatorInfo info = new CoordinatorInfo("c2", 1, PEERS, NAMES, DirectoryState.READY, "g", "c1");
         assertThat(CoordinatorInfo.of(info.toJson())).contains(info);
         assertThat(CoordinatorInfo.of(new JsonObject().put("id", "c2"))).isEmpty();
-        assertThat(CoordinatorInfo.of(info.toJson().put("standing", "LATER")))
-                .isEmpty();
+        assertThat(CoordinatorInfo.of(info.toJson().put("standing", "LATER"))).isEmpty();
     }
 }

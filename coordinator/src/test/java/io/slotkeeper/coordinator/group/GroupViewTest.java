@@ -50,7 +50,8 @@ class GroupViewTest {
             return view.missingCoordinators().isEmpty();
         });
 
-        await().atMost(Duration.ofSeconds(30)).until(() -> view.missingCoordinators().isPresent());
+        await().atMost(Duration.ofSeconds(30))
+                .until(() -> view.missingCoordinators().isPresent());
     }
 
     private static <T> T stub(Class<T> type, Map<String, Object> answers) {

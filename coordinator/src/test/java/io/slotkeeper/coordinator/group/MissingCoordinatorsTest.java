@@ -16,7 +16,10 @@ class MissingCoordinatorsTest {
     @Test
     void namesTheMissingCoordinatorsAndTheQuorumSize() {
         assertThat(missing(3, 1))
-                .contains(new MissingCoordinators(false, "Coordinator c1 is unreachable: start it again." + " Failovers need a quorum of 2 of the 3 coordinators."));
+                .contains(new MissingCoordinators(
+                        false,
+                        "Coordinator c1 is unreachable: start it again."
+                                + " Failovers need a quorum of 2 of the 3 coordinators."));
         assertThat(missing(5, 2)).hasValueSatisfying(two -> {
             assertThat(two.quorumLost()).isFalse();
             assertThat(two.text()).contains("c1, c2 are unreachable", "3 of the 5");

@@ -93,6 +93,12 @@ class VoterRegistrationTest {
 
     private CoordinatorInfo leader() {
         return new CoordinatorInfo(
-                "c1", CoordinatorInfo.PROTOCOL, new TreeMap<>(group), new TreeMap<>(), DirectoryState.MEMBER, "test", "c1");
+                "c1",
+                CoordinatorInfo.PROTOCOL,
+                new TreeMap<>(group),
+                new TreeMap<>(),
+                DirectoryState.MEMBER,
+                "test",
+                "c1");
     }
 }

@@ -148,7 +148,9 @@ class NotificationsTest {
         start(Optional.empty(), Optional.of(program));
         addEvent("PRIMARY_CRASHED", System.currentTimeMillis());
         Awaitility.await().until(() -> outcomes("lost") == 1);
-        assertThat(Files.readAllLines(directory.resolve("delivered"))).hasSize(3).allMatch(line -> line.startsWith("{"));
+        assertThat(Files.readAllLines(directory.resolve("delivered")))
+                .hasSize(3)
+                .allMatch(line -> line.startsWith("{"));
     }
 
     @Test

@@ -14,10 +14,10 @@ import io.fabric8.kubernetes.api.model.ResourceRequirements;
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record AgentSpec(
         @JsonPropertyDescription("Container image of the agent. Default: the agent image"
-                + " that the Kubernetes operator was installed with.") @Size(min = 1, max = 512)
+                + " that the Kubernetes operator was installed with.")
+        @Size(min = 1, max = 512)
         String image,
 
-        @JsonPropertyDescription(
-                "Resource requests and limits of the agent container. Default:"
-                        + " requests of 100m CPU and 128Mi memory, and a memory limit of 384Mi.")
+        @JsonPropertyDescription("Resource requests and limits of the agent container. Default:"
+                + " requests of 100m CPU and 128Mi memory, and a memory limit of 384Mi.")
         ResourceRequirements resources) {}

@@ -32,26 +32,28 @@ public record BackupSpec(
         @Size(min = 1, max = 100)
         @ValidationRule(
                 value = "self.matches('^(@[a-z]+|[^ @]+( +[^ ]+){4})$')",
-                message =
-                        "the schedule must be a cron expression with five fields (minute, hour,"
-                                + " day of month, month, day of week), for example 15 2 * * * for every night",
+                message = "the schedule must be a cron expression with five fields (minute, hour,"
+                        + " day of month, month, day of week), for example 15 2 * * * for every night",
                 reason = "FieldValueInvalid")
         String schedule,
 
-        @JsonPropertyDescription("Number of backups to keep. Older backups are deleted.") @Min(1) @Max(10_000) @Default("7")
+        @JsonPropertyDescription("Number of backups to keep. Older backups are deleted.")
+        @Min(1)
+        @Max(10_000)
+        @Default("7")
         Integer keep,
 
-        @JsonPropertyDescription(
-                "Name of an existing PersistentVolumeClaim in the same namespace. Backups"
-                        + " are written to a directory named after the cluster. The claim is not"
-                        + " deleted with the cluster. Set either volumeClaim or s3. Default: none.")
+        @JsonPropertyDescription("Name of an existing PersistentVolumeClaim in the same namespace. Backups"
+                + " are written to a directory named after the cluster. The claim is not"
+                + " deleted with the cluster. Set either volumeClaim or s3. Default: none.")
         @Size(min = 1, max = 253)
         String volumeClaim,
 
         @JsonPropertyDescription("S3-compatible storage for the backups. Set either volumeClaim or s3. Default: none.")
         S3Spec s3,
 
-        @JsonPropertyDescription("Rate limit in bytes per second across all servers, for example 50M. 0 means no limit.")
+        @JsonPropertyDescription(
+                "Rate limit in bytes per second across all servers, for example 50M. 0 means no limit.")
         @Size(max = 10)
         @Pattern("^[0-9]{1,9}[KMG]?$")
         @Default("0")

@@ -42,12 +42,12 @@ public record CoordinatorsSpec(
         Integer count,
 
         @JsonPropertyDescription("Container image of the coordinators. Default: the coordinator"
-                + " image that the Kubernetes operator was installed with.") @Size(min = 1, max = 512)
+                + " image that the Kubernetes operator was installed with.")
+        @Size(min = 1, max = 512)
         String image,
 
-        @JsonPropertyDescription(
-                "Resource requests and limits of the coordinator container. Default:"
-                        + " requests of 250m CPU and 512Mi memory, and a memory limit of 1280Mi.")
+        @JsonPropertyDescription("Resource requests and limits of the coordinator container. Default:"
+                + " requests of 250m CPU and 512Mi memory, and a memory limit of 1280Mi.")
         ResourceRequirements resources,
 
         @JsonPropertyDescription("Size of each coordinator's volume for the Raft log. Cannot be changed later.")

@@ -30,13 +30,13 @@ public record FailoverSpec(
         Integer minIntervalMillis,
 
         @JsonPropertyDescription("Whether to fail over a primary that the coordinators"
-                + " cannot reach although one of its replicas still can.") @Default("false")
+                + " cannot reach although one of its replicas still can.")
+        @Default("false")
         Boolean promotePartitioned,
 
-        @JsonPropertyDescription(
-                "How writes are stopped on a primary that is cut off by a network"
-                        + " partition. Lease: its agent fences it when the lease expires. Strict:"
-                        + " the server also rejects writes by itself when it loses its replicas.")
+        @JsonPropertyDescription("How writes are stopped on a primary that is cut off by a network"
+                + " partition. Lease: its agent fences it when the lease expires. Strict:"
+                + " the server also rejects writes by itself when it loses its replicas.")
         @Default("Lease")
         WriteSafety writeSafety) {
     /** How writes are stopped on a primary that is cut off by a network partition. */

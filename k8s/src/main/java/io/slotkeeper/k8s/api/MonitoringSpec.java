@@ -19,16 +19,17 @@ import java.util.TreeMap;
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record MonitoringSpec(
-        @JsonPropertyDescription("Whether to create a ServiceMonitor. Requires the CRDs of the Prometheus operator.") @Default("false")
+        @JsonPropertyDescription("Whether to create a ServiceMonitor. Requires the CRDs of the Prometheus operator.")
+        @Default("false")
         Boolean serviceMonitor,
 
-        @JsonPropertyDescription(
-                "Additional labels by which Prometheus selects the ServiceMonitor, such as"
-                        + " release: prometheus. Default: only the standard labels of the cluster.")
+        @JsonPropertyDescription("Additional labels by which Prometheus selects the ServiceMonitor, such as"
+                + " release: prometheus. Default: only the standard labels of the cluster.")
         @Size(max = 16)
         Map<String, String> serviceMonitorLabels,
 
-        @JsonPropertyDescription("Whether to create a ConfigMap with a Grafana dashboard, labelled grafana_dashboard.") @Default("false")
+        @JsonPropertyDescription("Whether to create a ConfigMap with a Grafana dashboard, labelled grafana_dashboard.")
+        @Default("false")
         Boolean dashboard) {
     public MonitoringSpec {
         serviceMonitor = Objects.requireNonNullElse(serviceMonitor, false);

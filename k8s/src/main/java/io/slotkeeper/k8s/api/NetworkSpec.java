@@ -17,13 +17,13 @@ import java.util.Objects;
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record NetworkSpec(
         @JsonPropertyDescription("Whether to create NetworkPolicies that admit other pods only"
-                + " to the Redis, metrics, REST, topology and bridge ports.") @Default("true")
+                + " to the Redis, metrics, REST, topology and bridge ports.")
+        @Default("true")
         Boolean policies,
 
-        @JsonPropertyDescription(
-                "Address at which clients outside Kubernetes reach each Redis pod, as"
-                        + " HOST:PORT. $(POD_NAME) expands to the pod's name, and $(HOST_IP) to the"
-                        + " IP address of its Kubernetes node. Default: clients use the pod IP addresses.")
+        @JsonPropertyDescription("Address at which clients outside Kubernetes reach each Redis pod, as"
+                + " HOST:PORT. $(POD_NAME) expands to the pod's name, and $(HOST_IP) to the"
+                + " IP address of its Kubernetes node. Default: clients use the pod IP addresses.")
         @Size(max = 300)
         @Pattern("^[^\\s:]+:[1-9][0-9]{0,4}$")
         String outside) {

@@ -27,8 +27,9 @@ public record PlacementSpec(
         @Size(max = 317)
         String zoneLabel,
 
-        @JsonPropertyDescription("How strictly the pods of a shard, and the coordinators, are spread over zones. Preferred:"
-                + " best effort. Required: a pod stays Pending if it would make the spread uneven.")
+        @JsonPropertyDescription(
+                "How strictly the pods of a shard, and the coordinators, are spread over zones. Preferred:"
+                        + " best effort. Required: a pod stays Pending if it would make the spread uneven.")
         @Default("Preferred")
         Spread zones,
 

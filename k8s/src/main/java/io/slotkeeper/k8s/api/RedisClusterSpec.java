@@ -50,9 +50,8 @@ import java.util.Objects;
         reason = "FieldValueForbidden")
 @ValidationRule(
         value = "has(self.tls) == has(oldSelf.tls)",
-        message =
-                "TLS cannot be added to or removed from an existing"
-                        + " cluster: create another RedisCluster and migrate the data",
+        message = "TLS cannot be added to or removed from an existing"
+                + " cluster: create another RedisCluster and migrate the data",
         fieldPath = ".tls",
         reason = "FieldValueForbidden")
 @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -64,7 +63,8 @@ public record RedisClusterSpec(
         @Default("3")
         Integer shards,
 
-        @JsonPropertyDescription("Number of replicas of each shard. With 0, a shard is unavailable while its pod is down.")
+        @JsonPropertyDescription(
+                "Number of replicas of each shard. With 0, a shard is unavailable while its pod is down.")
         @Min(0)
         @Max(5)
         @Default("1")
@@ -85,16 +85,17 @@ public record RedisClusterSpec(
         @Size(max = 16)
         List<LocalObjectReference> imagePullSecrets,
 
-        @JsonPropertyDescription("Password of the Redis servers. Cannot be added or removed later. Default: no password.")
+        @JsonPropertyDescription(
+                "Password of the Redis servers. Cannot be added or removed later. Default: no password.")
         AuthSpec auth,
 
-        @JsonPropertyDescription(
-                "ACL users that are kept identical on all nodes. Changes do"
-                        + " not restart any pod. Default: only the user named default.")
+        @JsonPropertyDescription("ACL users that are kept identical on all nodes. Changes do"
+                + " not restart any pod. Default: only the user named default.")
         @Size(max = 100)
         List<UserSpec> users,
 
-        @JsonPropertyDescription("The coordinators, which control failovers, switchovers and slot migrations.") @Default("{}")
+        @JsonPropertyDescription("The coordinators, which control failovers, switchovers and slot migrations.")
+        @Default("{}")
         CoordinatorsSpec coordinators,
 
         @JsonPropertyDescription("The agent, which runs as a sidecar in every Redis pod.") @Default("{}")
@@ -103,7 +104,8 @@ public record RedisClusterSpec(
         @JsonPropertyDescription("Settings for failure detection and failover.") @Default("{}")
         FailoverSpec failover,
 
-        @JsonPropertyDescription("Settings for the slot migrations that follow a change in the number of shards.") @Default("{}")
+        @JsonPropertyDescription("Settings for the slot migrations that follow a change in the number of shards.")
+        @Default("{}")
         MigrationSpec migration,
 
         @JsonPropertyDescription("Scheduled backups. Default: no backups.")
@@ -116,7 +118,8 @@ public record RedisClusterSpec(
         @JsonPropertyDescription("Settings for rolling updates.") @Default("{}")
         UpdateSpec update,
 
-        @JsonPropertyDescription("Periods in which running pods may be restarted for an update. Default: any time.") @Size(max = 16)
+        @JsonPropertyDescription("Periods in which running pods may be restarted for an update. Default: any time.")
+        @Size(max = 16)
         List<MaintenanceWindow> maintenanceWindows,
 
         @JsonPropertyDescription("Optional resources for Prometheus and Grafana.") @Default("{}")
@@ -125,10 +128,14 @@ public record RedisClusterSpec(
         @JsonPropertyDescription("Network policies, and addresses for clients outside Kubernetes.") @Default("{}")
         NetworkSpec network,
 
-        @JsonPropertyDescription("Whether the volumes are kept (Retain) or deleted (Delete) when this resource is deleted.") @Default("Retain")
+        @JsonPropertyDescription(
+                "Whether the volumes are kept (Retain) or deleted (Delete) when this resource is deleted.")
+        @Default("Retain")
         VolumePolicy whenDeleted,
 
-        @JsonPropertyDescription("If true, the Kubernetes operator stops applying this spec and only reports the status.") @Default("false")
+        @JsonPropertyDescription(
+                "If true, the Kubernetes operator stops applying this spec and only reports the status.")
+        @Default("false")
         Boolean paused) {
 
     /** Replaces omitted fields with the defaults of the CRD schema. */

@@ -52,7 +52,8 @@ public record RedisClusterStatus(
         @JsonPropertyDescription("Completion time of the last successful scheduled backup, in UTC.")
         String lastBackup,
 
-        @JsonPropertyDescription("The conditions Ready, Progressing, Degraded, ScalingBlocked, UpdateBlocked and BackupFailed.")
+        @JsonPropertyDescription(
+                "The conditions Ready, Progressing, Degraded, ScalingBlocked, UpdateBlocked and BackupFailed.")
         List<Condition> conditions) {
     public RedisClusterStatus {
         shards = shards == null ? List.of() : List.copyOf(shards);
@@ -98,7 +99,8 @@ public record RedisClusterStatus(
             @JsonPropertyDescription("State of the shard: forming, active, failing-over, switching-over or lost.")
             String state,
 
-            @JsonPropertyDescription("Name of the primary's pod.") String primary,
+            @JsonPropertyDescription("Name of the primary's pod.")
+            String primary,
 
             @JsonPropertyDescription("Number of slots that the shard owns.")
             Integer slots) {}
@@ -140,6 +142,9 @@ public record RedisClusterStatus(
             @JsonPropertyDescription("State of the operation: queued, running, paused or aborting.")
             String state,
 
-            @JsonPropertyDescription("Progress, such as 512 of 4096 slots.") String progress,
-            @JsonPropertyDescription("Description of the operation.") String text) {}
+            @JsonPropertyDescription("Progress, such as 512 of 4096 slots.")
+            String progress,
+
+            @JsonPropertyDescription("Description of the operation.")
+            String text) {}
 }

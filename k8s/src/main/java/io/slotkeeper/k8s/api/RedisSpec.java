@@ -29,11 +29,10 @@ public record RedisSpec(
         @Size(min = 1, max = 512)
         String image,
 
-        @JsonPropertyDescription(
-                "redis.conf directives, for example maxmemory-policy: allkeys-lru. Each value"
-                        + " is a single-line string, a number, yes or no. Directives that Redis can change"
-                        + " at runtime are applied without a restart. Default: the server's own defaults,"
-                        + " except that save is off and appendonly is yes if the cluster has storage.")
+        @JsonPropertyDescription("redis.conf directives, for example maxmemory-policy: allkeys-lru. Each value"
+                + " is a single-line string, a number, yes or no. Directives that Redis can change"
+                + " at runtime are applied without a restart. Default: the server's own defaults,"
+                + " except that save is off and appendonly is yes if the cluster has storage.")
         @Size(max = 100)
         Map<String, JsonNode> config,
 

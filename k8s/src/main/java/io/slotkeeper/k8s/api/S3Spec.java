@@ -28,9 +28,8 @@ public record S3Spec(
         @Pattern("^[a-z0-9][a-z0-9._-]*[a-z0-9]$")
         String bucket,
 
-        @JsonPropertyDescription(
-                "Key prefix, such as redis/prod. Backups are stored"
-                        + " under PREFIX/NAMESPACE/CLUSTER. Default: no prefix.")
+        @JsonPropertyDescription("Key prefix, such as redis/prod. Backups are stored"
+                + " under PREFIX/NAMESPACE/CLUSTER. Default: no prefix.")
         @Size(max = 512)
         @Pattern("^[A-Za-z0-9_=-][A-Za-z0-9_.=-]*(/[A-Za-z0-9_=-][A-Za-z0-9_.=-]*)*$")
         String prefix,
@@ -45,21 +44,18 @@ public record S3Spec(
         @Pattern("^[A-Za-z0-9_-]+$")
         String region,
 
-        @JsonPropertyDescription(
-                "Name of a Secret with the keys AWS_ACCESS_KEY_ID, AWS_SECRET_ACCESS_KEY and,"
-                        + " optionally, AWS_SESSION_TOKEN. Default: the credentials of serviceAccountName are used.")
+        @JsonPropertyDescription("Name of a Secret with the keys AWS_ACCESS_KEY_ID, AWS_SECRET_ACCESS_KEY and,"
+                + " optionally, AWS_SESSION_TOKEN. Default: the credentials of serviceAccountName are used.")
         @Size(min = 1, max = 253)
         String secretName,
 
-        @JsonPropertyDescription(
-                "Service account of the backup pods, for web identity or container credentials."
-                        + " Default: the service account of the other pods, which has no permissions.")
+        @JsonPropertyDescription("Service account of the backup pods, for web identity or container credentials."
+                + " Default: the service account of the other pods, which has no permissions.")
         @Size(min = 1, max = 253)
         String serviceAccountName,
 
-        @JsonPropertyDescription(
-                "Name of a Secret whose key ca.crt holds the CA of"
-                        + " the endpoint in PEM format. Default: the public CAs.")
+        @JsonPropertyDescription("Name of a Secret whose key ca.crt holds the CA of"
+                + " the endpoint in PEM format. Default: the public CAs.")
         @Size(min = 1, max = 253)
         String caSecretName) {
     /**

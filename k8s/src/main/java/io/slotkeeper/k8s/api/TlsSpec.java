@@ -10,7 +10,8 @@ import io.fabric8.generator.annotation.Size;
  * @param secretName a Secret in the same namespace with the keys {@code tls.crt}, {@code tls.key} and {@code ca.crt}
  */
 public record TlsSpec(
-        @JsonPropertyDescription("Name of a Secret with the keys tls.crt, tls.key and ca.crt, such as cert-manager creates.")
+        @JsonPropertyDescription(
+                "Name of a Secret with the keys tls.crt, tls.key and ca.crt, such as cert-manager creates.")
         @Required
         @Size(min = 1, max = 253)
         String secretName) {}

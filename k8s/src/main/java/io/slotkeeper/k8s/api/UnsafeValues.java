@@ -12,8 +12,7 @@ import java.util.regex.Pattern;
  */
 public final class UnsafeValues {
     private static final Rule NO_LAG_LIMIT = new Rule(
-            "0+",
-            "with 0, a fenced primary keeps accepting writes, even after another node has been promoted");
+            "0+", "with 0, a fenced primary keeps accepting writes, even after another node has been promoted");
     private static final Rule EVICTING_REPLICAS =
             new Rule("no", "with no, a replica evicts keys on its own, and those keys are missing if it is promoted");
 

@@ -16,7 +16,10 @@ import java.util.Objects;
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record UpdateSpec(
-        @JsonPropertyDescription("Maximum number of shards that are updated in parallel, one pod in each.") @Min(1) @Max(50) @Default("1")
+        @JsonPropertyDescription("Maximum number of shards that are updated in parallel, one pod in each.")
+        @Min(1)
+        @Max(50)
+        @Default("1")
         Integer maxShards,
 
         @JsonPropertyDescription("How long a replaced pod may take to get back in"
@@ -26,8 +29,8 @@ public record UpdateSpec(
         @Default("600")
         Integer stepTimeoutSeconds,
 
-        @JsonPropertyDescription("Whether to restart a primary that has no replica."
-                + " Its shard is unavailable during the restart.")
+        @JsonPropertyDescription(
+                "Whether to restart a primary that has no replica." + " Its shard is unavailable during the restart.")
         @Default("false")
         Boolean allowDowntime) {
     public UpdateSpec {

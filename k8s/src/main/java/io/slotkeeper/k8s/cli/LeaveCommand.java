@@ -35,9 +35,8 @@ import picocli.CommandLine.Spec;
         name = "leave",
         mixinStandardHelpOptions = true,
         sortOptions = false,
-        description =
-                "Drains a node before it is stopped, and retries until the timeout. Intended as"
-                        + " the preStop hook of a pod. Exits with code 1 if the node may still be a primary.")
+        description = "Drains a node before it is stopped, and retries until the timeout. Intended as"
+                + " the preStop hook of a pod. Exits with code 1 if the node may still be a primary.")
 final class LeaveCommand implements Callable<Integer> {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final long RETRY_DELAY_NANOS = TimeUnit.MILLISECONDS.toNanos(300);
@@ -53,11 +52,7 @@ final class LeaveCommand implements Callable<Integer> {
     @Spec
     CommandSpec spec;
 
-    @Option(
-            names = "--name",
-            paramLabel = "NAME",
-            required = true,
-            description = "Agent name or node ID of the node.")
+    @Option(names = "--name", paramLabel = "NAME", required = true, description = "Agent name or node ID of the node.")
     String name;
 
     @Option(
@@ -107,14 +102,17 @@ final class LeaveCommand implements Callable<Integer> {
         long startNanos = System.nanoTime();
         long lastResponseNanos = startNanos;
         String failure = "";
-        while (System.nanoTime() - startNanos < timeout.toNanos() && System.nanoTime() - lastResponseNanos < UNREACHABLE_TIMEOUT.toNanos()) {
+        while (System.nanoTime() - startNanos < timeout.toNanos()
+                && System.nanoTime() - lastResponseNanos < UNREACHABLE_TIMEOUT.toNanos()) {
             try {
                 client.post("/v1/nodes/" + name + "/drain", "{}", RESPONSE_TIMEOUT);
                 Terminal.of(spec).message(name + " may be stopped");
                 return ExitCode.OK.code();
             } catch (ProblemException e) {
                 if (e.status() == NOT_FOUND) {
-                    Terminal.of(spec).message("the coordinators do not know " + name + ", so it is not the primary of any shard");
+                    Terminal.of(spec)
+                            .message(
+                                    "the coordinators do not know " + name + ", so it is not the primary of any shard");
                     return ExitCode.OK.code();
                 }
                 lastResponseNanos = System.nanoTime();

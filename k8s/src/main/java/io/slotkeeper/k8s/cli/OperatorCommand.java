@@ -65,7 +65,8 @@ final class OperatorCommand implements Callable<Integer> {
             names = "--http-port",
             paramLabel = "PORT",
             defaultValue = "0",
-            description = "Port of the health endpoints, on all interfaces. 0 disables them. Default: ${DEFAULT-VALUE}.")
+            description =
+                    "Port of the health endpoints, on all interfaces. 0 disables them. Default: ${DEFAULT-VALUE}.")
     int httpPort;
 
     @Option(
@@ -79,7 +80,9 @@ final class OperatorCommand implements Callable<Integer> {
     public Integer call() {
         if (httpPort < 0 || httpPort > 65_535) {
             throw new ParameterException(
-                    spec.commandLine(), "--http-port: " + httpPort + " is not a port: use 1 to 65535, or 0 to disable the health endpoints.");
+                    spec.commandLine(),
+                    "--http-port: " + httpPort
+                            + " is not a port: use 1 to 65535, or 0 to disable the health endpoints.");
         }
         Terminal terminal = Terminal.of(spec);
         StopSignal signal = StopSignal.listen();
@@ -88,8 +91,10 @@ final class OperatorCommand implements Callable<Integer> {
                 new KubernetesClientBuilder().withConfig(server).build();
         try (OperatorProcess operator = new OperatorProcess(client, options())) {
             start(operator, server);
-            terminal.message("operator is running against the API server " + server.getMasterUrl() + "; press Ctrl-C to stop it");
-            CompletableFuture.anyOf(signal.received(), operator.leadershipLost()).join();
+            terminal.message("operator is running against the API server " + server.getMasterUrl()
+                    + "; press Ctrl-C to stop it");
+            CompletableFuture.anyOf(signal.received(), operator.leadershipLost())
+                    .join();
             if (!signal.isStopped()) {
                 throw new CommandFailure(
                         ExitCode.FAILED,
@@ -107,7 +112,9 @@ final class OperatorCommand implements Callable<Integer> {
         } catch (RuntimeException e) {
             throw new CommandFailure(
                     ExitCode.FAILED,
-                    "The Kubernetes operator cannot start with the API server " + server.getMasterUrl() + ": " + OperatorProcess.rootCauseMessage(e) + ". Install the CRD and the RBAC rules from deploy/kubernetes first; see docs/kubernetes.md.",
+                    "The Kubernetes operator cannot start with the API server " + server.getMasterUrl() + ": "
+                            + OperatorProcess.rootCauseMessage(e)
+                            + ". Install the CRD and the RBAC rules from deploy/kubernetes first; see docs/kubernetes.md.",
                     e);
         }
     }

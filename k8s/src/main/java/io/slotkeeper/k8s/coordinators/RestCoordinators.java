@@ -97,7 +97,9 @@ public final class RestCoordinators implements CoordinatorApi {
 
     @Override
     public void switchover(String shard) {
-        post("/v1/shards/" + shard + "/switchover", JSON.createObjectNode().put("timeoutMillis", SWITCHOVER_TIMEOUT_MILLIS));
+        post(
+                "/v1/shards/" + shard + "/switchover",
+                JSON.createObjectNode().put("timeoutMillis", SWITCHOVER_TIMEOUT_MILLIS));
     }
 
     @Override

@@ -40,7 +40,8 @@ final class AclUserUpdater {
      *
      * @param recordedNames the names that earlier reconciliations have recorded in the status
      */
-    AclUserUpdater(Function<String, Optional<Secret>> secrets, CoordinatorApi coordinators, Collection<String> recordedNames) {
+    AclUserUpdater(
+            Function<String, Optional<Secret>> secrets, CoordinatorApi coordinators, Collection<String> recordedNames) {
         this.secrets = secrets;
         this.coordinators = coordinators;
         this.recordedNames = new TreeSet<>(recordedNames);

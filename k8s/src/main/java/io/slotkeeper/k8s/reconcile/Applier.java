@@ -83,7 +83,8 @@ public final class Applier {
      * take it over.
      */
     boolean isNameTaken(HasMetadata desired, LiveResources live) {
-        return live.find(desired).isEmpty() && hasOtherOwner(client.resource(desired).get(), desired.getMetadata());
+        return live.find(desired).isEmpty()
+                && hasOtherOwner(client.resource(desired).get(), desired.getMetadata());
     }
 
     private static boolean hasOtherOwner(HasMetadata existing, ObjectMeta desired) {
@@ -237,7 +238,8 @@ public final class Applier {
 
     /** Annotates a pod with the zone of its Kubernetes node. The agent reads the zone from this annotation. */
     void annotateZone(Pod pod, String zoneLabel) {
-        Node kubernetesNode = client.nodes().withName(pod.getSpec().getNodeName()).get();
+        Node kubernetesNode =
+                client.nodes().withName(pod.getSpec().getNodeName()).get();
         String zone = Optional.ofNullable(kubernetesNode)
                 .map(node -> node.getMetadata().getLabels().get(zoneLabel))
                 .orElse("unknown");

@@ -51,12 +51,15 @@ final class BackupStatus {
     /** Returns a problem if the newest Job cannot start, or else if the newest finished Job has failed. */
     Optional<Problem> problem() {
         Optional<Job> newest = newestFirst.stream().findFirst();
-        Optional<Problem> stuck = newest.filter(job -> finalCondition(job).isEmpty()).flatMap(job -> podsOf(job).stream()
-                .flatMap(pod -> PodDiagnosis.of(pod).stream())
-                .findFirst()
-                .map(cause -> new Problem(
-                        "CannotBegin",
-                        cause + ". No other backup can start until this one finishes: fix the cause, then delete the Job " + job.getMetadata().getName())));
+        Optional<Problem> stuck = newest.filter(job -> finalCondition(job).isEmpty())
+                .flatMap(job -> podsOf(job).stream()
+                        .flatMap(pod -> PodDiagnosis.of(pod).stream())
+                        .findFirst()
+                        .map(cause -> new Problem(
+                                "CannotBegin",
+                                cause
+                                        + ". No other backup can start until this one finishes: fix the cause, then delete the Job "
+                                        + job.getMetadata().getName())));
         return stuck.or(() -> newestFirst.stream()
                 .filter(job -> finalCondition(job).isPresent())
                 .findFirst()
@@ -77,7 +80,8 @@ final class BackupStatus {
                 .orElseGet(() -> finalCondition.getReason() + ", " + finalCondition.getMessage());
         return new Problem(
                 "JobFailed",
-                "the backup " + name + ", started at " + job.getStatus().getStartTime() + ", has failed: " + cause + " (kubectl logs job/" + name + ")");
+                "the backup " + name + ", started at " + job.getStatus().getStartTime() + ", has failed: " + cause
+                        + " (kubectl logs job/" + name + ")");
     }
 
     private List<Pod> podsOf(Job job) {

@@ -69,11 +69,17 @@ public final class ClusterReconciler implements Reconciler<RedisCluster> {
      */
     public record ResyncIntervals(Duration busy, Duration idle) {
         /** The intervals that are used in production. */
-        public static final ResyncIntervals DEFAULT = new ResyncIntervals(Duration.ofSeconds(2), Duration.ofSeconds(15));
+        public static final ResyncIntervals DEFAULT =
+                new ResyncIntervals(Duration.ofSeconds(2), Duration.ofSeconds(15));
     }
 
     /** Creates a reconciler with the dependencies that tests replace. */
-    public ClusterReconciler(Images images, CoordinatorsFactory coordinators, PasswordProbe passwordProbe, Clock clock, ResyncIntervals intervals) {
+    public ClusterReconciler(
+            Images images,
+            CoordinatorsFactory coordinators,
+            PasswordProbe passwordProbe,
+            Clock clock,
+            ResyncIntervals intervals) {
         this.images = images;
         this.coordinators = coordinators;
         this.passwordProbe = passwordProbe;
@@ -90,7 +96,8 @@ public final class ClusterReconciler implements Reconciler<RedisCluster> {
         if (current.isEmpty()) {
             return UpdateControl.noUpdate();
         }
-        Reconciliation reconciliation = new Reconciliation(current.get(), new CachedResources(context), applier, passwordProbe, clock.instant());
+        Reconciliation reconciliation = new Reconciliation(
+                current.get(), new CachedResources(context), applier, passwordProbe, clock.instant());
         boolean inProgress = reconciliation.run(images, coordinators);
         // The reconciliation has already written the status by server-side apply.
         return UpdateControl.<RedisCluster>noUpdate().rescheduleAfter(inProgress ? intervals.busy() : intervals.idle());

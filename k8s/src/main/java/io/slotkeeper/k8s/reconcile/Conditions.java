@@ -60,7 +60,10 @@ final class Conditions {
                         .withType(type.name())
                         .withStatus(status)
                         .withReason(reason)
-                        .withMessage(message.length() > MAX_MESSAGE_LENGTH ? message.substring(0, MAX_MESSAGE_LENGTH) : message)
+                        .withMessage(
+                                message.length() > MAX_MESSAGE_LENGTH
+                                        ? message.substring(0, MAX_MESSAGE_LENGTH)
+                                        : message)
                         .withLastTransitionTime(since)
                         .withObservedGeneration(generation)
                         .build());

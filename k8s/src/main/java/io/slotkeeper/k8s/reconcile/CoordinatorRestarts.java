@@ -40,7 +40,9 @@ record CoordinatorRestarts(List<Pod> pods, int count, boolean formed) {
     /** Returns the template hash of each running pod, keyed by ordinal. */
     SortedMap<Integer, String> runningTemplateHashes() {
         SortedMap<Integer, String> runningTemplateHashes = new TreeMap<>();
-        pods.stream().filter(this::isRunning).forEach(pod -> runningTemplateHashes.put(ordinal(pod), templateHash(pod)));
+        pods.stream()
+                .filter(this::isRunning)
+                .forEach(pod -> runningTemplateHashes.put(ordinal(pod), templateHash(pod)));
         return runningTemplateHashes;
     }
 
@@ -105,24 +107,25 @@ record CoordinatorRestarts(List<Pod> pods, int count, boolean formed) {
 
     private Optional<Blocked> blockedByUnavailablePod(StatefulSet set) {
         return unavailable().stream()
-                .filter(unavailable -> formed && pods.stream().anyMatch(pod -> ordinal(pod) > unavailable && isOutdated(pod, set)))
+                .filter(unavailable ->
+                        formed && pods.stream().anyMatch(pod -> ordinal(pod) > unavailable && isOutdated(pod, set)))
                 .findFirst()
-                .map(
-                        unavailable -> new Blocked(
-                                Reason.CoordinatorAway,
-                                set.getMetadata().getName() + "-" + unavailable
-                                        + " is not ready, and no other coordinator is restarted"
-                                                + " until it is ready: check it with kubectl describe pod"));
+                .map(unavailable -> new Blocked(
+                        Reason.CoordinatorAway,
+                        set.getMetadata().getName() + "-" + unavailable
+                                + " is not ready, and no other coordinator is restarted"
+                                + " until it is ready: check it with kubectl describe pod"));
     }
 
     private Optional<Blocked> blockedByMaintenanceWindow(StatefulSet set) {
         return pods.stream()
                 .filter(pod -> isOutdated(pod, set) && ordinal(pod) < partition(set))
                 .findFirst()
-                .map(pod -> new Blocked(
-                        Reason.OutsideMaintenanceWindow,
-                        pod.getMetadata().getName()
-                                + " is outdated, but running coordinators are restarted only during spec.maintenanceWindows"));
+                .map(
+                        pod -> new Blocked(
+                                Reason.OutsideMaintenanceWindow,
+                                pod.getMetadata().getName()
+                                        + " is outdated, but running coordinators are restarted only during spec.maintenanceWindows"));
     }
 
     private static boolean isOutdated(Pod pod, StatefulSet set) {

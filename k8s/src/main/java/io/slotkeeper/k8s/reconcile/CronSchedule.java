@@ -42,8 +42,8 @@ final class CronSchedule {
         }
 
         private IllegalArgumentException invalid(String text) {
-            return new IllegalArgumentException("'" + text + "' is not a valid " + label + ": use " + first + " to " + last
-                    + (names.isEmpty() ? "" : " or " + names.get(0) + " to " + names.get(names.size() - 1)));
+            return new IllegalArgumentException("'" + text + "' is not a valid " + label + ": use " + first + " to "
+                    + last + (names.isEmpty() ? "" : " or " + names.get(0) + " to " + names.get(names.size() - 1)));
         }
 
         private int number(String text) {
@@ -70,7 +70,10 @@ final class CronSchedule {
                 boolean open = part.group(1) != null || (part.group(3) == null && part.group(4) != null);
                 int to = open ? last : part.group(3) == null ? from : number(part.group(3));
                 if (from > to || step == 0) {
-                    throw new IllegalArgumentException("'" + text + "' matches no " + label + (step == 0 ? ": the step must be at least 1" : ": put the lower bound of the range first"));
+                    throw new IllegalArgumentException("'" + text + "' matches no " + label
+                            + (step == 0
+                                    ? ": the step must be at least 1"
+                                    : ": put the lower bound of the range first"));
                 }
                 for (int i = from; i <= to; i += step) {
                     all.set(i);
@@ -91,7 +94,9 @@ final class CronSchedule {
         }
         String[] fields = schedule.strip().split("\\s+", -1);
         if (fields.length != Field.values().length || schedule.contains("@") || schedule.contains("=")) {
-            return Optional.of("'" + schedule + "' is not a valid cron schedule: give minute, hour, day of month, month and day of week" + EXAMPLE);
+            return Optional.of("'" + schedule
+                    + "' is not a valid cron schedule: give minute, hour, day of month, month and day of week"
+                    + EXAMPLE);
         }
         try {
             Map<Field, BitSet> times = new EnumMap<>(Field.class);

@@ -35,8 +35,8 @@ final class Drift {
         }
         if (desired.isArray() && !desired.isEmpty() && desired.get(0).has("name")) {
             return StreamSupport.stream(desired.spliterator(), false)
-                    .allMatch(item ->
-                            StreamSupport.stream(live.spliterator(), false).anyMatch(liveItem -> contains(liveItem, item)));
+                    .allMatch(item -> StreamSupport.stream(live.spliterator(), false)
+                            .anyMatch(liveItem -> contains(liveItem, item)));
         }
         if (desired.isArray()) {
             return live.size() == desired.size()

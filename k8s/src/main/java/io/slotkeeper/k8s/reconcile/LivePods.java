@@ -59,8 +59,8 @@ final class LivePods {
                         StatefulSetSizes.number(set),
                         set.getSpec().getReplicas(),
                         podsOf(set, pods, true).stream()
-                                .map(pod ->
-                                        new RedisStatefulSet.Pod(pod.name(), ordinal(pod.name()), pod.ready() && !pod.terminating()))
+                                .map(pod -> new RedisStatefulSet.Pod(
+                                        pod.name(), ordinal(pod.name()), pod.ready() && !pod.terminating()))
                                 .sorted(Comparator.comparing(RedisStatefulSet.Pod::ordinal))
                                 .toList()))
                 .toList();

@@ -40,11 +40,11 @@ final class PasswordRotationCheck {
     private Optional<Blocked> problem(Pod pod) {
         String name = pod.getMetadata().getName();
         try {
-            Optional<String> masterauth = passwordProbe.readMasterauth(pod.getStatus().getPodIP(), secret.password(), caCertificates);
+            Optional<String> masterauth =
+                    passwordProbe.readMasterauth(pod.getStatus().getPodIP(), secret.password(), caCertificates);
             if (masterauth.isEmpty()) {
-                return notAccepted(
-                        name + " does not accept the new password: in the Secret, put the old password"
-                                + " back into the key password, and the new one into also-accepted");
+                return notAccepted(name + " does not accept the new password: in the Secret, put the old password"
+                        + " back into the key password, and the new one into also-accepted");
             }
             return secret.accepts(masterauth.get())
                     ? Optional.empty()
@@ -53,11 +53,13 @@ final class PasswordRotationCheck {
         } catch (IOException e) {
             return Optional.of(new Blocked(
                     Reason.ShardNotSafe,
-                    "cannot check whether the server in " + name + " accepts the password (" + e.getMessage() + "): the Kubernetes operator must be able to reach port 6379 of the pods"));
+                    "cannot check whether the server in " + name + " accepts the password (" + e.getMessage()
+                            + "): the Kubernetes operator must be able to reach port 6379 of the pods"));
         }
     }
 
     private static Optional<Blocked> notAccepted(String text) {
-        return Optional.of(new Blocked(Reason.PasswordNotAccepted, text + "; see the password rotation steps in docs/kubernetes.md"));
+        return Optional.of(new Blocked(
+                Reason.PasswordNotAccepted, text + "; see the password rotation steps in docs/kubernetes.md"));
     }
 }

@@ -41,7 +41,9 @@ final class PasswordSecret {
         }
         String password = new PasswordSecret(secret.get()).password();
         if (password.isEmpty() || password.contains("\n")) {
-            return Optional.of("the key password of the Secret " + name + " is " + (password.isEmpty() ? "missing or empty" : "longer than one line") + ": set it to a single line without a trailing newline");
+            return Optional.of("the key password of the Secret " + name + " is "
+                    + (password.isEmpty() ? "missing or empty" : "longer than one line")
+                    + ": set it to a single line without a trailing newline");
         }
         return Optional.empty();
     }

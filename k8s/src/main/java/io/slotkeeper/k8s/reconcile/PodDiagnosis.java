@@ -96,7 +96,8 @@ final class PodDiagnosis {
                 .filter(container -> container.getState() != null
                         && container.getState().getWaiting() != null
                         && !STARTING.contains(container.getState().getWaiting().getReason()))
-                .map(container -> "container " + container.getName() + " of pod " + pod.getMetadata().getName() + " is waiting: " + waiting(container));
+                .map(container -> "container " + container.getName() + " of pod "
+                        + pod.getMetadata().getName() + " is waiting: " + waiting(container));
     }
 
     private static String waiting(ContainerStatus container) {

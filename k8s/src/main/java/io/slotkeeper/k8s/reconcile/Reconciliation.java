@@ -18,13 +18,13 @@ import io.slotkeeper.k8s.redis.PasswordProbe;
 import io.slotkeeper.k8s.render.ApiTokens;
 import io.slotkeeper.k8s.render.Directives;
 import io.slotkeeper.k8s.render.Images;
-import io.slotkeeper.k8s.render.Rendering;
 import io.slotkeeper.k8s.render.RenderRequest;
+import io.slotkeeper.k8s.render.Rendering;
 import io.slotkeeper.k8s.render.ResourceNames;
+import io.slotkeeper.k8s.roll.MaintenanceWindows;
 import io.slotkeeper.k8s.roll.RollPlan;
 import io.slotkeeper.k8s.roll.RollPlanner;
 import io.slotkeeper.k8s.roll.ShardPods;
-import io.slotkeeper.k8s.roll.MaintenanceWindows;
 import io.slotkeeper.k8s.scale.ScalePlan;
 import io.slotkeeper.k8s.scale.ScalePlanner;
 import java.security.SecureRandom;
@@ -69,7 +69,8 @@ final class Reconciliation {
     private final RedisVolumes volumes;
     private final StatusReport report;
 
-    Reconciliation(RedisCluster cluster, LiveResources live, Applier applier, PasswordProbe passwordProbe, Instant now) {
+    Reconciliation(
+            RedisCluster cluster, LiveResources live, Applier applier, PasswordProbe passwordProbe, Instant now) {
         this.cluster = cluster;
         this.spec = cluster.getSpec();
         this.names = ResourceNames.of(cluster);
@@ -112,7 +113,11 @@ final class Reconciliation {
             }
         } catch (KubernetesClientException e) {
             report.refused(ApiServerErrors.reason(e), e.getMessage());
-            LOG.warn("{}/{}: a request to the API server failed: {}", names.namespace(), names.cluster(), e.getMessage());
+            LOG.warn(
+                    "{}/{}: a request to the API server failed: {}",
+                    names.namespace(),
+                    names.cluster(),
+                    e.getMessage());
         }
         report.observed(view, live.all(StatefulSet.class).toList(), pods().toList(), applier::podCreationFailure);
         if (spec.backup() != null) {
@@ -217,7 +222,8 @@ final class Reconciliation {
                 || !RollPlanner.stuckPods(shards, report.before().update()).isEmpty()) {
             RollPlan roll = new RollPlanner(spec.update(), isMaintenanceWindowOpen(), view, formed, report.now())
                     .plan(shards, report.before().update());
-            Optional<RollPlan.Blocked> passwordProblem = password.map(secret -> new PasswordRotationCheck(secret, caCertificates, passwordProbe))
+            Optional<RollPlan.Blocked> passwordProblem = password.map(
+                            secret -> new PasswordRotationCheck(secret, caCertificates, passwordProbe))
                     .flatMap(change -> change.problem(LivePods.otherPodsInShards(roll.actions(), view, redisPods())));
             new RollingUpdate(cluster, applier, coordinators, report).execute(roll, passwordProblem);
         }
@@ -257,9 +263,8 @@ final class Reconciliation {
     private void reportSettings(RedisConfigUpdater settings) {
         settings.changes().forEach(change -> publishEvent("SettingChanged", "on all nodes, " + change));
         if (settings.waitsForMemory()) {
-            report.appendToRollMessage(
-                    "maxmemory will be raised when all pods have the higher memory limit;"
-                            + " only values up to 95 % of the old limit are applied immediately");
+            report.appendToRollMessage("maxmemory will be raised when all pods have the higher memory limit;"
+                    + " only values up to 95 % of the old limit are applied immediately");
         }
         if (!settings.problems().isEmpty()) {
             report.updateBlocked("SettingsNotDeclared", "redis.config: " + String.join("; ", settings.problems()));
@@ -278,17 +283,22 @@ final class Reconciliation {
     }
 
     private void restartCoordinators(CoordinatorRestarts restarts, StatefulSet set) {
-        restarts.blocked(set).ifPresent(blocked -> report.updateBlocked(blocked.reason().name(), blocked.text()));
+        restarts.blocked(set)
+                .ifPresent(blocked -> report.updateBlocked(blocked.reason().name(), blocked.text()));
         restarts.podsToDelete(set).stream()
                 .filter(pod -> applier.deletePod(pod, names.namespace()))
-                .forEach(pod -> publishEvent(
-                        "PodReplaced", "pod " + pod.pod() + " is outdated and not serving, and was deleted to be recreated from the new template"));
+                .forEach(
+                        pod -> publishEvent(
+                                "PodReplaced",
+                                "pod " + pod.pod()
+                                        + " is outdated and not serving, and was deleted to be recreated from the new template"));
     }
 
     /**
      * Reads a Secret that the spec names. Returns empty and reports the problem if the Secret is missing or unusable.
      */
-    private Optional<Secret> readValidSecret(String name, BiFunction<String, Optional<Secret>, Optional<String>> problemOf) {
+    private Optional<Secret> readValidSecret(
+            String name, BiFunction<String, Optional<Secret>, Optional<String>> problemOf) {
         Optional<Secret> secret = applier.secret(names.namespace(), name);
         Optional<String> problem = problemOf.apply(name, secret);
         problem.ifPresent(text -> report.refused("SecretMissing", text));
@@ -298,7 +308,8 @@ final class Reconciliation {
     private void reportNameTaken(HasMetadata taken) {
         report.refused(
                 "NameTaken",
-                "the " + taken.getKind() + " " + taken.getMetadata().getName() + " already exists and does not belong to this cluster, so it was not"
+                "the " + taken.getKind() + " " + taken.getMetadata().getName()
+                        + " already exists and does not belong to this cluster, so it was not"
                         + " changed: delete or rename it, or create the RedisCluster with another name");
     }
 
@@ -336,7 +347,8 @@ final class Reconciliation {
             publishEvent("Scaling", scale.text());
             return scale;
         } catch (CoordinatorsException e) {
-            return ScalePlan.blocked(e.code(), "the request to the coordinators failed (" + scale.text() + "): " + e.getMessage());
+            return ScalePlan.blocked(
+                    e.code(), "the request to the coordinators failed (" + scale.text() + "): " + e.getMessage());
         }
     }
 

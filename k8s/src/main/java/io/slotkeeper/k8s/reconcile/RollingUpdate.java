@@ -24,7 +24,9 @@ record RollingUpdate(
         for (RollPlan.Action action : blocker.isPresent() ? List.<RollPlan.Action>of() : roll.actions()) {
             if (action instanceof RollPlan.ReplacePod pod
                     && applier.deletePod(pod, cluster.getMetadata().getNamespace())) {
-                recordEvent("PodReplaced", "pod " + pod.pod() + " is outdated and was deleted to be recreated from the new template");
+                recordEvent(
+                        "PodReplaced",
+                        "pod " + pod.pod() + " is outdated and was deleted to be recreated from the new template");
                 steps.removeIf(step -> step.pod().equals(pod.pod()));
                 steps.add(new UpdateStep(
                         pod.pod(),
@@ -40,9 +42,13 @@ record RollingUpdate(
     private void switchOver(String shard) {
         try {
             coordinators.orElseThrow().switchover(shard);
-            recordEvent("HandedOver", "shard " + shard + " was switched over to a replica, so that the pod of the old primary can be replaced");
+            recordEvent(
+                    "HandedOver",
+                    "shard " + shard
+                            + " was switched over to a replica, so that the pod of the old primary can be replaced");
         } catch (CoordinatorsException e) {
-            report.updateBlocked("SwitchoverRefused", "shard " + shard + " cannot be switched over yet: " + e.getMessage());
+            report.updateBlocked(
+                    "SwitchoverRefused", "shard " + shard + " cannot be switched over yet: " + e.getMessage());
         }
     }
 

@@ -2,9 +2,9 @@ package io.slotkeeper.k8s.reconcile;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.slotkeeper.k8s.api.BackupSpec;
-import io.slotkeeper.k8s.api.ReservedDirectives;
 import io.slotkeeper.k8s.api.RedisCluster;
 import io.slotkeeper.k8s.api.RedisSpec;
+import io.slotkeeper.k8s.api.ReservedDirectives;
 import io.slotkeeper.k8s.api.S3Spec;
 import io.slotkeeper.k8s.api.UnsafeValues;
 import io.slotkeeper.k8s.render.ResourceNames;
@@ -25,7 +25,9 @@ final class SpecChecks {
     static Optional<String> problem(RedisCluster cluster) {
         String name = cluster.getMetadata().getName();
         if (!NAME.matcher(name).matches() || name.length() > ResourceNames.MAX_NAME_LENGTH) {
-            return Optional.of("the name " + name + " cannot be used in the names of Services and pods: use at most " + ResourceNames.MAX_NAME_LENGTH + " lower-case letters, digits and dashes, beginning with a letter");
+            return Optional.of("the name " + name + " cannot be used in the names of Services and pods: use at most "
+                    + ResourceNames.MAX_NAME_LENGTH
+                    + " lower-case letters, digits and dashes, beginning with a letter");
         }
         Optional<String> backup =
                 Optional.ofNullable(cluster.getSpec().backup()).flatMap(SpecChecks::problem);

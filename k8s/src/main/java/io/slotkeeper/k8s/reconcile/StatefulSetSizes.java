@@ -30,7 +30,9 @@ record StatefulSetSizes(RedisClusterSpec spec, ResourceNames names, Optional<Coo
             List<StatefulSet> redisSets,
             Optional<CoordinatorsView> view,
             boolean formed) {
-        return new StatefulSetSizes(spec, names, view.filter(snapshot -> snapshot.leader().isPresent())).podsBySet(redisSets, formed);
+        return new StatefulSetSizes(
+                        spec, names, view.filter(snapshot -> snapshot.leader().isPresent()))
+                .podsBySet(redisSets, formed);
     }
 
     private SortedMap<Integer, Integer> podsBySet(List<StatefulSet> redisSets, boolean formed) {
@@ -44,8 +46,8 @@ record StatefulSetSizes(RedisClusterSpec spec, ResourceNames names, Optional<Coo
         }
         Map<Integer, Integer> present = new TreeMap<>();
         redisSets.forEach(set -> present.put(number(set), set.getSpec().getReplicas()));
-        view.ifPresent(
-                snapshot -> needed(snapshot, present).forEach((number, needed) -> pods.merge(number, needed, Math::max)));
+        view.ifPresent(snapshot ->
+                needed(snapshot, present).forEach((number, needed) -> pods.merge(number, needed, Math::max)));
         return pods;
     }
 

@@ -16,5 +16,6 @@ public interface PasswordProbe {
      * @return empty if the server rejects the given password
      * @throws IOException if the server does not respond, or the response is not that of a Redis server
      */
-    Optional<String> readMasterauth(String address, String password, Optional<String> caCertificates) throws IOException;
+    Optional<String> readMasterauth(String address, String password, Optional<String> caCertificates)
+            throws IOException;
 }

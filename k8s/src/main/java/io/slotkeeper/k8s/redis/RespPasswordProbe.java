@@ -1,9 +1,9 @@
 package io.slotkeeper.k8s.redis;
 
 import io.slotkeeper.k8s.render.Ports;
-import io.slotkeeper.resp.ServerReply;
 import io.slotkeeper.resp.RespReader;
 import io.slotkeeper.resp.RespWriter;
+import io.slotkeeper.resp.ServerReply;
 import java.io.BufferedInputStream;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -54,7 +54,8 @@ public final class RespPasswordProbe implements PasswordProbe {
             KeyStore trusted = KeyStore.getInstance(KeyStore.getDefaultType());
             trusted.load(null, null);
             for (Certificate certificate : CertificateFactory.getInstance("X.509")
-                    .generateCertificates(new ByteArrayInputStream(caCertificates.getBytes(StandardCharsets.US_ASCII)))) {
+                    .generateCertificates(
+                            new ByteArrayInputStream(caCertificates.getBytes(StandardCharsets.US_ASCII)))) {
                 trusted.setCertificateEntry("authority-" + trusted.size(), certificate);
             }
             TrustManagerFactory trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());

@@ -54,7 +54,7 @@ public final class ApiTokens {
                 ? Optional.empty()
                 : Optional.of("the Secret " + secret.getMetadata().getName() + " lacks " + missing
                         + ": add the missing data, or delete the Secret so"
-                                + " that the Kubernetes operator creates a new one");
+                        + " that the Kubernetes operator creates a new one");
     }
 
     /** Returns the admin token. */

@@ -136,7 +136,8 @@ final class RedisPods {
                 .withCommand("sh", CONF_DIR + "/start.sh")
                 .withEnv(redisEnvironment())
                 .withPorts(Pods.port("redis", Ports.REDIS), Pods.port("bus", Ports.REDIS_BUS))
-                .withResources(Objects.requireNonNullElseGet(spec.redis().resources(), RedisPods::defaultRedisResources))
+                .withResources(
+                        Objects.requireNonNullElseGet(spec.redis().resources(), RedisPods::defaultRedisResources))
                 .withSecurityContext(Pods.containerSecurity())
                 // No liveness probe: the agent can distinguish a hung server from a busy one, and kills the server when
                 // appropriate.
@@ -200,7 +201,8 @@ final class RedisPods {
                 // expand variables in hook commands.
                 .withEnv(agentEnvironment())
                 .withPorts(Pods.port("agent-http", Ports.AGENT_HTTP))
-                .withResources(Objects.requireNonNullElseGet(spec.agent().resources(), RedisPods::defaultAgentResources))
+                .withResources(
+                        Objects.requireNonNullElseGet(spec.agent().resources(), RedisPods::defaultAgentResources))
                 .withSecurityContext(Pods.containerSecurity())
                 // Allow five minutes: an agent responds only after it has found a coordinator, and may have to wait for
                 // one.
@@ -218,8 +220,8 @@ final class RedisPods {
     }
 
     private List<EnvVar> agentEnvironment() {
-        List<EnvVar> environment = new ArrayList<>(
-                List.of(fieldEnv("POD_IP", "status.podIP"), fieldEnv("SLOTKEEPER_NAME", "metadata.name"), Pods.javaOptions()));
+        List<EnvVar> environment = new ArrayList<>(List.of(
+                fieldEnv("POD_IP", "status.podIP"), fieldEnv("SLOTKEEPER_NAME", "metadata.name"), Pods.javaOptions()));
         if (spec.network().outside() != null) {
             // An environment variable instead of a flag, because an agent of the first release does not start with an
             // unknown flag.

@@ -112,19 +112,23 @@ public final class RollPlanner {
         if (!actions.isEmpty()) {
             return;
         }
-        Optional<UpdateStep> timedOut = openSteps.stream().filter(this::hasTimedOut).findFirst();
+        Optional<UpdateStep> timedOut =
+                openSteps.stream().filter(this::hasTimedOut).findFirst();
         if (timedOut.isPresent()) {
             blocked = Optional.empty();
             block(
                     Reason.StepTimedOut,
-                    timedOut.get().pod() + " was replaced at " + timedOut.get().since() + " and is not back in sync after "
+                    timedOut.get().pod() + " was replaced at " + timedOut.get().since()
+                            + " and is not back in sync after "
                             + policy.stepTimeoutSeconds()
                             + " s: check the pod with kubectl describe pod and kubectl"
-                                    + " logs; the rolling update continues when it is in sync");
+                            + " logs; the rolling update continues when it is in sync");
             return;
         }
         if (!windowOpen) {
-            block(Reason.OutsideMaintenanceWindow, "pods are replaced only during spec.maintenanceWindows, and no window is open");
+            block(
+                    Reason.OutsideMaintenanceWindow,
+                    "pods are replaced only during spec.maintenanceWindows, and no window is open");
             return;
         }
         for (ShardPods set : sets) {
@@ -149,7 +153,8 @@ public final class RollPlanner {
     /** Applies rule 2. */
     private void replaceUnreadyReplica(ShardPods set, List<UpdateStep> openSteps) {
         boolean replacementInProgress = set.pods().size() < set.replicas()
-                || set.pods().stream().anyMatch(pod -> pod.terminating() || isStarting(set, pod) || isAlreadyDeleted(pod, openSteps));
+                || set.pods().stream()
+                        .anyMatch(pod -> pod.terminating() || isStarting(set, pod) || isAlreadyDeleted(pod, openSteps));
         if (replacementInProgress) {
             return;
         }

@@ -44,7 +44,8 @@ record ShardSafety(CoordinatorsView view) {
     }
 
     private static String onlyCopyMessage(Shard shard, Pod pod) {
-        return "the primary of shard " + shard.id() + " may be unavailable or missing data, so " + pod.name() + " may hold the only copy: check slotkeeper status, and delete the"
+        return "the primary of shard " + shard.id() + " may be unavailable or missing data, so " + pod.name()
+                + " may hold the only copy: check slotkeeper status, and delete the"
                 + " pod if the data also exists on another node or on the pod's volume";
     }
 

@@ -78,7 +78,8 @@ public record ScalePlanner(int shards, int podsPerShard, CoordinatorsView view, 
             if (shardsOf(set.get()).isEmpty()) {
                 List<String> spares = spares(set.get());
                 if (spares.size() < podsPerShard) {
-                    return Optional.of(ScalePlan.waiting("a new shard is waiting for its pods: " + spares.size() + " of " + podsPerShard + " are ready and registered with the coordinators"));
+                    return Optional.of(ScalePlan.waiting("a new shard is waiting for its pods: " + spares.size()
+                            + " of " + podsPerShard + " are ready and registered with the coordinators"));
                 }
                 // The coordinators refuse to form a shard that is smaller than all others, so remove surplus replicas
                 // first.
@@ -86,8 +87,8 @@ public record ScalePlanner(int shards, int podsPerShard, CoordinatorsView view, 
                         .allMatch(shard -> view.nodesOf(shard.id()).size() > podsPerShard);
                 return planRemoveReplica(sets)
                         .filter(first -> smallest)
-                        .or(() -> Optional.of(
-                                ScalePlan.step(new StartOperation(ADD_SHARD, "", spares), "forming a new shard from " + spares)));
+                        .or(() -> Optional.of(ScalePlan.step(
+                                new StartOperation(ADD_SHARD, "", spares), "forming a new shard from " + spares)));
             }
         }
         return Optional.empty();
@@ -110,7 +111,8 @@ public record ScalePlanner(int shards, int podsPerShard, CoordinatorsView view, 
                     spares.isEmpty()
                             ? ScalePlan.waiting("shard " + shard + " is waiting for a new pod of StatefulSet " + number)
                             : ScalePlan.step(
-                                    new StartOperation(ADD_REPLICA, shard, spares), "adding " + spares + " as replicas of " + shard));
+                                    new StartOperation(ADD_REPLICA, shard, spares),
+                                    "adding " + spares + " as replicas of " + shard));
         }
         return Optional.empty();
     }
@@ -126,9 +128,13 @@ public record ScalePlanner(int shards, int podsPerShard, CoordinatorsView view, 
                             .filter(node -> set.pods().stream()
                                     .noneMatch(pod -> pod.name().equals(node.agent())))
                             .findFirst();
-                    return foreignNode.map(node -> ScalePlan.blocked(
-                                    "ShardOfSeveralSets",
-                                    "shard " + shard + " cannot be removed together with StatefulSet " + set.number() + ": its node " + node.agent() + " is not a pod of that StatefulSet; remove that node from the shard first"))
+                    return foreignNode
+                            .map(
+                                    node -> ScalePlan.blocked(
+                                            "ShardOfSeveralSets",
+                                            "shard " + shard + " cannot be removed together with StatefulSet "
+                                                    + set.number() + ": its node " + node.agent()
+                                                    + " is not a pod of that StatefulSet; remove that node from the shard first"))
                             .orElseGet(() -> ScalePlan.step(
                                     new StartOperation(REMOVE_SHARD, shard, List.of()),
                                     "migrating all slots off shard " + shard + " and removing it"));
@@ -150,8 +156,9 @@ public record ScalePlanner(int shards, int podsPerShard, CoordinatorsView view, 
             List<String> names = surplus.stream().map(Node::agent).toList();
             return primary.map(node -> planSwitchover(node, names))
                     .or(() -> blockOnOnlyCopy(surplus))
-                    .or(() -> Optional.of(
-                            ScalePlan.step(new StartOperation(REMOVE_REPLICA, "", names), "removing the replicas " + names + " from their shard")));
+                    .or(() -> Optional.of(ScalePlan.step(
+                            new StartOperation(REMOVE_REPLICA, "", names),
+                            "removing the replicas " + names + " from their shard")));
         }
         return Optional.empty();
     }
@@ -167,7 +174,8 @@ public record ScalePlanner(int shards, int podsPerShard, CoordinatorsView view, 
                 .map(node -> ScalePlan.blocked(
                         "ShardNotSafe",
                         "the primary of shard " + node.shard().orElseThrow()
-                                + " may be unavailable or missing data, so " + node.agent() + " may hold the only copy and is not removed: see slotkeeper status"));
+                                + " may be unavailable or missing data, so " + node.agent()
+                                + " may hold the only copy and is not removed: see slotkeeper status"));
     }
 
     /** Applies rule 6. */
@@ -187,7 +195,8 @@ public record ScalePlanner(int shards, int podsPerShard, CoordinatorsView view, 
                         + " status; if the keys are not needed, run FLUSHALL on the node (CLUSTER"
                         + " RESET on a replica), or delete its volume claim and the pod"
                 : " is in no shard and may hold keys, so it is not removed until it responds; if the"
-                        + " keys are not needed, delete its volume claim and the pod, or run slotkeeper forget " + node.agent();
+                        + " keys are not needed, delete its volume claim and the pod, or run slotkeeper forget "
+                        + node.agent();
     }
 
     private ScalePlan planSwitchover(Node primary, List<String> surplus) {
@@ -196,8 +205,11 @@ public record ScalePlanner(int shards, int podsPerShard, CoordinatorsView view, 
                 .filter(node -> node.isHealthy() && !surplus.contains(node.agent()))
                 .findFirst()
                 .map(node -> ScalePlan.step(
-                        new Switchover(shard, node.agent()), "switching over from " + primary.agent() + " to " + node.agent()))
-                .orElseGet(() -> ScalePlan.waiting("shard " + shard + " is waiting for a replica that can take over from " + primary.agent() + ", which will be removed"));
+                        new Switchover(shard, node.agent()),
+                        "switching over from " + primary.agent() + " to " + node.agent()))
+                .orElseGet(
+                        () -> ScalePlan.waiting("shard " + shard + " is waiting for a replica that can take over from "
+                                + primary.agent() + ", which will be removed"));
     }
 
     private ScalePlan applyRetryBackoff(ScalePlan next) {

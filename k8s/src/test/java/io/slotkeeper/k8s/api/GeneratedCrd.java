@@ -35,15 +35,11 @@ final class GeneratedCrd {
             Map.entry(".spec", "Desired state of the cluster."),
             Map.entry(".status", "Observed state of the cluster, as of the last reconciliation."),
             Map.entry("imagePullSecrets.name", "Name of the Secret."),
-            Map.entry(
-                    "resources.claims",
-                    "Resource claims of the pod that this container uses. Default: none."),
+            Map.entry("resources.claims", "Resource claims of the pod that this container uses. Default: none."),
             Map.entry("claims.name", "Name of the resource claim."),
             Map.entry("claims.request", "Name of one request in the claim. Default: all requests."),
             Map.entry("resources.limits", "Resource limits, such as memory: 2Gi. Default: no limits."),
-            Map.entry(
-                    "resources.requests",
-                    "Resource requests, such as cpu: 500m. Default: the same as the limits."),
+            Map.entry("resources.requests", "Resource requests, such as cpu: 500m. Default: the same as the limits."),
             Map.entry("tolerations.effect", "NoSchedule, PreferNoSchedule or NoExecute. Default: all effects."),
             Map.entry("tolerations.key", "Key of the taint. Default: empty, which with Exists matches every taint."),
             Map.entry(

@@ -25,7 +25,8 @@ class RuntimeDirectivesTest {
                         + " 33554432 8388608 60 pubsub 64mb 16mb 60"
             })
     void theConfigSetValueMatchesWhatTheServerReadsAtStartup(String name, String argument, String value) {
-        assertThat(RuntimeDirectives.configSetValue(name, Optional.ofNullable(argument))).isEqualTo(Optional.ofNullable(value));
+        assertThat(RuntimeDirectives.configSetValue(name, Optional.ofNullable(argument)))
+                .isEqualTo(Optional.ofNullable(value));
     }
 
     /** The coordinators refuse these directives, or the agents depend on them. */

@@ -54,10 +54,10 @@ class LeaveCommandTest {
                         .filter(each -> each.startsWith("POST"))
                         .count())
                 .isGreaterThan(1);
-        assertThat(messages.toString()).contains("pod-1 may still be the primary of a shard").contains("not in sync");
-        assertThat(directory.resolve("left"))
-                .as("the node is stopped anyway")
-                .exists();
+        assertThat(messages.toString())
+                .contains("pod-1 may still be the primary of a shard")
+                .contains("not in sync");
+        assertThat(directory.resolve("left")).as("the node is stopped anyway").exists();
     }
 
     @Test

@@ -65,7 +65,8 @@ class RestCoordinatorsTest {
                 .containsExactly(new CoordinatorsView.Shard(
                         "s1", "active", 16384, List.of(new Finding("REPLICA_DOWN", "demo-shard-0-1 is down."))));
         assertThat(view.nodesOf("s1"))
-                .extracting(CoordinatorsView.Node::agent, CoordinatorsView.Node::primary, CoordinatorsView.Node::isHealthy)
+                .extracting(
+                        CoordinatorsView.Node::agent, CoordinatorsView.Node::primary, CoordinatorsView.Node::isHealthy)
                 .containsExactly(
                         org.assertj.core.groups.Tuple.tuple("demo-shard-0-0", true, true),
                         org.assertj.core.groups.Tuple.tuple("demo-shard-0-1", false, false));

@@ -128,8 +128,8 @@ class InstallFilesTest {
             if (placeholder.group(2).equals("Release.Namespace")) {
                 return InstallFiles.NAMESPACE;
             }
-            JsonNode value =
-                    values.at("/" + placeholder.group(2).substring("Values.".length()).replace('.', '/'));
+            JsonNode value = values.at(
+                    "/" + placeholder.group(2).substring("Values.".length()).replace('.', '/'));
             return Matcher.quoteReplacement(placeholder.group(1) == null ? value.asText() : value.toString());
         });
     }

@@ -92,7 +92,8 @@ class MonitoringFilesTest {
     @Test
     void eachAlertLinksToItsTroubleshootingEntry() throws IOException {
         String guide = Files.readString(Path.of("../docs/troubleshooting.md"));
-        for (JsonNode rule : YAML.readTree(ROOT.resolve("slotkeeper-alerts.yaml").toFile()).at("/groups/0/rules")) {
+        for (JsonNode rule :
+                YAML.readTree(ROOT.resolve("slotkeeper-alerts.yaml").toFile()).at("/groups/0/rules")) {
             String alert = rule.path("alert").asText();
             String runbook = rule.at("/annotations/runbook_url").asText();
             if (alert.equals("SlotkeeperFinding")) {
@@ -106,7 +107,8 @@ class MonitoringFilesTest {
 
     @Test
     void eachPanelShowsOnlyTheSelectedCluster() throws IOException {
-        JsonNode dashboard = JSON.readTree(ROOT.resolve("slotkeeper-dashboard.json").toFile());
+        JsonNode dashboard =
+                JSON.readTree(ROOT.resolve("slotkeeper-dashboard.json").toFile());
         assertThat(dashboard.path("templating").findValuesAsText("name")).contains("cluster");
         assertThat(dashboard.findValuesAsText("expr"))
                 .isNotEmpty()

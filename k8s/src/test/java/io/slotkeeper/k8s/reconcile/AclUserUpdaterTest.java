@@ -60,16 +60,20 @@ class AclUserUpdaterTest extends ReconcilerFixture {
         password("one");
         coordinators.declareUser("by-hand", "+@all");
         coordinators.declareUser("refused", "+@all");
-        applySpec("{users: [{name: app, rules: '+@all', secretName: pw}, {name: old, rules: '+@all', secretName: pw}]}");
+        applySpec(
+                "{users: [{name: app, rules: '+@all', secretName: pw}, {name: old, rules: '+@all', secretName: pw}]}");
         settle();
         assertThat(coordinators.users()).containsOnlyKeys("app", "by-hand", "old", "refused");
         assertThat(cluster().getStatus().users()).containsExactly("app", "old");
 
         coordinators.refuse(Optional.of("it may or may not have happened"));
-        applySpec("{users: [{name: app, rules: '+@all', secretName: pw}, {name: refused, rules: '+@x', secretName: pw}]}");
+        applySpec(
+                "{users: [{name: app, rules: '+@all', secretName: pw}, {name: refused, rules: '+@x', secretName: pw}]}");
         reconcileOnce();
         assertThat(condition("UpdateBlocked").getMessage()).contains("user old: it may or may not have happened");
-        assertThat(cluster().getStatus().users()).as("the removal will be retried").containsExactly("app", "old");
+        assertThat(cluster().getStatus().users())
+                .as("the removal will be retried")
+                .containsExactly("app", "old");
 
         coordinators.refuse(Optional.empty());
         applySpec("{users: [{name: app, rules: '+@all', secretName: pw}]}");

@@ -31,15 +31,18 @@ class BackupStatusTest extends ReconcilerFixture {
         reconcileOnce();
         assertThat(status("BackupFailed")).isEqualTo("True JobFailed");
         assertThat(condition("BackupFailed").getMessage())
-                .isEqualTo("the backup two, started at 2026-11-25T02:15:00Z, has failed: Cannot write to /backups: No space left on"
-                        + " device. (kubectl logs job/two)");
+                .isEqualTo(
+                        "the backup two, started at 2026-11-25T02:15:00Z, has failed: Cannot write to /backups: No space left on"
+                                + " device. (kubectl logs job/two)");
         assertThat(api.client().v1().events().inNamespace("ns").list().getItems())
                 .anyMatch(event ->
                         event.getReason().equals("JobFailed") && event.getType().equals("Warning"));
 
         job("three", "2026-11-26T02:15:00Z", "active: 1");
         reconcileOnce();
-        assertThat(status("BackupFailed")).as("a running backup does not clear the failure").isEqualTo("True JobFailed");
+        assertThat(status("BackupFailed"))
+                .as("a running backup does not clear the failure")
+                .isEqualTo("True JobFailed");
         job("three", "2026-11-26T02:15:00Z", "conditions: [{type: Complete, status: 'True'}]");
         job("four", "restore", "2026-11-26T12:00:00Z", "conditions: [{type: Failed, status: 'True'}]");
         CronJob schedule = schedule();
@@ -69,7 +72,8 @@ class BackupStatusTest extends ReconcilerFixture {
         settle();
         applySpec("backup: {schedule: '15 25 * * *', volumeClaim: backups}");
         reconcileOnce();
-        assertThat(condition("Degraded").getMessage()).startsWith("backup.schedule: '25' is not a valid hour: use 0 to 23");
+        assertThat(condition("Degraded").getMessage())
+                .startsWith("backup.schedule: '25' is not a valid hour: use 0 to 23");
         assertThat(schedule().getSpec().getSchedule()).isEqualTo("15 2 * * *");
         applySpec("{}");
         reconcileOnce();

@@ -63,7 +63,8 @@ class KilledOperatorTest {
             applySpec("{shards: 2, redis: {image: 'redis:8', config: {maxmemory: 1gb}}}");
             reconcileUntil(() -> coordinators.shards().size() == 2);
             applySpec("{shards: 1, redis: {image: 'redis:8', config: {maxmemory: 1gb}}}");
-            reconcileUntil(() -> coordinators.shards().size() == 1 && redisPods().size() == 2);
+            reconcileUntil(
+                    () -> coordinators.shards().size() == 1 && redisPods().size() == 2);
             assertThat(uids()).as(toString()).isEqualTo(rolled);
             assertThat(shardSets()).as(toString()).hasSize(1);
             assertThat(status("ScalingBlocked")).as(toString()).isEqualTo("False AsExpected");

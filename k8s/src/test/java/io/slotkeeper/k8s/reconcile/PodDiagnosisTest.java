@@ -40,7 +40,8 @@ class PodDiagnosisTest {
     void missingPodsAreExplainedByTheStatefulSetsEvent() {
         assertThat(PodDiagnosis.of(set(0), pods(STARTING), set -> Optional.of("exceeded quota")))
                 .contains("demo-shard-0 has 0 of 2 pods ready, and 1 not created yet: exceeded quota");
-        assertThat(diagnose(set(0), pods(STARTING))).contains("demo-shard-0 has 0 of 2 pods ready, and 1 not created yet");
+        assertThat(diagnose(set(0), pods(STARTING)))
+                .contains("demo-shard-0 has 0 of 2 pods ready, and 1 not created yet");
     }
 
     @Test

@@ -99,7 +99,8 @@ class PodMaintenanceTest extends ReconcilerFixture {
     void aTerminatingPodStaysDrained() {
         List<Pod> terminating = redisPods();
         terminating.forEach(pod -> pod.getMetadata().setDeletionTimestamp(now.toString()));
-        new PodMaintenance(new Applier(api.client()), terminating).undoDrainsOfRestartedAgents(coordinators, coordinators.view());
+        new PodMaintenance(new Applier(api.client()), terminating)
+                .undoDrainsOfRestartedAgents(coordinators, coordinators.view());
         assertThat(coordinators.drained()).containsExactly(POD);
     }
 }

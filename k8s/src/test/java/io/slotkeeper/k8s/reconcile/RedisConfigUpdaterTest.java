@@ -28,7 +28,9 @@ class RedisConfigUpdaterTest extends ReconcilerFixture {
 
         applySpec("{}");
         settle();
-        assertThat(coordinators.settings()).as("removed settings are no longer managed").containsOnly(Map.entry("save", ""));
+        assertThat(coordinators.settings())
+                .as("removed settings are no longer managed")
+                .containsOnly(Map.entry("save", ""));
         assertThat(coordinators.settingRequests())
                 .endsWith(
                         "maxmemory=0",
@@ -129,8 +131,7 @@ class RedisConfigUpdaterTest extends ReconcilerFixture {
         settle();
         assertThat(status("UpdateBlocked")).isEqualTo("True SettingsNotDeclared");
         assertThat(condition("UpdateBlocked").getMessage())
-                .isEqualTo(
-                        "redis.config: maxmemory-policy: demo-shard-0-0 rejects it: argument must be one of ...");
+                .isEqualTo("redis.config: maxmemory-policy: demo-shard-0-0 rejects it: argument must be one of ...");
         assertThat(file()).contains("maxmemory-policy allkeys-lru\n");
         assertThat(pods()).isEqualTo(before);
 
@@ -162,7 +163,9 @@ class RedisConfigUpdaterTest extends ReconcilerFixture {
             assertThat(status("UpdateBlocked")).isEqualTo("False AsExpected");
         } else {
             settle();
-            assertThat(pods()).as("no pod is replaced, because the images are about to be upgraded").isEqualTo(before);
+            assertThat(pods())
+                    .as("no pod is replaced, because the images are about to be upgraded")
+                    .isEqualTo(before);
             assertThat(status("UpdateBlocked")).isEqualTo("True SettingsNotDeclared");
         }
     }

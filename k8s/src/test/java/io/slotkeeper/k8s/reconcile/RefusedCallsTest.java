@@ -35,7 +35,9 @@ class RefusedCallsTest extends ReconcilerFixture {
         applySpec("redis: {image: 'redis:8'}");
         reconcileOnce();
         assertThat(status("Degraded")).isEqualTo("False AsExpected");
-        assertThat(cluster().getStatus().update()).as("the pod was not replaced").isEmpty();
+        assertThat(cluster().getStatus().update())
+                .as("the pod was not replaced")
+                .isEmpty();
         api.refuseNothing();
         reconcileOnce();
         assertThat(redisPods()).hasSize(5);

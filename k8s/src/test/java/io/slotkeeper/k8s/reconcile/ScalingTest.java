@@ -37,7 +37,9 @@ class ScalingTest extends ReconcilerFixture {
         coordinators.formed(true);
         applySpec("shards: 4");
         reconcileOnce();
-        assertThat(coordinatorTemplate()).as("coordinators of a formed cluster are not restarted").isEqualTo(second);
+        assertThat(coordinatorTemplate())
+                .as("coordinators of a formed cluster are not restarted")
+                .isEqualTo(second);
     }
 
     @Test
@@ -46,7 +48,9 @@ class ScalingTest extends ReconcilerFixture {
         applySpec("shards: 4");
         reconcileOnce();
         assertThat(shardSets()).hasSize(4);
-        assertThat(coordinators.startedOperations()).as("the new pods do not exist yet").isEmpty();
+        assertThat(coordinators.startedOperations())
+                .as("the new pods do not exist yet")
+                .isEmpty();
         assertThat(status("Progressing")).isEqualTo("True Scaling");
         pods.run();
         reconcileOnce();
@@ -107,9 +111,13 @@ class ScalingTest extends ReconcilerFixture {
         coordinators.switchover("s1", "demo-shard-0-2");
         applySpec("{shards: 1, replicasPerShard: 0}");
         reconcileOnce();
-        assertThat(coordinators.primary("s1")).as("the remaining pod is the primary").isEqualTo("demo-shard-0-0");
+        assertThat(coordinators.primary("s1"))
+                .as("the remaining pod is the primary")
+                .isEqualTo("demo-shard-0-0");
         reconcileOnce();
-        assertThat(coordinators.startedOperations()).last().isEqualTo("remove-replica [demo-shard-0-1, demo-shard-0-2]");
+        assertThat(coordinators.startedOperations())
+                .last()
+                .isEqualTo("remove-replica [demo-shard-0-1, demo-shard-0-2]");
         assertThat(sizes()).containsExactly("demo-shard-0 3");
         completeOperation();
         assertThat(sizes()).containsExactly("demo-shard-0 1");

@@ -31,8 +31,7 @@ class StatefulSetSizesTest {
         "true,  false, true,  7, 1",
         "true,  false, false, 0, 1"
     })
-    void aSurplusPodInNoShardIsKeptWhileItHasItsOwnKeys(
-            boolean map, boolean up, boolean replica, long keys, int pods) {
+    void aSurplusPodInNoShardIsKeptWhileItHasItsOwnKeys(boolean map, boolean up, boolean replica, long keys, int pods) {
         RedisCluster cluster = Clusters.of("demo", "{shards: 1, replicasPerShard: 0}");
         List<Shard> shards = map ? List.of(new Shard("s1", "active", 16_384, List.of())) : List.of();
         Node node = new Node("demo-shard-0-1", Optional.empty(), false, up, replica, keys);
@@ -58,7 +57,8 @@ class StatefulSetSizesTest {
                 .endSpec()
                 .build();
 
-        assertThat(StatefulSetSizes.of(cluster.getSpec(), ResourceNames.of(cluster), List.of(set), Optional.of(view), true))
+        assertThat(StatefulSetSizes.of(
+                        cluster.getSpec(), ResourceNames.of(cluster), List.of(set), Optional.of(view), true))
                 .isEqualTo(Map.of(0, pods));
     }
 }

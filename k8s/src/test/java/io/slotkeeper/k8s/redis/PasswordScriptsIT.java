@@ -86,8 +86,7 @@ class PasswordScriptsIT {
         Awaitility.await().atMost(Duration.ofSeconds(20)).until(this::isReady);
         assertThat(logins.readMasterauth(ADDRESS, "first \"one\"", Optional.empty()))
                 .contains("first \"one\"");
-        assertThat(logins.readMasterauth(ADDRESS, "second", Optional.empty()))
-                .contains("first \"one\"");
+        assertThat(logins.readMasterauth(ADDRESS, "second", Optional.empty())).contains("first \"one\"");
         assertThat(logins.readMasterauth(ADDRESS, "third", Optional.empty())).isEmpty();
 
         secret("third", "");

@@ -190,7 +190,9 @@ class RenderingTest {
         PodSpec pod = set.getSpec().getTemplate().getSpec();
         Container agent = pod.getInitContainers().get(0);
         assertThat(pod.getShareProcessNamespace()).isTrue();
-        assertThat(agent.getRestartPolicy()).as("the agent is a sidecar, which stops after redis").isEqualTo("Always");
+        assertThat(agent.getRestartPolicy())
+                .as("the agent is a sidecar, which stops after redis")
+                .isEqualTo("Always");
         assertThat(agent.getResources().getLimits().get("memory"))
                 .as("enough for the agent and its hook")
                 .isEqualTo(new Quantity("384Mi"));

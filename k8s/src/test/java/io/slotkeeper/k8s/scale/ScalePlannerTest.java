@@ -56,7 +56,12 @@ class ScalePlannerTest {
         CoordinatorsView view = new CoordinatorsView(
                 Optional.of("c"), 1, true, "", List.of(new Shard("s1", "active", 16_384, List.of())), nodes, List.of());
         List<RedisStatefulSet> sets = List.of(
-                new RedisStatefulSet(0, 2, List.of(new RedisStatefulSet.Pod(KEPT_POD, 0, true), new RedisStatefulSet.Pod(REMOVED_POD, 1, true))),
+                new RedisStatefulSet(
+                        0,
+                        2,
+                        List.of(
+                                new RedisStatefulSet.Pod(KEPT_POD, 0, true),
+                                new RedisStatefulSet.Pod(REMOVED_POD, 1, true))),
                 new RedisStatefulSet(1, 1, List.of(new RedisStatefulSet.Pod(added, 0, true))));
 
         assertThat(new ScalePlanner(2, 1, view, Instant.EPOCH).plan(sets).step())
@@ -66,7 +71,10 @@ class ScalePlannerTest {
     /** Returns the kind of the planned operation, or the reason why scaling is blocked. */
     private static String next(List<Shard> shards, List<Node> nodes) {
         CoordinatorsView view = new CoordinatorsView(Optional.of("c"), 1, true, "", shards, nodes, List.of());
-        RedisStatefulSet set = new RedisStatefulSet(0, 2, List.of(new RedisStatefulSet.Pod(KEPT_POD, 0, true), new RedisStatefulSet.Pod(REMOVED_POD, 1, false)));
+        RedisStatefulSet set = new RedisStatefulSet(
+                0,
+                2,
+                List.of(new RedisStatefulSet.Pod(KEPT_POD, 0, true), new RedisStatefulSet.Pod(REMOVED_POD, 1, false)));
         ScalePlan scale = new ScalePlanner(1, 1, view, Instant.EPOCH).plan(List.of(set));
         return scale.step()
                 .map(step -> ((ScalePlan.StartOperation) step).kind())

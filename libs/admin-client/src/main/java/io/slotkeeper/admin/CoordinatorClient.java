@@ -184,7 +184,9 @@ public final class CoordinatorClient {
             }
             throw new CommandFailure(
                     ExitCode.OUTCOME_UNKNOWN,
-                    "The request was sent to " + coordinator + ", but no response arrived (" + UnreachableErrors.reason(e) + "). It may have been carried out; check `slotkeeper history` before retrying.",
+                    "The request was sent to " + coordinator + ", but no response arrived ("
+                            + UnreachableErrors.reason(e)
+                            + "). It may have been carried out; check `slotkeeper history` before retrying.",
                     e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

@@ -35,7 +35,8 @@ public final class SlotMapFollower {
     private boolean everConnected;
 
     /** Queues the stream's callbacks in order, so that the calling thread runs them. */
-    private record QueueingListener(BlockingQueue<Runnable> queue, SlotMapFollower follower, BiConsumer<JsonNode, String> frames)
+    private record QueueingListener(
+            BlockingQueue<Runnable> queue, SlotMapFollower follower, BiConsumer<JsonNode, String> frames)
             implements io.slotkeeper.client.SlotStream.Listener {
         @Override
         public void frame(SlotFrame frame) {
@@ -84,7 +85,8 @@ public final class SlotMapFollower {
      */
     public void follow(BiConsumer<JsonNode, String> frames, BooleanSupplier stopped) {
         BlockingQueue<Runnable> callbacks = new LinkedBlockingQueue<>(CAPACITY);
-        var stream = io.slotkeeper.client.SlotStream.open(client.forStream(), version, new QueueingListener(callbacks, this, frames));
+        var stream = io.slotkeeper.client.SlotStream.open(
+                client.forStream(), version, new QueueingListener(callbacks, this, frames));
         try {
             while (!stopped.getAsBoolean()) {
                 Runnable step = callbacks.poll(POLL_MILLIS, TimeUnit.MILLISECONDS);
@@ -115,7 +117,8 @@ public final class SlotMapFollower {
                 throw new CommandFailure(
                         ExitCode.FAILED,
                         "Coordinator " + trouble.coordinator()
-                                + " requires a valid API token. Use --api-token-file, or set " + ClientAccess.VARIABLE + ".");
+                                + " requires a valid API token. Use --api-token-file, or set " + ClientAccess.VARIABLE
+                                + ".");
             case NOT_A_COORDINATOR ->
                 throw new CommandFailure(
                         ExitCode.FAILED,

@@ -35,8 +35,7 @@ public record RedisAccess(Optional<String> user, Optional<String> password, Opti
         if (user != null && password.isEmpty()) {
             throw new CommandFailure(
                     ExitCode.USAGE,
-                    "--redis-user " + user + " has no password. Use --redis-password-file, or set "
-                            + VARIABLE + ".");
+                    "--redis-user " + user + " has no password. Use --redis-password-file, or set " + VARIABLE + ".");
         }
         return new RedisAccess(
                 Optional.ofNullable(user).filter(name -> !name.isEmpty()),

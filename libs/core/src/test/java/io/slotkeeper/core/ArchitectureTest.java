@@ -118,7 +118,8 @@ class ArchitectureTest {
     private static final ArchRule NO_HIDDEN_INPUT_TYPES = noClasses()
             .should()
             .dependOnClassesThat(describe(
-                    "access a clock, random source, thread, process or file", c -> FORBIDDEN_TYPES.contains(c.getName())))
+                    "access a clock, random source, thread, process or file",
+                    c -> FORBIDDEN_TYPES.contains(c.getName())))
             .because("core takes `now` and every random choice as an argument");
 
     private static final ArchRule NO_HIDDEN_INPUT_CALLS = noClasses()

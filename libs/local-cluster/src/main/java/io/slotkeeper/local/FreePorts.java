@@ -60,7 +60,10 @@ public final class FreePorts {
                 }
             }
         }
-        throw new RedisProcessException("Found no " + size + " consecutive free ports with free cluster bus ports (port + " + BUS_OFFSET + ") in " + FIRST + "-" + LAST + " after " + ATTEMPTS + " attempts. Stop the processes that use them, or specify ports explicitly.");
+        throw new RedisProcessException(
+                "Found no " + size + " consecutive free ports with free cluster bus ports (port + " + BUS_OFFSET
+                        + ") in " + FIRST + "-" + LAST + " after " + ATTEMPTS
+                        + " attempts. Stop the processes that use them, or specify ports explicitly.");
     }
 
     /** Reserves {@code count} ports, in no particular order. */

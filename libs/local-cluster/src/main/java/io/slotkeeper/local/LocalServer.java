@@ -181,7 +181,8 @@ public class LocalServer implements AutoCloseable {
 
     private void awaitExit() {
         if (!waitForExit(KILL_TIMEOUT)) {
-            throw new RedisProcessException("redis-server pid " + pid() + " has not exited " + KILL_TIMEOUT + " after SIGKILL. It is blocked in the kernel; check for a hung disk or network file system.");
+            throw new RedisProcessException("redis-server pid " + pid() + " has not exited " + KILL_TIMEOUT
+                    + " after SIGKILL. It is blocked in the kernel; check for a hung disk or network file system.");
         }
     }
 

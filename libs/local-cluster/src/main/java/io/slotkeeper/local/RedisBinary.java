@@ -71,8 +71,8 @@ public record RedisBinary(Path path, String version, Origin origin) {
 
     /** Returns the binary of {@link #find()}, followed by those listed in {@link #EXTRA_SERVERS_VARIABLE}. */
     public static Stream<RedisBinary> all() {
-        Stream<RedisBinary> extra = Stream.of(
-                        Objects.requireNonNullElse(System.getenv(EXTRA_SERVERS_VARIABLE), "").split(File.pathSeparator, -1))
+        Stream<RedisBinary> extra = Stream.of(Objects.requireNonNullElse(System.getenv(EXTRA_SERVERS_VARIABLE), "")
+                        .split(File.pathSeparator, -1))
                 .filter(path -> !path.isBlank())
                 .map(path -> at(Path.of(path)));
         return Stream.concat(Stream.of(find()), extra);
@@ -87,9 +87,9 @@ public record RedisBinary(Path path, String version, Origin origin) {
     public static RedisBinary at(Path path) {
         Path absolute = path.toAbsolutePath().normalize();
         if (!Files.isRegularFile(absolute) || !Files.isExecutable(absolute)) {
-            throw new RedisProcessException(
-                    "The redis-server binary " + absolute + " is not an executable file. Specify the path of a redis-server (6.2 or newer), or omit"
-                        + " it to use the one on the PATH.");
+            throw new RedisProcessException("The redis-server binary " + absolute
+                    + " is not an executable file. Specify the path of a redis-server (6.2 or newer), or omit"
+                    + " it to use the one on the PATH.");
         }
         return new RedisBinary(absolute, RedisVersionProbe.read(absolute), Origin.EXPLICIT);
     }

@@ -80,7 +80,8 @@ final class RedisVersionProbe {
         } catch (InterruptedException e) {
             process.destroyForcibly();
             Thread.currentThread().interrupt();
-            throw new UncheckedIOException(new java.io.InterruptedIOException("interrupted while waiting for redis-server to exit"));
+            throw new UncheckedIOException(
+                    new java.io.InterruptedIOException("interrupted while waiting for redis-server to exit"));
         }
     }
 

@@ -69,7 +69,9 @@ public final class RespWriter {
 
     /** Appends one bulk string. */
     public RespWriter bulkString(byte[] bulkString) {
-        return bulkStringHeader(bulkString.length).raw(bulkString, 0, bulkString.length).lineBreak();
+        return bulkStringHeader(bulkString.length)
+                .raw(bulkString, 0, bulkString.length)
+                .lineBreak();
     }
 
     /** Appends the header of a bulk string. The caller appends the content and the CRLF. */

@@ -31,7 +31,8 @@ final class BackoffJoiner extends TcpIpJoiner {
     }
 
     private boolean awaitResponse(Address target) {
-        long deadline = System.nanoTime() + node.getProperties().getNanos(ClusterProperty.MAX_JOIN_MERGE_TARGET_SECONDS);
+        long deadline =
+                System.nanoTime() + node.getProperties().getNanos(ClusterProperty.MAX_JOIN_MERGE_TARGET_SECONDS);
         // Hazelcast blacklists an address that refuses the connection.
         while (shouldRetry() && !isBlacklisted(target) && System.nanoTime() - deadline < 0) {
             if (node.getServer().getConnectionManager(EndpointQualifier.MEMBER).getOrConnect(target) != null) {

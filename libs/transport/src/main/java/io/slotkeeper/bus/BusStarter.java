@@ -51,7 +51,8 @@ final class BusStarter {
             HostAddress.requireFree(options.host(), options.port());
             SeedResolver seeds = SeedResolver.start(options.seeds());
             promise.future().onFailure(e -> seeds.stop());
-            promise.complete(options.self().role() == BusMember.Role.COORDINATOR ? startCoordinator(seeds) : startAgent(seeds));
+            promise.complete(
+                    options.self().role() == BusMember.Role.COORDINATOR ? startCoordinator(seeds) : startAgent(seeds));
         } catch (RuntimeException | ExecutionException | InterruptedException e) {
             promise.fail(e);
         }
@@ -89,7 +90,8 @@ final class BusStarter {
             }
             Config config = HazelcastConfiguration.of(options);
             config.getMemberAttributeConfig()
-                    .setAttribute(AddressNames.MEMBER_CONNECT_ADDRESS, HostAddress.numeric(options.host()) + ":" + port);
+                    .setAttribute(
+                            AddressNames.MEMBER_CONNECT_ADDRESS, HostAddress.numeric(options.host()) + ":" + port);
             Joined joined = join(config);
             connections.dial(() -> coordinatorAddresses(seeds));
             SplitBrainMerger merger = SplitBrainMerger.start(connections, joined.member());

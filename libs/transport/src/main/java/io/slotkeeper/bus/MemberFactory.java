@@ -20,7 +20,9 @@ final class MemberFactory {
 
     /** Joins an existing cluster or starts a new one. Blocks. */
     static HazelcastInstance start(Config config, Optional<ClusterIdentity> identity) {
-        DefaultNodeContext context = identity.isEmpty() ? new JoinerContext() : new AuthenticatingContext(new MemberAuthenticator(identity.get()));
+        DefaultNodeContext context = identity.isEmpty()
+                ? new JoinerContext()
+                : new AuthenticatingContext(new MemberAuthenticator(identity.get()));
         identity.ifPresent(present -> config.getAdvancedNetworkConfig()
                 .getEndpointConfigs()
                 .get(EndpointQualifier.MEMBER)

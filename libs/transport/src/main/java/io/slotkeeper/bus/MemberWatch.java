@@ -83,7 +83,8 @@ final class MemberWatch implements MembershipListener {
                 .map(member -> member.getAttribute(AddressNames.MEMBER_CONNECT_ADDRESS))
                 .filter(Objects::nonNull)
                 .map(HostAddress::parse)
-                .map(controlAddresses -> SocketAddress.inetSocketAddress(controlAddresses.getPort(), controlAddresses.getHostString()))
+                .map(controlAddresses ->
+                        SocketAddress.inetSocketAddress(controlAddresses.getPort(), controlAddresses.getHostString()))
                 .collect(Collectors.toUnmodifiableSet());
     }
 

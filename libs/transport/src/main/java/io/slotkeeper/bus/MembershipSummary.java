@@ -17,7 +17,8 @@ import java.util.Set;
  */
 record MembershipSummary(int coordinators, int members, String oldest, String sender) {
     /** Orders clusters as Hazelcast's own merge does, so that two clusters never try to join each other. */
-    private static final Comparator<MembershipSummary> MERGE_ORDER = Comparator.comparingInt(MembershipSummary::coordinators)
+    private static final Comparator<MembershipSummary> MERGE_ORDER = Comparator.comparingInt(
+                    MembershipSummary::coordinators)
             .thenComparingInt(MembershipSummary::members)
             .thenComparing(MembershipSummary::oldest, Comparator.reverseOrder());
 
@@ -28,7 +29,8 @@ record MembershipSummary(int coordinators, int members, String oldest, String se
                 (int) all.stream().filter(each -> !each.isLiteMember()).count();
         return all.stream()
                 .findFirst()
-                .map(oldest -> new MembershipSummary(coordinators, all.size(), addressOf(oldest), addressOf(cluster.getLocalMember())));
+                .map(oldest -> new MembershipSummary(
+                        coordinators, all.size(), addressOf(oldest), addressOf(cluster.getLocalMember())));
     }
 
     static String addressOf(Member member) {
@@ -50,7 +52,8 @@ record MembershipSummary(int coordinators, int members, String oldest, String se
     static Optional<MembershipSummary> decode(byte[] message) {
         String[] words = new String(message, StandardCharsets.UTF_8).split(" ", -1);
         return (words.length >= 4 && words[0].matches("[0-9]{1,9}") && words[1].matches("[0-9]{1,9}"))
-                ? Optional.of(new MembershipSummary(Integer.parseInt(words[0]), Integer.parseInt(words[1]), words[2], words[3]))
+                ? Optional.of(new MembershipSummary(
+                        Integer.parseInt(words[0]), Integer.parseInt(words[1]), words[2], words[3]))
                 : Optional.empty();
     }
 }

@@ -41,7 +41,8 @@ public final class RedisPing {
     public Future<Presence> probe(String host, int port, NodeId expected) {
         Future<Presence> plainResult = exchange(CLUSTER_MYID, host, port, received -> plainResult(received, expected));
         Future<Presence> tlsResult = exchange(EMPTY_CLIENT_HELLO, host, port, RedisPing::tlsResult);
-        return Future.any(plainResult, tlsResult).map(any -> plainResult.succeeded() ? plainResult.result() : tlsResult.result());
+        return Future.any(plainResult, tlsResult)
+                .map(any -> plainResult.succeeded() ? plainResult.result() : tlsResult.result());
     }
 
     /** Interprets the reply to {@code CLUSTER MYID}. Returns empty while the reply is incomplete. */
@@ -69,7 +70,8 @@ public final class RedisPing {
         return first == TLS_ALERT || first == TLS_HANDSHAKE;
     }
 
-    private Future<Presence> exchange(Buffer request, String host, int port, Function<Buffer, Optional<Presence>> parser) {
+    private Future<Presence> exchange(
+            Buffer request, String host, int port, Function<Buffer, Optional<Presence>> parser) {
         return client.connect(port, host).compose(socket -> readReply(socket, request, parser));
     }
 

@@ -85,7 +85,8 @@ final class RepublishingClusterManager extends HazelcastClusterManager {
     }
 
     private void republishSoon() {
-        vertx.executeBlocking(this::republish, false).onFailure(e -> LOG.debug("Republishing the event bus subscriptions failed", e));
+        vertx.executeBlocking(this::republish, false)
+                .onFailure(e -> LOG.debug("Republishing the event bus subscriptions failed", e));
     }
 
     private static boolean hasEventBus(Member member) {

@@ -51,9 +51,11 @@ final class SplitBrainMerger {
     static SplitBrainMerger start(ConnectionManager connections, HazelcastInstance member) {
         SplitBrainMerger merger = new SplitBrainMerger(connections, member);
         connections.vertx().runOnContext(v -> {
-            connections.transport().subscribe(AddressNames.MEMBERSHIP_SUMMARY, message -> MembershipSummary.decode(message)
+            connections.transport().subscribe(AddressNames.MEMBERSHIP_SUMMARY, message -> MembershipSummary.decode(
+                            message)
                     .ifPresent(merger::onSummary));
-            merger.broadcastTimer = Optional.of(PeriodicTimer.startAligned(connections.vertx(), BROADCAST_INTERVAL_MILLIS, merger::broadcast));
+            merger.broadcastTimer = Optional.of(
+                    PeriodicTimer.startAligned(connections.vertx(), BROADCAST_INTERVAL_MILLIS, merger::broadcast));
         });
         return merger;
     }
@@ -69,7 +71,9 @@ final class SplitBrainMerger {
         }
         long now = System.nanoTime();
         splits.values().removeIf(each -> now - each.lastNanos() > SPLIT_GRACE_NANOS);
-        localSummary().ifPresent(localSummary -> connections.transport().send(AddressNames.MEMBERSHIP_SUMMARY, localSummary.encode()));
+        localSummary()
+                .ifPresent(localSummary ->
+                        connections.transport().send(AddressNames.MEMBERSHIP_SUMMARY, localSummary.encode()));
     }
 
     /** Returns the summary of the local cluster, or empty while a merge is in progress. */
@@ -82,7 +86,10 @@ final class SplitBrainMerger {
     }
 
     private void onSummary(MembershipSummary other) {
-        if (localSummary().filter(localSummary -> localSummary.shouldMergeInto(other)).isEmpty() || isMember(other.sender())) {
+        if (localSummary()
+                        .filter(localSummary -> localSummary.shouldMergeInto(other))
+                        .isEmpty()
+                || isMember(other.sender())) {
             splits.remove(other.sender());
             return;
         }
@@ -99,7 +106,9 @@ final class SplitBrainMerger {
     }
 
     private boolean isMember(String address) {
-        return member.getCluster().getMembers().stream().map(MembershipSummary::addressOf).anyMatch(address::equals);
+        return member.getCluster().getMembers().stream()
+                .map(MembershipSummary::addressOf)
+                .anyMatch(address::equals);
     }
 
     /**
@@ -111,7 +120,8 @@ final class SplitBrainMerger {
         try {
             HazelcastInternals.clusterService(member).merge(new Address(HostAddress.parse(oldest)));
         } catch (RuntimeException e) {
-            LOG.warn("This coordinator could not rejoin the main membership cluster and will retry: {}", e.getMessage());
+            LOG.warn(
+                    "This coordinator could not rejoin the main membership cluster and will retry: {}", e.getMessage());
         } finally {
             joining = false;
         }

@@ -10,6 +10,7 @@ import io.slotkeeper.core.protocol.AgentIdentity;
 import io.slotkeeper.core.protocol.AgentLeaseStatus;
 import io.slotkeeper.core.protocol.AgentReport;
 import io.slotkeeper.core.protocol.DataReport;
+import io.slotkeeper.core.protocol.ExternalAddressReport;
 import io.slotkeeper.core.protocol.FeatureLevel;
 import io.slotkeeper.core.protocol.GuardStatus;
 import io.slotkeeper.core.protocol.Heartbeat;
@@ -17,7 +18,6 @@ import io.slotkeeper.core.protocol.KillReason;
 import io.slotkeeper.core.protocol.NodeCondition;
 import io.slotkeeper.core.protocol.NodeLoad;
 import io.slotkeeper.core.protocol.NodeProblem;
-import io.slotkeeper.core.protocol.ExternalAddressReport;
 import io.slotkeeper.core.protocol.ProcessState;
 import io.vertx.core.Vertx;
 import io.vertx.core.net.SocketAddress;
@@ -35,7 +35,8 @@ import org.junit.jupiter.api.Test;
 /** Tests heartbeats between agents and coordinators of the current and earlier releases, over real connections. */
 class HeartbeatsTest {
     private static final AgentIdentity AGENT = new AgentIdentity("a1", "i1", "", "127.0.0.1", 7000, 17_000);
-    private static final AgentLeaseStatus LEASE_STATUS = new AgentLeaseStatus("a1", "i1", 1000, "", KillReason.NONE, 7, 0, Optional.empty());
+    private static final AgentLeaseStatus LEASE_STATUS =
+            new AgentLeaseStatus("a1", "i1", 1000, "", KillReason.NONE, 7, 0, Optional.empty());
     private static final DataReport DATA = new DataReport("a1", "run", "history", Optional.empty(), 60, -1, 0, "");
     private static final NodeCondition CONDITION =
             NodeCondition.of("a1", "i1", Optional.empty(), Optional.empty(), Optional.empty());

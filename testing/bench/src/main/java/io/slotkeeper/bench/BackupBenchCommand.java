@@ -38,7 +38,8 @@ final class BackupBenchCommand implements Callable<Integer> {
             paramLabel = "N",
             defaultValue = "5",
             converter = Bounded.Shards.class,
-            description = "Number of shards in the cluster that the backup is restored into. Default: ${DEFAULT-VALUE}.")
+            description =
+                    "Number of shards in the cluster that the backup is restored into. Default: ${DEFAULT-VALUE}.")
     int restoredShards;
 
     @Option(

@@ -10,7 +10,8 @@ import picocli.CommandLine.Spec;
         name = "bench",
         mixinStandardHelpOptions = true,
         description =
-                "Benchmark Slotkeeper against native Redis Cluster on this machine. Each benchmark starts its own clusters" + " on free ports and cleans up afterwards.",
+                "Benchmark Slotkeeper against native Redis Cluster on this machine. Each benchmark starts its own clusters"
+                        + " on free ports and cleans up afterwards.",
         subcommands = {
             FailoverBenchCommand.class,
             SwitchoverBenchCommand.class,

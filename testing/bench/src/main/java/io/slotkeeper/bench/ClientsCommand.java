@@ -18,7 +18,10 @@ import picocli.CommandLine.Spec;
         mixinStandardHelpOptions = true,
         sortOptions = false,
         description =
-                "Measure how applications experience a switchover, a crash, a hang, a slot migration and the loss of a node." + " Runs Jedis, Lettuce and the Vert.x Redis client side by side, with and without the slot map adapters," + " and also Redisson, ioredis and node-redis if they are installed." + " Exits with 1 if a client with an adapter gets an error.")
+                "Measure how applications experience a switchover, a crash, a hang, a slot migration and the loss of a node."
+                        + " Runs Jedis, Lettuce and the Vert.x Redis client side by side, with and without the slot map adapters,"
+                        + " and also Redisson, ioredis and node-redis if they are installed."
+                        + " Exits with 1 if a client with an adapter gets an error.")
 final class ClientsCommand implements Callable<Integer> {
     private static final int SHARDS = 3;
 

@@ -25,7 +25,8 @@ final class ClientsOption {
     @Option(
             names = "--node-modules",
             paramLabel = "DIR",
-            description = "Directory in which npm has installed ioredis and redis. Without it, these clients are skipped. Needs Node.js.")
+            description =
+                    "Directory in which npm has installed ioredis and redis. Without it, these clients are skipped. Needs Node.js.")
     Path nodeModules;
 
     @Option(
@@ -75,7 +76,8 @@ final class ClientsOption {
                     throw new ParameterException(spec.commandLine(), problem);
                 });
         if (available().isEmpty()) {
-            throw new ParameterException(spec.commandLine(), skippedNotice().orElse("None of these clients has an adapter."));
+            throw new ParameterException(
+                    spec.commandLine(), skippedNotice().orElse("None of these clients has an adapter."));
         }
     }
 

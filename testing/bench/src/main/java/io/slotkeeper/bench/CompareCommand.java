@@ -21,7 +21,9 @@ import picocli.CommandLine.Spec;
         mixinStandardHelpOptions = true,
         sortOptions = false,
         description =
-                "Compare the simulator's nodes with real servers. Both run random schedules of writes, saves, kills, restarts," + " promotions and broken links, and must be in the same state after each step. At the first reproducible" + " difference, prints the shortest schedule found that shows it, and exits with 1.")
+                "Compare the simulator's nodes with real servers. Both run random schedules of writes, saves, kills, restarts,"
+                        + " promotions and broken links, and must be in the same state after each step. At the first reproducible"
+                        + " difference, prints the shortest schedule found that shows it, and exits with 1.")
 final class CompareCommand implements Callable<Integer> {
     private static final int PROGRESS_EVERY = 50;
 
@@ -62,11 +64,12 @@ final class CompareCommand implements Callable<Integer> {
         Comparisons comparisons = new Comparisons(binary);
         Optional<Comparison.Difference> difference = run(terminal, comparisons);
         List<Comparison.Difference> races = comparisons.races();
-        races.forEach(
-                race -> terminal.line("race (the servers matched the simulator in another run): " + race));
+        races.forEach(race -> terminal.line("race (the servers matched the simulator in another run): " + race));
         terminal.line(difference
                 .map(Object::toString)
-                .orElse("the simulator matched " + (binary.isValkey() ? "Valkey " : "Redis ") + binary.version() + " in " + seeds + " schedules" + (races.isEmpty() ? "" : "; " + races.size() + " of them did not match in every run")));
+                .orElse("the simulator matched " + (binary.isValkey() ? "Valkey " : "Redis ") + binary.version()
+                        + " in " + seeds + " schedules"
+                        + (races.isEmpty() ? "" : "; " + races.size() + " of them did not match in every run")));
         return (difference.isEmpty() ? ExitCode.OK : ExitCode.FAILED).code();
     }
 

@@ -16,7 +16,8 @@ import picocli.CommandLine.Option;
         mixinStandardHelpOptions = true,
         sortOptions = false,
         description =
-                "Measure the time from kill -9 of a primary to the first accepted write, for Slotkeeper, native Redis Cluster" + " and the floor (the benchmark promotes the replica right after the kill). Exits with 1 if a cluster does not recover.")
+                "Measure the time from kill -9 of a primary to the first accepted write, for Slotkeeper, native Redis Cluster"
+                        + " and the floor (the benchmark promotes the replica right after the kill). Exits with 1 if a cluster does not recover.")
 final class FailoverBenchCommand implements Callable<Integer> {
     @Option(
             names = "--kills",
@@ -39,7 +40,8 @@ final class FailoverBenchCommand implements Callable<Integer> {
             names = "--native-kills",
             paramLabel = "N",
             converter = Bounded.Rounds.class,
-            description = "Number of kills for each native cluster. Default: 10, or 3 for a timeout of 5000 ms or more.")
+            description =
+                    "Number of kills for each native cluster. Default: 10, or 3 for a timeout of 5000 ms or more.")
     Integer nativeKills;
 
     @Option(

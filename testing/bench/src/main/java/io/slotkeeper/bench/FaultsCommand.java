@@ -16,7 +16,9 @@ import picocli.CommandLine.Option;
         mixinStandardHelpOptions = true,
         sortOptions = false,
         description =
-                "Measure recovery from a crash, a hang, a network cut (silence), the loss of a zone, and the loss of the leader" + " together with a primary. Compares Slotkeeper with native Redis Cluster and Redis Sentinel, each with a 1 s timeout" + " and with its default. Silence and zone loss need network namespaces (Linux, root). Exits with 1 if Slotkeeper does not recover.")
+                "Measure recovery from a crash, a hang, a network cut (silence), the loss of a zone, and the loss of the leader"
+                        + " together with a primary. Compares Slotkeeper with native Redis Cluster and Redis Sentinel, each with a 1 s timeout"
+                        + " and with its default. Silence and zone loss need network namespaces (Linux, root). Exits with 1 if Slotkeeper does not recover.")
 final class FaultsCommand implements Callable<Integer> {
     @Option(
             names = "--faults",
@@ -33,7 +35,8 @@ final class FaultsCommand implements Callable<Integer> {
             split = ",",
             defaultValue = "slotkeeper,native-fast,native,sentinel-fast,sentinel",
             converter = VariantConverter.class,
-            description = "Systems to measure. The -fast variants use a 1000 ms timeout, the others their default. Default: ${DEFAULT-VALUE}.")
+            description =
+                    "Systems to measure. The -fast variants use a 1000 ms timeout, the others their default. Default: ${DEFAULT-VALUE}.")
     List<Contender> variants;
 
     @Option(
@@ -57,7 +60,8 @@ final class FaultsCommand implements Callable<Integer> {
             paramLabel = "N",
             defaultValue = "1",
             converter = Bounded.Rounds.class,
-            description = "Number of faults of each kind for the variants with default timeouts. Default: ${DEFAULT-VALUE}.")
+            description =
+                    "Number of faults of each kind for the variants with default timeouts. Default: ${DEFAULT-VALUE}.")
     int slowRounds;
 
     @Option(

@@ -13,7 +13,8 @@ import picocli.CommandLine.Option;
         name = "footprint",
         mixinStandardHelpOptions = true,
         sortOptions = false,
-        description = "Measure the memory and CPU use of the agents and the coordinator, compared with idle Redis nodes. Linux only.")
+        description =
+                "Measure the memory and CPU use of the agents and the coordinator, compared with idle Redis nodes. Linux only.")
 final class FootprintCommand implements Callable<Integer> {
     @Option(
             names = "--shards",

@@ -23,7 +23,8 @@ final class LoadOptions {
             paramLabel = "N",
             defaultValue = "3",
             converter = Bounded.Shards.class,
-            description = "Number of shards in each cluster, 1 to 64. Native Redis Cluster needs 3 for a failover. Default: ${DEFAULT-VALUE}.")
+            description =
+                    "Number of shards in each cluster, 1 to 64. Native Redis Cluster needs 3 for a failover. Default: ${DEFAULT-VALUE}.")
     int shards;
 
     @Option(
@@ -47,7 +48,8 @@ final class LoadOptions {
             paramLabel = "DURATION",
             defaultValue = "1ms",
             converter = DurationConverter.class,
-            description = "Pause of a writer after each acknowledged write; 0ms for none." + " Default: ${DEFAULT-VALUE}.")
+            description =
+                    "Pause of a writer after each acknowledged write; 0ms for none." + " Default: ${DEFAULT-VALUE}.")
     Duration pause;
 
     @Option(
@@ -56,7 +58,8 @@ final class LoadOptions {
             defaultValue = "quickstart",
             converter = ModeConverter.class,
             description =
-                    "quickstart: run all of Slotkeeper in one separate JVM; processes: run one JVM for the coordinator and one for" + " each agent. Default: ${DEFAULT-VALUE}.")
+                    "quickstart: run all of Slotkeeper in one separate JVM; processes: run one JVM for the coordinator and one for"
+                            + " each agent. Default: ${DEFAULT-VALUE}.")
     Mode mode;
 
     @Mixin

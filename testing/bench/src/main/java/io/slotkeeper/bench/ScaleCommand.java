@@ -17,7 +17,9 @@ import picocli.CommandLine.Spec;
         mixinStandardHelpOptions = true,
         sortOptions = false,
         description =
-                "Measure the CPU use, memory and failover time of three coordinators under the traffic of many simulated agents." + " Exits with 1 after a false failover or a missed change. Linux only. Needs three file descriptors for each connection" + " (--lines) and one for each subscriber (ulimit -n).")
+                "Measure the CPU use, memory and failover time of three coordinators under the traffic of many simulated agents."
+                        + " Exits with 1 after a false failover or a missed change. Linux only. Needs three file descriptors for each connection"
+                        + " (--lines) and one for each subscriber (ulimit -n).")
 final class ScaleCommand implements Callable<Integer> {
 
     @Spec
@@ -72,9 +74,11 @@ final class ScaleCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         if (nodes.stream().anyMatch(size -> size % 2 != 0)) {
-            throw new ParameterException(spec.commandLine(), "--nodes takes even numbers, because each shard has two nodes.");
+            throw new ParameterException(
+                    spec.commandLine(), "--nodes takes even numbers, because each shard has two nodes.");
         }
-        return output.measure((session, progress) ->
-                new ScaleBench(nodes, connections, subscribers, Duration.ofSeconds(seconds), kills, progress).run(session));
+        return output.measure((session, progress) -> new ScaleBench(
+                        nodes, connections, subscribers, Duration.ofSeconds(seconds), kills, progress)
+                .run(session));
     }
 }

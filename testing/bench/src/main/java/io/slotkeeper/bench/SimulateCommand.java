@@ -20,7 +20,9 @@ import picocli.CommandLine.Spec;
         mixinStandardHelpOptions = true,
         sortOptions = false,
         description =
-                "Simulate whole clusters in virtual time, one per seed, with faults of every kind, and check the invariants after" + " every step. At the first violation, prints the smallest scenario found that fails in the same way, and" + " exits with 1. With --flaw, exits with 1 if the injected bug is not detected.")
+                "Simulate whole clusters in virtual time, one per seed, with faults of every kind, and check the invariants after"
+                        + " every step. At the first violation, prints the smallest scenario found that fails in the same way, and"
+                        + " exits with 1. With --flaw, exits with 1 if the injected bug is not detected.")
 final class SimulateCommand implements Callable<Integer> {
     @Spec
     CommandSpec spec;
@@ -51,22 +53,21 @@ final class SimulateCommand implements Callable<Integer> {
     @Option(names = "--seed", paramLabel = "SEED", converter = Bounded.Seed.class, description = "Run only this seed.")
     Integer seed;
 
-    @Option(
-            names = "--trace",
-            fallbackValue = "true",
-            description = "With --seed: print every event of the run.")
+    @Option(names = "--trace", fallbackValue = "true", description = "With --seed: print every event of the run.")
     boolean trace;
 
     @Option(
             names = "--flaw",
             paramLabel = "NAME",
-            description = "Inject a deliberate bug, to verify that the checks detect it: one of" + " ${COMPLETION-CANDIDATES}.")
+            description = "Inject a deliberate bug, to verify that the checks detect it: one of"
+                    + " ${COMPLETION-CANDIDATES}.")
     Flaw flaw;
 
     @Option(
             names = "--data-faults",
             fallbackValue = "true",
-            description = "Add data faults: restarts with outdated data, broken replication links, stalled full syncs and full disks.")
+            description =
+                    "Add data faults: restarts with outdated data, broken replication links, stalled full syncs and full disks.")
     boolean dataFaults;
 
     @Mixin

@@ -17,7 +17,8 @@ import picocli.CommandLine.Spec;
         name = "slots",
         mixinStandardHelpOptions = true,
         sortOptions = false,
-        description = "Run JMH benchmarks: computing a key's slot, compared with Jedis and Lettuce, and applying a change to the slot map.")
+        description =
+                "Run JMH benchmarks: computing a key's slot, compared with Jedis and Lettuce, and applying a change to the slot map.")
 final class SlotsBenchCommand implements Callable<Integer> {
     @Spec
     CommandSpec spec;
@@ -27,7 +28,8 @@ final class SlotsBenchCommand implements Callable<Integer> {
             paramLabel = "N",
             defaultValue = "1",
             converter = Bounded.Forks.class,
-            description = "Number of JVMs per benchmark; 0 runs in this JVM, which is faster but less accurate. Default: ${DEFAULT-VALUE}.")
+            description =
+                    "Number of JVMs per benchmark; 0 runs in this JVM, which is faster but less accurate. Default: ${DEFAULT-VALUE}.")
     int forks;
 
     @Option(

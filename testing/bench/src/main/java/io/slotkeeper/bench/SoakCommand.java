@@ -3,8 +3,8 @@ package io.slotkeeper.bench;
 import io.slotkeeper.bench.cluster.BenchSetup;
 import io.slotkeeper.bench.cluster.ProcessesContender;
 import io.slotkeeper.bench.soak.CpuLimits;
-import io.slotkeeper.bench.soak.SoakBench;
 import io.slotkeeper.bench.soak.CpuStress;
+import io.slotkeeper.bench.soak.SoakBench;
 import io.slotkeeper.commandline.DurationConverter;
 import java.time.Duration;
 import java.util.OptionalDouble;
@@ -22,7 +22,9 @@ import picocli.CommandLine.Spec;
         mixinStandardHelpOptions = true,
         sortOptions = false,
         description =
-                "Run a cluster under load while other processes saturate all CPUs, and count failovers, killed servers and" + " refused writes. Exits with 1 if any of these occurs, a map version is missed," + " or a write is lost.")
+                "Run a cluster under load while other processes saturate all CPUs, and count failovers, killed servers and"
+                        + " refused writes. Exits with 1 if any of these occurs, a map version is missed,"
+                        + " or a write is lost.")
 final class SoakCommand implements Callable<Integer> {
     private static final Duration MIN_DURATION = Duration.ofSeconds(1);
     private static final double MIN_CPU_SHARE = 0.01;
@@ -49,7 +51,8 @@ final class SoakCommand implements Callable<Integer> {
             names = "--cpu-limit",
             paramLabel = "SHARE",
             description =
-                    "Limit the coordinator and each agent to this share of a core (0.01 to 1) from their start, like a" + " container's CPU limit. Needs --mode processes, Linux, root and cgroups.")
+                    "Limit the coordinator and each agent to this share of a core (0.01 to 1) from their start, like a"
+                            + " container's CPU limit. Needs --mode processes, Linux, root and cgroups.")
     Double cpuLimit;
 
     @Mixin

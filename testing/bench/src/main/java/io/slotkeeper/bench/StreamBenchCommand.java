@@ -12,7 +12,8 @@ import picocli.CommandLine.Option;
         mixinStandardHelpOptions = true,
         sortOptions = false,
         description =
-                "Measure how fast a slot map change reaches many WebSocket subscribers. Exits with 1 if a subscriber misses a" + " change or receives one twice. Two processes each need one file descriptor per subscriber (ulimit -n).")
+                "Measure how fast a slot map change reaches many WebSocket subscribers. Exits with 1 if a subscriber misses a"
+                        + " change or receives one twice. Two processes each need one file descriptor per subscriber (ulimit -n).")
 final class StreamBenchCommand implements Callable<Integer> {
     private static final int SHARDS = 3;
     private static final int REPLICAS = 1;

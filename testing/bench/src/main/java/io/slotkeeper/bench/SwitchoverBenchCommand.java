@@ -17,7 +17,8 @@ import picocli.CommandLine.Spec;
         mixinStandardHelpOptions = true,
         sortOptions = false,
         description =
-                "Measure how long a planned promotion blocks writes, for Slotkeeper's switchover and native CLUSTER FAILOVER." + " Exits with 1 if a promotion fails or Slotkeeper loses an acknowledged write.")
+                "Measure how long a planned promotion blocks writes, for Slotkeeper's switchover and native CLUSTER FAILOVER."
+                        + " Exits with 1 if a promotion fails or Slotkeeper loses an acknowledged write.")
 final class SwitchoverBenchCommand implements Callable<Integer> {
     private static final int NATIVE_NEEDS_SHARDS = 3;
 
@@ -38,7 +39,8 @@ final class SwitchoverBenchCommand implements Callable<Integer> {
             defaultValue = "1000",
             converter = Bounded.NodeTimeout.class,
             description =
-                    "cluster-node-timeout of the native cluster. For twice this time, its primaries refuse to vote for the same shard" + " again. Default: ${DEFAULT-VALUE}.")
+                    "cluster-node-timeout of the native cluster. For twice this time, its primaries refuse to vote for the same shard"
+                            + " again. Default: ${DEFAULT-VALUE}.")
     int nativeTimeout;
 
     @Mixin

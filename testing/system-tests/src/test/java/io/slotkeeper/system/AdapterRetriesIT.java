@@ -77,7 +77,8 @@ class AdapterRetriesIT extends SingleShardAdapterFixture {
         Future<String> answers = text(redis(RetryPolicy.DEFAULT.withPatience(TIMEOUT))
                 .batch(List.of(cmd(Command.EXISTS, "count"), cmd(Command.INCR, "count"))));
         try (Jedis node = new Jedis(primary.address())) {
-            Await.until(TIMEOUT, () -> "a NOREPLICAS error", () -> node.info("errorstats").contains("NOREPLICAS"));
+            Await.until(TIMEOUT, () -> "a NOREPLICAS error", () -> node.info("errorstats")
+                    .contains("NOREPLICAS"));
         }
 
         setFenced(false);

@@ -103,7 +103,8 @@ final class AgentJvms implements AutoCloseable {
         for (String name : new TreeSet<>(argumentsByName.keySet())) {
             all.addAll(arguments(name, index++, argumentsByName.get(name)));
         }
-        JavaProcess together = JavaProcess.together(logs.resolve(logName + ".log"), heapOf(argumentsByName.size()), all);
+        JavaProcess together =
+                JavaProcess.together(logs.resolve(logName + ".log"), heapOf(argumentsByName.size()), all);
         argumentsByName.keySet().forEach(name -> jvms.put(name, together));
     }
 
@@ -117,7 +118,8 @@ final class AgentJvms implements AutoCloseable {
      */
     void addNodes(String... names) {
         startExtras(
-                "added", Stream.of(names).collect(Collectors.toMap(name -> name, name -> nodeArguments(startNode(name)))));
+                "added",
+                Stream.of(names).collect(Collectors.toMap(name -> name, name -> nodeArguments(startNode(name)))));
     }
 
     private RedisServer startNode(String name) {
@@ -150,7 +152,8 @@ final class AgentJvms implements AutoCloseable {
     private List<String> nodeArguments(RedisServer server) {
         List<String> arguments = new ArrayList<>();
         if (options.overSockets()) {
-            arguments.add("--redis=unix:" + server.options().endpoint().unixSocket().orElseThrow());
+            arguments.add(
+                    "--redis=unix:" + server.options().endpoint().unixSocket().orElseThrow());
             arguments.add("--announce=" + server.address());
         } else {
             arguments.add("--redis=" + server.address());

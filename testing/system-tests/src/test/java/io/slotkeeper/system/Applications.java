@@ -112,8 +112,10 @@ final class Applications implements AutoCloseable {
         run("Lettuce", lettuce(follow(coordinators), RedisURI.create(first.getHost(), first.getPort())));
         run("Vert.x", vertx(follow(coordinators), "redis://" + first));
         run("Spring", spring(follow(coordinators), RedisURI.create(first.getHost(), first.getPort())));
-        running.forEach((name, meter) ->
-                Await.until(SystemCluster.SOON, () -> name + " to get replies; errors: " + meter.errors(), () -> meter.answers() > 300));
+        running.forEach((name, meter) -> Await.until(
+                SystemCluster.SOON,
+                () -> name + " to get replies; errors: " + meter.errors(),
+                () -> meter.answers() > 300));
     }
 
     /** Opens a new subscription, because the applications share nothing. */
@@ -240,7 +242,9 @@ final class Applications implements AutoCloseable {
             System.out.printf(
                     "%s, %s: no reply for %d ms%n", fault, name, meter.longest().toMillis());
             assertThat(meter.errors()).as("%s: errors of %s", fault, name).isEmpty();
-            assertThat(meter.longest()).as("%s: longest outage of %s", fault, name).isLessThan(longest);
+            assertThat(meter.longest())
+                    .as("%s: longest outage of %s", fault, name)
+                    .isLessThan(longest);
         });
     }
 

@@ -135,7 +135,8 @@ class ApplicationsIT {
                         cluster,
                         otherCoordinator.address() + ","
                                 + cluster.server(cluster.primary("s1")).address())) {
-            applications.assertTolerates("coordinators of other clusters", MAX_OUTAGE, () -> Promote.bySwitchover(cluster.rest(), "s3"));
+            applications.assertTolerates(
+                    "coordinators of other clusters", MAX_OUTAGE, () -> Promote.bySwitchover(cluster.rest(), "s3"));
         } finally {
             FreePorts.release(unusedPort);
         }
@@ -160,7 +161,9 @@ class ApplicationsIT {
         String primary = cluster.primary("s1");
         try (Applications applications = Applications.startWithManyThreads(cluster)) {
             applications.assertTolerates(
-                    "an unreachable primary", MAX_OUTAGE.multipliedBy(4), () -> freezeUntilReplaced(cluster, primary, applications));
+                    "an unreachable primary",
+                    MAX_OUTAGE.multipliedBy(4),
+                    () -> freezeUntilReplaced(cluster, primary, applications));
         }
     }
 

@@ -29,8 +29,7 @@ class AtomicMigrationIT {
 
     @BeforeAll
     static void start() {
-        assumeTrue(
-                RedisBinary.find().hasAtomicMigration(), "requires atomic slot migration (Valkey 9 or Redis 8.4)");
+        assumeTrue(RedisBinary.find().hasAtomicMigration(), "requires atomic slot migration (Valkey 9 or Redis 8.4)");
         cluster = SystemCluster.start(SystemOptions.of("atomic", 3, 1).withCoordinatorFlags("--migrate-atomic"));
     }
 

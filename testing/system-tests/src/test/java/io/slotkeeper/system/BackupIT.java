@@ -112,7 +112,8 @@ class BackupIT {
         String small = other.primary("s1");
         try (RedisProbe probe = other.probe(small)) {
             probe.command("CONFIG", "SET", "maxmemory", "10000000");
-            assertThat(other.cli("restore", backup.toString()).err()).contains("Nothing was restored: shard s1 would receive");
+            assertThat(other.cli("restore", backup.toString()).err())
+                    .contains("Nothing was restored: shard s1 would receive");
             probe.command("CONFIG", "SET", "maxmemory", "0");
             assertThat(probe.dbSize()).isZero();
         }

@@ -190,7 +190,7 @@ class BadInputIT implements PrintLogs.Source {
                     .contains(remedy);
         }));
         Await.asserted(
-                SystemCluster.SOON, () -> assertThat(cluster.coordinator().output())
-                        .contains("127.0.0.1:" + port + " of agent " + agent));
+                SystemCluster.SOON,
+                () -> assertThat(cluster.coordinator().output()).contains("127.0.0.1:" + port + " of agent " + agent));
     }
 }

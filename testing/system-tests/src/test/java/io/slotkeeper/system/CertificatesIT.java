@@ -93,7 +93,9 @@ class CertificatesIT implements PrintLogs.Source {
             assertThat(own).as(name).noneMatch(Visitor::isServedAt);
             guarded.addAll(secured);
         }
-        assertThat(Visitor.withNothing().letInAt(guarded)).as("without a certificate").isEmpty();
+        assertThat(Visitor.withNothing().letInAt(guarded))
+                .as("without a certificate")
+                .isEmpty();
         assertThat(Visitor.with(foreign, ClusterRole.COORDINATOR).letInAt(guarded))
                 .as("with a certificate of another CA")
                 .isEmpty();

@@ -120,7 +120,9 @@ final class ClusterChecks {
             cluster.password().ifPresent(secret -> builder.environment().put("REDISCLI_AUTH", secret));
             Process check = builder.start();
             String output = new String(check.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-            assertThat(check.waitFor(20, TimeUnit.SECONDS)).as("redis-cli exits").isTrue();
+            assertThat(check.waitFor(20, TimeUnit.SECONDS))
+                    .as("redis-cli exits")
+                    .isTrue();
             assertThat(check.exitValue()).as(output).isZero();
             assertThat(output)
                     .contains("[OK] All nodes agree about slots configuration.")

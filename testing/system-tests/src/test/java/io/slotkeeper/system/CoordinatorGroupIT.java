@@ -259,7 +259,8 @@ class CoordinatorGroupIT {
             if (!leader.equals(lost)) {
                 cluster.coordinator(leader).kill9();
                 Await.until(
-                        SystemCluster.SOON, () -> "a leader elected with the replacement's vote", () -> leaderSeenBy(lost)
+                        SystemCluster.SOON, () -> "a leader elected with the replacement's vote", () -> leaderSeenBy(
+                                        lost)
                                 .filter(next -> !next.equals(leader))
                                 .isPresent());
             }
@@ -308,7 +309,8 @@ class CoordinatorGroupIT {
                 "--http-port=" + FreePorts.reserve(),
                 "--cluster-port=" + FreePorts.reserve(),
                 "--bridge-port=0");
-        assertRefused(cluster.coordinators().start(id, elsewhere), "another coordinator with the id " + id + " is running");
+        assertRefused(
+                cluster.coordinators().start(id, elsewhere), "another coordinator with the id " + id + " is running");
     }
 
     private static void assertRefused(JavaProcess process, String reason) {

@@ -47,7 +47,9 @@ final class CoordinatorJvms implements AutoCloseable {
         }
 
         int control() {
-            return cluster + CONTROL_PORT_OFFSET <= 65_535 ? cluster + CONTROL_PORT_OFFSET : cluster - CONTROL_PORT_OFFSET;
+            return cluster + CONTROL_PORT_OFFSET <= 65_535
+                    ? cluster + CONTROL_PORT_OFFSET
+                    : cluster - CONTROL_PORT_OFFSET;
         }
 
         Ports moved() {

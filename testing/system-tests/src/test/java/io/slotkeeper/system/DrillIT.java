@@ -62,7 +62,8 @@ class DrillIT {
     private void assertNothingHappensWithoutConfirmation() {
         CommandRun plan = drill("crash-primary", "hang-replica", "--dry-run");
         assertThat(plan.code()).as(plan.err()).isZero();
-        assertThat(plan.out()).contains("Would inject these faults", "crash-primary", "s1 a", "hang-replica", "slotkeeper:drill:*");
+        assertThat(plan.out())
+                .contains("Would inject these faults", "crash-primary", "s1 a", "hang-replica", "slotkeeper:drill:*");
         assertThat(Json.parse(drill("switchover", "--dry-run", "-ojson").out()).path("plan"))
                 .hasSize(1);
         CommandRun unconfirmed = drill("crash-primary");

@@ -173,7 +173,8 @@ class EmptyRestartIT implements PrintLogs.Source {
     private KeyLossDetector restoreLossDetector() throws IOException {
         CoordinatorClient client =
                 new CoordinatorClient(List.of(URI.create(cluster.rest().base())));
-        return new KeyLossDetector(new RestoreTarget(client, new NodeAccess(RedisAccess.none(), Optional.empty(), false)));
+        return new KeyLossDetector(
+                new RestoreTarget(client, new NodeAccess(RedisAccess.none(), Optional.empty(), false)));
     }
 
     /** By default Redis saves an RDB periodically, and restarts from the last one. */
@@ -276,7 +277,8 @@ class EmptyRestartIT implements PrintLogs.Source {
         cluster.awaitCoordinator();
         Await.until(
                 SystemCluster.SOON,
-                () -> successor + " as primary of " + shard + ": " + cluster.rest().get("/v1/status"),
+                () -> successor + " as primary of " + shard + ": "
+                        + cluster.rest().get("/v1/status"),
                 () -> cluster.primary(shard).equals(successor));
         cluster.heal();
         HistoryChecker.Report report = new HistoryChecker(cluster.addresses()).check(history);

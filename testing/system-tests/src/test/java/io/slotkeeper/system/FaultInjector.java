@@ -90,7 +90,8 @@ final class FaultInjector {
                 }
             }
             case RESTART_IN_MAINTENANCE -> inMaintenance(() -> restart(hosts.primary()));
-            case FORCED_SWITCHOVER_BY_HAND -> manualCommands.send(any(hosts.replicas()), "CLUSTER", "FAILOVER", "FORCE");
+            case FORCED_SWITCHOVER_BY_HAND ->
+                manualCommands.send(any(hosts.replicas()), "CLUSTER", "FAILOVER", "FORCE");
             case SWITCHOVER_BY_HAND -> manualCommands.send(any(hosts.replicas()), "CLUSTER", "FAILOVER");
             case TAKEOVER_BY_HAND -> manualCommands.send(any(hosts.replicas()), "CLUSTER", "FAILOVER", "TAKEOVER");
             case REPLICATE_BY_HAND ->
@@ -98,7 +99,8 @@ final class FaultInjector {
             case RESET_OF_REPLICA_BY_HAND -> manualCommands.send(any(hosts.replicas()), "CLUSTER", "RESET");
             case PAUSE_BY_HAND -> manualCommands.send(hosts.primary(), "CLIENT", "PAUSE", any(STALL_MILLIS));
             case SHUTDOWN_BY_HAND -> manualCommands.send(hosts.primary(), "SHUTDOWN", "SAVE");
-            case LONG_SCRIPT -> manualCommands.send(hosts.primary(), "EVAL", ManualCommands.BUSY_SCRIPT, "0", any(STALL_MILLIS));
+            case LONG_SCRIPT ->
+                manualCommands.send(hosts.primary(), "EVAL", ManualCommands.BUSY_SCRIPT, "0", any(STALL_MILLIS));
             case CUT -> cut(network -> network.cut(cluster.host(hosts.primary())));
             case CUT_INWARDS -> cut(network -> network.cutIn(cluster.host(hosts.primary())));
             case CUT_OUTWARDS -> cut(network -> network.cutOut(cluster.host(hosts.primary())));

@@ -129,7 +129,9 @@ class ForeignChangeIT {
 
     private static SystemCluster startRedis84Cluster(String name) {
         Optional<RedisBinary> hiding = RedisBinary.find(binary -> binary.hasAtomicMigration() && !binary.isValkey());
-        assumeTrue(hiding.isPresent(), "requires Redis 8.4 or later; add its path to " + RedisBinary.EXTRA_SERVERS_VARIABLE);
+        assumeTrue(
+                hiding.isPresent(),
+                "requires Redis 8.4 or later; add its path to " + RedisBinary.EXTRA_SERVERS_VARIABLE);
         return SystemCluster.start(
                 SystemOptions.of(name, 2, 0).withBinary(hiding.orElseThrow()).inOneJvm());
     }

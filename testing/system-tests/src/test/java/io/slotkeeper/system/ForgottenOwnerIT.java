@@ -21,7 +21,9 @@ class ForgottenOwnerIT {
     @Test
     void theOwnerLosesNoKeyWhenTheSourceRestartsFromAnOldRdb() {
         Optional<RedisBinary> server = RedisBinary.find(binary -> binary.isValkey() || binary.major() >= 8);
-        assumeTrue(server.isPresent(), "requires Valkey or Redis 8; add its path to " + RedisBinary.EXTRA_SERVERS_VARIABLE);
+        assumeTrue(
+                server.isPresent(),
+                "requires Valkey or Redis 8; add its path to " + RedisBinary.EXTRA_SERVERS_VARIABLE);
         SystemOptions options = SystemOptions.of("forgotten", 3, 0)
                 .withBinary(server.orElseThrow())
                 .inOneJvm();

@@ -100,7 +100,8 @@ class GroupStormIT {
         Await.asserted(SystemCluster.START, () -> {
             cluster.startMissing();
             CommandResult result = cluster.cli("coordinator", "remove", id);
-            assertThat(result.out() + result.err()).containsAnyOf("was removed from the group", "there is no coordinator");
+            assertThat(result.out() + result.err())
+                    .containsAnyOf("was removed from the group", "there is no coordinator");
         });
         cluster.coordinators().remove(id);
     }

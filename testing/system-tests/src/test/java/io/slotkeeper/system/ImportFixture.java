@@ -40,7 +40,8 @@ abstract class ImportFixture {
     @BeforeAll
     void startCluster() {
         RedisBinary binary = RedisBinary.find(kind)
-                .orElseGet(() -> Assumptions.abort("needs " + name + ": name it in " + RedisBinary.EXTRA_SERVERS_VARIABLE));
+                .orElseGet(() ->
+                        Assumptions.abort("needs " + name + ": name it in " + RedisBinary.EXTRA_SERVERS_VARIABLE));
         cluster = SystemCluster.start(SystemOptions.of(name, 1, 0).inOneJvm().withBinary(binary));
     }
 

@@ -115,8 +115,7 @@ class ImportIT {
             try (JavaProcess first = JavaProcess.slotkeeper(log, List.of(), arguments)) {
                 first.awaitOutput(INITIAL_COPY_DONE, SystemCluster.SOON);
             }
-            assertThat(cluster.cli("import", address, "--cut-over").err())
-                    .contains("is unfinished", "--resume");
+            assertThat(cluster.cli("import", address, "--cut-over").err()).contains("is unfinished", "--resume");
 
             List<String> again = List.of(
                     "import",
@@ -305,7 +304,8 @@ class ImportIT {
             assertThat(importing.awaitExit(SystemCluster.SOON))
                     .as(importing.output())
                     .isEqualTo(1);
-            assertThat(importing.output()).contains("has become a replica: import from its primary, 127.0.0.1:" + primary);
+            assertThat(importing.output())
+                    .contains("has become a replica: import from its primary, 127.0.0.1:" + primary);
             assertThat(probe.config("min-replicas-to-write")).isEqualTo("0");
             FreePorts.release(primary);
         }

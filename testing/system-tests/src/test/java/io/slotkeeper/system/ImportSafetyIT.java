@@ -135,7 +135,8 @@ class ImportSafetyIT extends ImportFixture {
             target.zrem("same-zset", LARGE);
 
             assertThat(running.cutOver())
-                    .contains("Failed: The cutover was not performed: 9 keys differ", "'missing': missing in the cluster")
+                    .contains(
+                            "Failed: The cutover was not performed: 9 keys differ", "'missing': missing in the cluster")
                     .contains("'surplus': not in the source", "'ttl': the TTL differs", "'type': the type differs")
                     .doesNotContain("'same-");
         }

@@ -106,8 +106,8 @@ final class JavaProcess implements AutoCloseable {
     JavaProcess awaitOutput(String text, Duration timeout) {
         Await.until(timeout, () -> "'" + text + "' in the output of " + log.getFileName() + ":\n" + output(), () -> {
             if (!output().contains(text) && !process.isAlive()) {
-                throw new AssertionError(log.getFileName() + " exited with code " + process.exitValue() + " before it printed '"
-                        + text + "':\n" + output());
+                throw new AssertionError(log.getFileName() + " exited with code " + process.exitValue()
+                        + " before it printed '" + text + "':\n" + output());
             }
             return output().contains(text);
         });

@@ -74,7 +74,8 @@ class LettuceRetriesIT extends SingleShardAdapterFixture {
         int unusedPort = FreePorts.reserve();
         try {
             coordinator.skipTo(
-                    ScriptedCoordinator.node("f".repeat(40), new HostAndPort("127.0.0.1", unusedPort)), nodeJson(primary));
+                    ScriptedCoordinator.node("f".repeat(40), new HostAndPort("127.0.0.1", unusedPort)),
+                    nodeJson(primary));
             Awaitility.await().until(() -> client.getPartitions().getPartition("127.0.0.1", unusedPort) != null);
             client.refreshPartitions();
 
@@ -171,6 +172,9 @@ class LettuceRetriesIT extends SingleShardAdapterFixture {
                         0,
                         -1);
 
-        assertThat(elements).failsWithin(TIMEOUT).withThrowableThat().withCauseInstanceOf(OutcomeUnknownException.class);
+        assertThat(elements)
+                .failsWithin(TIMEOUT)
+                .withThrowableThat()
+                .withCauseInstanceOf(OutcomeUnknownException.class);
     }
 }

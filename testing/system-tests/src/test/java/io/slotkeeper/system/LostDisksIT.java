@@ -48,7 +48,8 @@ class LostDisksIT implements PrintLogs.Source {
             arguments.addAll(List.of("restore", backup.toString()));
             CommandRun restored = CommandRun.of(arguments.toArray(String[]::new));
             assertThat(restored.code()).as(restored.toString()).isZero();
-            assertThat(CommandRun.of(arguments.toArray(String[]::new)).err()).contains("it already contains a coordinator's Raft log");
+            assertThat(CommandRun.of(arguments.toArray(String[]::new)).err())
+                    .contains("it already contains a coordinator's Raft log");
             cluster.restartCoordinator();
             adopt("observing", "Slotkeeper is observing");
             assertThat(cluster.history(0))

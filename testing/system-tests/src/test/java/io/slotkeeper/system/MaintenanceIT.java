@@ -27,7 +27,8 @@ class MaintenanceIT {
                 .contains("shard s1 are paused");
         cluster.server(victim).kill9();
         cluster.awaitHistory(entries, "s1", "DECISION_NOTED", "MAINTENANCE_PAUSE");
-        Await.throughout(OBSERVATION_TIME, () -> assertThat(cluster.primary("s1")).isEqualTo(victim));
+        Await.throughout(
+                OBSERVATION_TIME, () -> assertThat(cluster.primary("s1")).isEqualTo(victim));
         assertThat(cluster.rest().get("/v1/status").path("pauses"))
                 .singleElement()
                 .satisfies(pause -> assertThat(pause.path("reason").asText()).isEqualTo("new kernel"));

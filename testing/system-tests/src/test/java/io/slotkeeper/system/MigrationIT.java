@@ -131,7 +131,9 @@ class MigrationIT {
                     TIMEOUT,
                     () -> operation(cluster, id).toString(),
                     () -> System.nanoTime() - moment >= 0 || !isRunning(cluster, id));
-            assertThat(isRunning(cluster, id)).as("the migration is still running at the time of the kill").isTrue();
+            assertThat(isRunning(cluster, id))
+                    .as("the migration is still running at the time of the kill")
+                    .isTrue();
             victim.kill(cluster, pair);
             if (victim == Victim.LEADER) {
                 cluster.restartCoordinator();

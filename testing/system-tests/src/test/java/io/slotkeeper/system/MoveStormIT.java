@@ -140,7 +140,8 @@ class MoveStormIT {
             // Key-by-key migration gives a weaker guarantee: deleted keys may reappear.
             storm.startWrites();
         }
-        OptionalLong operationId = start == Start.BY_A_TOOL ? OptionalLong.empty() : OptionalLong.of(requestMigration(cluster, pair));
+        OptionalLong operationId =
+                start == Start.BY_A_TOOL ? OptionalLong.empty() : OptionalLong.of(requestMigration(cluster, pair));
         storm.sleepUpTo(600);
         if (start == Start.PAUSED || start == Start.ABORTED) {
             control(cluster, operationId.orElseThrow(), start == Start.PAUSED ? "--pause" : "--abort");

@@ -241,7 +241,9 @@ class MovingKeysIT {
             assertThat(target.command("HLEN", key("hash"))).isEqualTo(1024L * HASH_MEGABYTES);
             target.command("DEL", key("hash"));
         }
-        assertThat(cluster.primary(from)).as("the source was not failed over as hung").isEqualTo(primary);
+        assertThat(cluster.primary(from))
+                .as("the source was not failed over as hung")
+                .isEqualTo(primary);
         ClusterChecks.assertServes(cluster, 3, 1);
     }
 

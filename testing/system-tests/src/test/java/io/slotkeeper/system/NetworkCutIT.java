@@ -38,7 +38,8 @@ class NetworkCutIT {
     }
 
     private static void assertReplacedAfter(SystemCluster cluster, BiFunction<TestNetwork, Host, Long> cut) {
-        try (FaultWorkload workload = FaultWorkload.start(cluster).writeToReplica("s1").localWriter("s1")) {
+        try (FaultWorkload workload =
+                FaultWorkload.start(cluster).writeToReplica("s1").localWriter("s1")) {
             long fault = cut.apply(cluster.network(), cluster.host(workload.primary("s1")));
             Duration writable = workload.awaitReplicaWritable("s1", fault);
             Duration last = workload.stopLocalWriter("s1", fault);

@@ -99,7 +99,9 @@ class PartialCutoverIT implements PrintLogs.Source {
     @ValueSource(booleans = {true, false})
     void aSlotComesBackWithAllKeysToAShardThatGaveItAwayAtomically(boolean given) {
         Optional<RedisBinary> server = RedisBinary.find(binary -> binary.hasAtomicMigration() && !binary.isValkey());
-        assumeTrue(server.isPresent(), "requires Redis 8.4 or later; add its path to " + RedisBinary.EXTRA_SERVERS_VARIABLE);
+        assumeTrue(
+                server.isPresent(),
+                "requires Redis 8.4 or later; add its path to " + RedisBinary.EXTRA_SERVERS_VARIABLE);
         start(server.orElseThrow(), 1);
         for (String shard : List.of("s2", "s1")) {
             CommandResult moved = cluster.cli("move", "--slots", Integer.toString(SLOT), "--to", shard);
@@ -170,7 +172,10 @@ class PartialCutoverIT implements PrintLogs.Source {
     }
 
     private void assertCompletesWithAllKeys(String operation) {
-        Await.until(SystemCluster.SOON, () -> cluster.rest().get(operation).toString(), () -> resumeAndCheckDone(operation));
+        Await.until(
+                SystemCluster.SOON,
+                () -> cluster.rest().get(operation).toString(),
+                () -> resumeAndCheckDone(operation));
         try (RedisProbe owner = cluster.probe(cluster.primary("s2"))) {
             assertThat(owner.get(MOVING)).isEqualTo(MOVING);
             assertThat(owner.get(STAYING)).isEqualTo(STAYING);

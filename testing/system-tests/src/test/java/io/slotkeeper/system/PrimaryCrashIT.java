@@ -53,7 +53,8 @@ class PrimaryCrashIT {
         String successorId = cluster.nodeId(successor);
 
         long killed = cluster.server(former).kill9();
-        Ack first = load.awaitAckFromOtherNode(cluster.server(former).address(), killed, slot -> owns(before, slot), BOUND);
+        Ack first =
+                load.awaitAckFromOtherNode(cluster.server(former).address(), killed, slot -> owns(before, slot), BOUND);
         System.out.printf(
                 "%s: first write after kill -9 of %s acknowledged after %.1f ms%n",
                 shard, former, (first.times().acked() - killed) / 1e6);

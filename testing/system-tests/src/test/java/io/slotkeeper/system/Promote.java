@@ -44,8 +44,10 @@ final class Promote {
 
     /** Runs a command that promotes a replica, and returns its first result that is not a temporary refusal. */
     static CommandResult byCommand(SystemCluster cluster, String... arguments) {
-        return Await.value(SystemCluster.SOON, () -> String.join(" ", arguments), () -> Optional.of(cluster.cli(arguments))
-                .filter(result -> result.code() == 0 || RETRYABLE_CODES.stream().noneMatch(result.toString()::contains)));
+        return Await.value(
+                SystemCluster.SOON, () -> String.join(" ", arguments), () -> Optional.of(cluster.cli(arguments))
+                        .filter(result ->
+                                result.code() == 0 || RETRYABLE_CODES.stream().noneMatch(result.toString()::contains)));
     }
 
     private static JsonNode by(String kind, Rest rest, String shard, String body) {
@@ -71,7 +73,7 @@ final class Promote {
      * Returns whether a switchover timed out and was rolled back. The same code is also used for a partitioned replica,
      * and that case may lose writes.
      */
-    private static boolean isRolledBack(Rest.Response answer) {
+                && answer.body().path("detail").asText().matches("(?s).*was (rolled back|undone).*");
         return answer.code().equals("TIMED_OUT")
                 && answer.body().path("detail").asText().contains("was rolled back");
     }

@@ -70,7 +70,8 @@ class ScalingStormIT {
         SystemCluster cluster = storm.cluster();
         List<String> shards = storm.shuffled(cluster.shards());
         storm.saveAndChangeKeys(shards.get(0), step);
-        long id = startOperation(cluster, "add-shard", "--nodes", spares.primary() + "," + String.join(",", spares.replicas()));
+        long id = startOperation(
+                cluster, "add-shard", "--nodes", spares.primary() + "," + String.join(",", spares.replicas()));
         String added = Await.value(
                 SystemCluster.START, () -> operation(cluster, id).toString(), () -> cluster.shards().stream()
                         .filter(shard -> !shards.contains(shard))

@@ -122,7 +122,8 @@ public final class SlotkeeperJvm {
     private static final class Archive {
         static final List<String> OPTIONS = SKIP_ARCHIVE || entries().anyMatch(Files::isDirectory)
                 ? List.of()
-                : List.of("-XX:SharedArchiveFile=" + ensureWritten(Path.of("target", "servers-" + buildHash() + ".jsa")));
+                : List.of(
+                        "-XX:SharedArchiveFile=" + ensureWritten(Path.of("target", "servers-" + buildHash() + ".jsa")));
 
         private static Path ensureWritten(Path archive) {
             Path lock = Path.of("target", "servers.lock");

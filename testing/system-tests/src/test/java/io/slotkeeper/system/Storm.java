@@ -137,7 +137,8 @@ final class Storm implements AutoCloseable {
     void injectDuringMigration(int round, String excluded) {
         MigrationIT.Pair pair = MigrationIT.pair(cluster);
         List<Hosts> ends = shuffled(List.of(hosts(pair.from()), hosts(pair.to())));
-        List<StormFault> both = List.of(anyFaultBut(excluded), anyFaultBut(excluded)).subList(0, any(List.of(1, 2)));
+        List<StormFault> both =
+                List.of(anyFaultBut(excluded), anyFaultBut(excluded)).subList(0, any(List.of(1, 2)));
         boolean moves = random.nextBoolean();
         System.out.println("round " + round + ": " + both + " of " + ends + (moves ? " during " + pair : ""));
         sleepUpTo(1000);

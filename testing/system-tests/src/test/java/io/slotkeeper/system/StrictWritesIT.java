@@ -60,7 +60,10 @@ class StrictWritesIT implements PrintLogs.Source {
     @BeforeEach
     void awaitStrictMode() {
         cluster.heal();
-        Await.until(SystemCluster.SOON, () -> "min-replicas-to-write to be 1", () -> requiredReplicas(cluster.primary("s1")) == 1);
+        Await.until(
+                SystemCluster.SOON,
+                () -> "min-replicas-to-write to be 1",
+                () -> requiredReplicas(cluster.primary("s1")) == 1);
     }
 
     private static int requiredReplicas(String agent) {
@@ -138,7 +141,10 @@ class StrictWritesIT implements PrintLogs.Source {
             System.out.printf("Strict: failed over in %.0f ms%n", (System.nanoTime() - killed) / 1e6);
         }
         cluster.heal();
-        Await.until(SystemCluster.SOON, () -> "the new primary to require a replica", () -> requiredReplicas(successor) == 1);
+        Await.until(
+                SystemCluster.SOON,
+                () -> "the new primary to require a replica",
+                () -> requiredReplicas(successor) == 1);
         assertThat(requiredReplicas(former)).isZero();
     }
 
@@ -151,10 +157,13 @@ class StrictWritesIT implements PrintLogs.Source {
     @FaultTest
     void theAgentIsKilledJustBeforeItsHostIsCutOff() {
         assumeThat(TestNetwork.missing()).as("test networks").isEmpty();
-        try (FaultWorkload workload = FaultWorkload.start(cluster).writeToReplica("s1").localWriter("s1")) {
+        try (FaultWorkload workload =
+                FaultWorkload.start(cluster).writeToReplica("s1").localWriter("s1")) {
             String former = workload.primary("s1");
             Await.until(
-                    SystemCluster.START, () -> "a strict primary without its agent", () -> tryKillAgentWhileStrict(former));
+                    SystemCluster.START,
+                    () -> "a strict primary without its agent",
+                    () -> tryKillAgentWhileStrict(former));
             long fault = cluster.network().cut(cluster.host(former));
             Duration writable = workload.awaitReplicaWritable("s1", fault);
             FaultTimings.add("agent killed, then cut off: writable outside", writable, WRITABLE);

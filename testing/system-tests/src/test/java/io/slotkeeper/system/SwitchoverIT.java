@@ -50,8 +50,9 @@ class SwitchoverIT {
      */
     private static double switchOver(SystemCluster cluster, String shard, boolean named) {
         String successor = cluster.replicas(shard).get(0);
-        JsonNode answer =
-                named ? Promote.bySwitchover(cluster.rest(), shard, successor) : Promote.bySwitchover(cluster.rest(), shard);
+        JsonNode answer = named
+                ? Promote.bySwitchover(cluster.rest(), shard, successor)
+                : Promote.bySwitchover(cluster.rest(), shard);
         assertThat(answer.path("primary").path("id").asText()).isEqualTo(cluster.nodeId(successor));
         return answer.path("blockedMillis").asDouble();
     }
@@ -67,8 +68,8 @@ class SwitchoverIT {
             cluster.awaitReplicated("s1");
             long since = cluster.historyEnd();
 
-            CompletableFuture<?> busy =
-                    CompletableFuture.runAsync(() -> primary.command("EVAL", ManualCommands.BUSY_SCRIPT, "0", BUSY_MILLIS));
+            CompletableFuture<?> busy = CompletableFuture.runAsync(
+                    () -> primary.command("EVAL", ManualCommands.BUSY_SCRIPT, "0", BUSY_MILLIS));
             replica.command("CLUSTER", "FAILOVER", "TAKEOVER");
             busy.join();
 

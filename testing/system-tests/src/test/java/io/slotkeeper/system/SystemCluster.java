@@ -173,7 +173,8 @@ final class SystemCluster extends ClusterRestView implements AutoCloseable {
     /** Follows the slot map with the command line's client, which is given all coordinators. */
     SlotMapFollower follow(long since) {
         List<URI> all = coordinators.bases().stream().map(URI::create).toList();
-        return new SlotMapFollower(new CoordinatorClient(all), since, notice -> System.out.println("stream: " + notice));
+        return new SlotMapFollower(
+                new CoordinatorClient(all), since, notice -> System.out.println("stream: " + notice));
     }
 
     int httpPort() {

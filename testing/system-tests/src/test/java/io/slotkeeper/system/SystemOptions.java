@@ -197,7 +197,8 @@ final class SystemOptions implements Cloneable {
         // Release 0.2.0 does not form a cluster from fenced nodes.
         boolean bootGuard = release.launcher().isEmpty();
         return defaults -> {
-            RedisServerOptions options = hostLayout.host("a" + agents.incrementAndGet())
+            RedisServerOptions options = hostLayout
+                    .host("a" + agents.incrementAndGet())
                     .map(defaults::withHost)
                     .orElse(defaults)
                     .withLine(binary.debugLine())

@@ -124,7 +124,7 @@ class TlsIT implements PrintLogs.Source {
             for (int i = 0; i < 2; i++) {
                 CommandRun saved = run(login, "backup", "--keep=1", "--to=" + backups);
                 assertThat(saved.code()).as(saved.toString()).isZero();
-                assertThat(saved.err()).contains("now holds 1 backups");
+                assertThat(saved.err()).containsPattern("Backups in .*: 1\\.");
                 Await.sleepUntilElapsed(System.nanoTime(), Duration.ofSeconds(1));
             }
             node.command("DEL", key(SAVED, 7));

@@ -46,7 +46,8 @@ class TopologyPortIT {
         ClusterChecks.assertCleanForRedisCli(cluster, cluster.coordinators().topology("c1"));
     }
 
-    private static String redisCli(SystemCluster cluster, String... arguments) throws IOException, InterruptedException {
+    private static String redisCli(SystemCluster cluster, String... arguments)
+            throws IOException, InterruptedException {
         HostAndPort topology = cluster.coordinators().topology("c1");
         List<String> command = Stream.concat(
                         Stream.of("redis-cli", "-h", topology.getHost(), "-p", Integer.toString(topology.getPort())),
@@ -145,8 +146,9 @@ class TopologyPortIT {
             Await.until(SystemCluster.SOON, () -> "a name in " + cluster.shard("s3"), () -> externalHost(cluster, agent)
                     .equals("node.example"));
             node.command("CONFIG", "SET", "cluster-announce-hostname", "");
-            Await.until(SystemCluster.SOON, () -> "no name in " + cluster.shard("s3"), () -> externalHost(cluster, agent)
-                    .isEmpty());
+            Await.until(
+                    SystemCluster.SOON, () -> "no name in " + cluster.shard("s3"), () -> externalHost(cluster, agent)
+                            .isEmpty());
         }
     }
 

@@ -79,8 +79,9 @@ class TruncatedAofIT implements PrintLogs.Source {
         try (RedisProbe probe = cluster.probe(primary)) {
             Await.asserted(SystemCluster.SOON, () -> assertThat(probe.command("GET", "k"))
                     .isEqualTo("old"));
-            Await.throughout(LONGER_THAN_A_PEER_LEASE_REQUEST, () -> assertThatThrownBy(() -> probe.command("SET", "other", "1"))
-                    .hasMessageContaining("NOREPLICAS"));
+            Await.throughout(
+                    LONGER_THAN_A_PEER_LEASE_REQUEST, () -> assertThatThrownBy(() -> probe.command("SET", "other", "1"))
+                            .hasMessageContaining("NOREPLICAS"));
         }
         cluster.heal();
 

@@ -42,7 +42,10 @@ class ValkeyIT {
                         .fill("moved", MigrationIT.slots(), 5, 1)) {
             String former = cluster.primary("s2");
             long id = MigrationIT.move(cluster, "s2", 50);
-            Await.until(SystemCluster.SOON, () -> "the IMPORTING state in nodes.conf", () -> hasSavedImportingState(cluster.server(former)));
+            Await.until(
+                    SystemCluster.SOON,
+                    () -> "the IMPORTING state in nodes.conf",
+                    () -> hasSavedImportingState(cluster.server(former)));
             cluster.server(former).kill9();
             Await.until(SystemCluster.SOON, () -> "a successor", () -> !former.equals(cluster.primary("s2")));
             cluster.agent(former).kill9();

@@ -108,7 +108,8 @@ public record Certificates(Path authority, Path certificate, Path key, SslOption
         List<String> command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "keytool").toString(), "-genkeypair"));
         command.addAll(FAST_OPTIONS);
-        command.addAll(List.of("-storetype", STORE, "-keystore", store(directory).toString(), "-storepass", PASSWORD));
+        command.addAll(
+                List.of("-storetype", STORE, "-keystore", store(directory).toString(), "-storepass", PASSWORD));
         command.addAll(List.of("-keyalg", "EC", "-groupname", "secp256r1", "-validity", "7"));
         command.addAll(List.of("-alias", alias, "-dname", subject));
         command.addAll(List.of(more));

@@ -157,7 +157,8 @@ public final class WriteLoad implements AutoCloseable {
         while (result.isEmpty()) {
             writers.forEach(Writer::rethrow);
             if (System.nanoTime() - deadline > 0 || Thread.currentThread().isInterrupted()) {
-                throw new AssertionError("Timed out after " + timeout + " waiting for " + description + "; failed attempts: " + history().errors());
+                throw new AssertionError("Timed out after " + timeout + " waiting for " + description
+                        + "; failed attempts: " + history().errors());
             }
             LockSupport.parkNanos(POLL_NANOS);
             result = condition.get();

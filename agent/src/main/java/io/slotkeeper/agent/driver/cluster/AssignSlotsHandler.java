@@ -84,7 +84,8 @@ final class AssignSlotsHandler implements CommandHandler<SlotCommand.AssignSlots
     }
 
     private Outcome verifyOwnership(SlotSet slots, Outcome outcome) {
-        SlotSet missing = slots.minus(node.state().view().map(ReportedNodeState::slots).orElse(SlotSet.empty()));
+        SlotSet missing =
+                slots.minus(node.state().view().map(ReportedNodeState::slots).orElse(SlotSet.empty()));
         if (missing.isEmpty()) {
             return Outcome.DONE.markFresh();
         }

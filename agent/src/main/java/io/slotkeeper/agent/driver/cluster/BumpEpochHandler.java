@@ -45,6 +45,7 @@ final class BumpEpochHandler implements CommandHandler<AgentCommand.BumpEpoch> {
         }
         return EpochReply.parse(reply.text()).orElse(0) > above
                 ? Outcome.DONE
-                : Outcome.failed("the node needs a config epoch above " + above + " but replied " + reply.text() + "; it will take a higher epoch once it learns of a node that has one");
+                : Outcome.failed("the node needs a config epoch above " + above + " but replied " + reply.text()
+                        + "; it will take a higher epoch once it learns of a node that has one");
     }
 }

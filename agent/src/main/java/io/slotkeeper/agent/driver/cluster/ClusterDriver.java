@@ -27,9 +27,9 @@ import io.slotkeeper.agent.slots.ScanSlotsHandler;
 import io.slotkeeper.agent.slots.SetSlotsHandler;
 import io.slotkeeper.agent.slots.SlotLanes;
 import io.slotkeeper.agent.slots.TakeSlotsHandler;
-import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.CommandType;
+import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.slotkeeper.core.protocol.SlotCommand;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -117,7 +117,8 @@ public final class ClusterDriver implements NodeDriver {
         SideConnection firstLane = new SideConnection(vertx, options);
         NodeCommands slotStateConnection = new ServingNode(firstLane);
         SlotLanes lanes = new SlotLanes(vertx, options, firstLane);
-        registry.on(CommandType.TAKE_SLOTS, SlotCommand.TakeSlots.class, new TakeSlotsHandler(node, slotStateConnection));
+        registry.on(
+                CommandType.TAKE_SLOTS, SlotCommand.TakeSlots.class, new TakeSlotsHandler(node, slotStateConnection));
         registry.on(CommandType.DISOWN_SLOTS, SlotCommand.DisownSlots.class, new DisownSlotsHandler(node));
         registry.on(CommandType.SET_SLOTS, SlotCommand.SetSlots.class, new SetSlotsHandler(vertx, node, lanes));
         registry.on(CommandType.MOVE_KEYS, SlotCommand.MoveKeys.class, new MoveKeysHandler(vertx, options, side, node));
@@ -127,19 +128,26 @@ public final class ClusterDriver implements NodeDriver {
                 CommandType.COPY_SLOTS,
                 SlotCommand.CopySlots.class,
                 new CopySlotsHandler(
-                        vertx, options, side, node, new CopySlotsHandler.CutoverState(cutoverPause, finished, switches)));
+                        vertx,
+                        options,
+                        side,
+                        node,
+                        new CopySlotsHandler.CutoverState(cutoverPause, finished, switches)));
         registry.on(
                 CommandType.SWITCH_SLOTS,
                 SlotCommand.CutOverSlots.class,
                 new CutoverHandler(vertx, switches, node, cutoverPause));
         AtomicSlotsHandler atomic = new AtomicSlotsHandler(vertx, options, node, slotStateConnection);
-        registry.on(
-                CommandType.MIGRATE_SLOTS, SlotCommand.MigrateSlots.class, (command, permit) -> atomic.migrate(command, permit)
-                        .recover(Outcome::fromFailure));
-        registry.on(CommandType.SETTLE_SLOTS, SlotCommand.SettleSlots.class, (command, permit) -> atomic.settle(command, permit)
+        registry.on(CommandType.MIGRATE_SLOTS, SlotCommand.MigrateSlots.class, (command, permit) -> atomic.migrate(
+                        command, permit)
+                .recover(Outcome::fromFailure));
+        registry.on(CommandType.SETTLE_SLOTS, SlotCommand.SettleSlots.class, (command, permit) -> atomic.settle(
+                        command, permit)
                 .recover(Outcome::fromFailure));
         registry.on(
-                CommandType.PURGE_SLOTS, SlotCommand.PurgeSlots.class, new PurgeSlotsHandler(vertx, options, side, lanes));
+                CommandType.PURGE_SLOTS,
+                SlotCommand.PurgeSlots.class,
+                new PurgeSlotsHandler(vertx, options, side, lanes));
         registry.on(
                 CommandType.RESTORE_KEYS,
                 SlotCommand.RestoreKeys.class,

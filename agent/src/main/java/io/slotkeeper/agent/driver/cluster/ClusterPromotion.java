@@ -13,10 +13,10 @@ import io.slotkeeper.agent.order.Retry;
 import io.slotkeeper.agent.slots.SlotRequests;
 import io.slotkeeper.core.driver.cluster.Takeover;
 import io.slotkeeper.core.map.NodeId;
+import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.FormerPrimary;
 import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.protocol.ReportedNodeState;
-import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.slot.SlotSet;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -76,8 +76,8 @@ final class ClusterPromotion implements Promotion {
         return awaitSlotGossip(command)
                 .compose(foreignSlots -> foreignSlots.isEmpty()
                         ? refreshIfNeeded(command).map(Optional.<String>empty())
-                        : Future.succeededFuture(Optional.of(
-                                "the node has not learned yet that slots " + foreignSlots + " belong to another shard")));
+                        : Future.succeededFuture(Optional.of("the node has not learned yet that slots " + foreignSlots
+                                + " belong to another shard")));
     }
 
     /**
@@ -100,14 +100,16 @@ final class ClusterPromotion implements Promotion {
     }
 
     @Override
-    public Future<Outcome> execute(AgentCommand.Promote command, PendingTakeovers takeovers, BooleanSupplier stillAllowed) {
+    public Future<Outcome> execute(
+            AgentCommand.Promote command, PendingTakeovers takeovers, BooleanSupplier stillAllowed) {
         Optional<Takeover> slots = takeover(command);
         Optional<NodeId> before = node.state().view().flatMap(ReportedNodeState::primary);
         boolean unannounced = !slotsOf(slots, Takeover::slotsToAdd).isEmpty();
         return takeovers
                 .track(send(command, slots, stillAllowed), node)
-                .compose(replies ->
-                        unannounced ? node.run(meetRequests()).map(meetReplies -> replies) : Future.succeededFuture(replies))
+                .compose(replies -> unannounced
+                        ? node.run(meetRequests()).map(meetReplies -> replies)
+                        : Future.succeededFuture(replies))
                 .compose(replies -> {
                     Outcome outcome = verifyPromotion(command.slots(), TakeoverCommands.error(replies))
                             .markFresh();
@@ -115,7 +117,9 @@ final class ClusterPromotion implements Promotion {
                     return tiedPrimary.isEmpty()
                             ? Future.succeededFuture(outcome)
                             : node.runAndRefresh(List.of(NodeRequests.of(
-                                            "CLUSTER", "FORGET", tiedPrimary.get().hex())))
+                                            "CLUSTER",
+                                            "FORGET",
+                                            tiedPrimary.get().hex())))
                                     .map(forgotten -> outcome);
                 })
                 .onSuccess(outcome -> shortenRejoinDelayIfNeeded());
@@ -125,14 +129,16 @@ final class ClusterPromotion implements Promotion {
      * Sends the takeover. If Valkey does not allow the script, falls back to the plain takeover, which is better than a
      * shard without a primary.
      */
-    private Future<List<NodeReply>> send(AgentCommand.Promote command, Optional<Takeover> slots, BooleanSupplier stillAllowed) {
+    private Future<List<NodeReply>> send(
+            AgentCommand.Promote command, Optional<Takeover> slots, BooleanSupplier stillAllowed) {
         if (!mayBeValkey()) {
             return node.runAndRefresh(takeOverRequests(command, slots, TAKEOVER));
         }
         return node.runAndRefresh(takeOverRequests(command, slots, UNREPLICATED_TAKEOVER))
                 .compose(replies -> StaleReplica.hasRefused(replies) && maySendAgain(command, stillAllowed)
                         ? StaleReplica.run(
-                                node::runAndRefresh, takeOverRequests(command, takeover(command), UNREPLICATED_TAKEOVER))
+                                node::runAndRefresh,
+                                takeOverRequests(command, takeover(command), UNREPLICATED_TAKEOVER))
                         : Future.succeededFuture(replies))
                 .compose(replies -> maySendAgain(command, stillAllowed)
                         ? node.runAndRefresh(takeOverRequests(command, takeover(command), TAKEOVER))
@@ -204,7 +210,11 @@ final class ClusterPromotion implements Promotion {
             requests.add(0, NodeRequests.of("MULTI"));
             requests.add(NodeRequests.of("EXEC"));
         }
-        if (!promoted && node.state().view().filter(ReportedNodeState::fullSyncBlocked).isPresent()) {
+        if (!promoted
+                && node.state()
+                        .view()
+                        .filter(ReportedNodeState::fullSyncBlocked)
+                        .isPresent()) {
             requests.add(0, NodeRequests.MARK_AS_ELECTED);
         }
         return requests;
@@ -242,8 +252,9 @@ final class ClusterPromotion implements Promotion {
                     Optional<Takeover> slots = takeover(command);
                     SlotSet foreignSlots = slotsOf(slots, Takeover::foreignSlots);
                     long waited = System.nanoTime() - start;
-                    boolean finished =
-                            foreignSlots.isEmpty() ? waited >= gossipTimeoutNanos(command, slots) : waited > FOREIGN_SLOTS_TIMEOUT_NANOS;
+                    boolean finished = foreignSlots.isEmpty()
+                            ? waited >= gossipTimeoutNanos(command, slots)
+                            : waited > FOREIGN_SLOTS_TIMEOUT_NANOS;
                     return Future.succeededFuture(finished ? Optional.of(foreignSlots) : Optional.empty());
                 },
                 () -> node.refresh().compose(read -> vertx.timer(GOSSIP_POLL_MILLIS)));
@@ -307,7 +318,8 @@ final class ClusterPromotion implements Promotion {
 
     private Outcome verifyPromotion(SlotSet slots, String error) {
         if (!node.isViewFresh()) {
-            return Outcome.unknown("the node replied to the takeover (" + error + ") but did not report its resulting state");
+            return Outcome.unknown(
+                    "the node replied to the takeover (" + error + ") but did not report its resulting state");
         }
         Optional<ReportedNodeState> view = node.state().view();
         if (view.filter(v -> v.isPrimaryOf(slots)).isPresent()) {

@@ -72,7 +72,9 @@ final class CopySlotsHandler implements CommandHandler<SlotCommand.CopySlots> {
                     case STOP ->
                         stop(command)
                                 .compose(stopped -> pause.abort(command.slots(), permit))
-                                .compose(resumed -> manuallyOpened.clearSlotStates(command.slots()).map(closed -> resumed));
+                                .compose(resumed -> manuallyOpened
+                                        .clearSlotStates(command.slots())
+                                        .map(closed -> resumed));
                 };
         return done.recover(Outcome::fromFailure).map(outcome -> explainFailure(outcome, command));
     }
@@ -152,8 +154,9 @@ final class CopySlotsHandler implements CommandHandler<SlotCommand.CopySlots> {
                 .map(paused -> paused.result() == Result.DONE ? verifyStillOwned(command.slots(), paused) : paused)
                 .compose(paused -> paused.result() == Result.DONE
                         ? copyRest(running, command, paused.offset())
-                                .compose(complete ->
-                                        complete ? completeOutcome(running) : Future.succeededFuture(progressOutcome(running, false)))
+                                .compose(complete -> complete
+                                        ? completeOutcome(running)
+                                        : Future.succeededFuture(progressOutcome(running, false)))
                                 .recover(Outcome::fromFailure)
                                 .compose(outcome -> resumeUnlessComplete(outcome, command, permit))
                         : pause.abort(command.slots(), permit).map(resumed -> paused));
@@ -168,7 +171,8 @@ final class CopySlotsHandler implements CommandHandler<SlotCommand.CopySlots> {
                 watch.state().view().filter(ReportedNodeState::mayBeValkey).isPresent()
                         ? requireOnlyDatabase0()
                         : Future.succeededFuture();
-        return running.finish(command.within(pause.remainingCopyMillis()), offset).compose(databases::map);
+        return running.finish(command.within(pause.remainingCopyMillis()), offset)
+                .compose(databases::map);
     }
 
     /**
@@ -183,7 +187,8 @@ final class CopySlotsHandler implements CommandHandler<SlotCommand.CopySlots> {
                 .isPresent();
         return stillOwned
                 ? paused
-                : Outcome.failed("the node no longer owns all of slots " + slots + ", or some are IMPORTING or MIGRATING: another tool" + " is migrating them");
+                : Outcome.failed("the node no longer owns all of slots " + slots
+                        + ", or some are IMPORTING or MIGRATING: another tool" + " is migrating them");
     }
 
     /** Returns the outcome of a copy step. A copy changes nothing in the node report, so no refresh is needed. */

@@ -59,7 +59,8 @@ final class CutoverHandler implements CommandHandler<SlotCommand.CutOverSlots> {
     private Future<Outcome> execute(SlotCutover cutover, SlotCommand.CutOverSlots command, Permit permit) {
         if (command.sourceOnly()) {
             return permit.requireValid()
-                    .compose(permitted -> cutover.sourceLearnsByGossip() ? cutover.unassignOnSource() : cutover.reassignOnSource())
+                    .compose(permitted ->
+                            cutover.sourceLearnsByGossip() ? cutover.unassignOnSource() : cutover.reassignOnSource())
                     .compose(given -> pause.complete(command.slots(), permit));
         }
         return raiseTargetEpoch(cutover, command.target().id(), System.nanoTime() + EPOCH_TIMEOUT_NANOS)
@@ -83,7 +84,8 @@ final class CutoverHandler implements CommandHandler<SlotCommand.CutOverSlots> {
                     return Future.succeededFuture();
                 }
                 return System.nanoTime() - deadlineNanos > 0
-                        ? Future.failedFuture("the target's config epoch, " + epoch + ", must be above the source's, " + sourceEpoch + "; it will be once the two nodes have exchanged gossip")
+                        ? Future.failedFuture("the target's config epoch, " + epoch + ", must be above the source's, "
+                                + sourceEpoch + "; it will be once the two nodes have exchanged gossip")
                         : meetEachOther(cutover, target)
                                 .compose(announced -> vertx.timer(EPOCH_POLL_MILLIS))
                                 .compose(tick -> raiseTargetEpoch(cutover, target, deadlineNanos));
@@ -111,7 +113,8 @@ final class CutoverHandler implements CommandHandler<SlotCommand.CutOverSlots> {
     private Future<Outcome> handOver(SlotCutover cutover, SlotCommand.CutOverSlots command, Permit permit) {
         Future<Void> taken = cutover.assignOnTarget();
         Future<Void> given = cutover.sourceLearnsByGossip()
-                ? taken.compose(owner -> cutover.announce(others(command.target().id())))
+                ? taken.compose(owner ->
+                                cutover.announce(others(command.target().id())))
                         .compose(announced -> awaitOwnershipLoss(command.slots(), MAX_GOSSIP_POLLS))
                 : cutover.reassignOnSource();
         return taken.compose(owner -> given.transform(ended -> resume(cutover, command, permit, ended)));

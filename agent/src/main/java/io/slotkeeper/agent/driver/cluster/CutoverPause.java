@@ -28,7 +28,9 @@ final class CutoverPause {
      */
     String conflictWith(SlotSet others) {
         boolean expired = slots.isEmpty() || System.nanoTime() - endsNanos > 0;
-        return expired || slots.equals(others) ? "" : "writes are paused until the cutover of slots " + slots + " completes";
+        return expired || slots.equals(others)
+                ? ""
+                : "writes are paused until the cutover of slots " + slots + " completes";
     }
 
     /** Pauses writes. The outcome contains the replication offset after the last write. */
@@ -36,7 +38,8 @@ final class CutoverPause {
         slots = command.slots();
         long millis = command.limits().maxMillis() + SlotCommand.CopySlots.PAUSE_MILLIS;
         endsNanos = System.nanoTime() + millis * 1_000_000;
-        return writes.pause(new AgentCommand.PauseWrites(millis), permit).onSuccess(paused -> endsNanos = writes.endsNanos());
+        return writes.pause(new AgentCommand.PauseWrites(millis), permit)
+                .onSuccess(paused -> endsNanos = writes.endsNanos());
     }
 
     /** Returns how long the remaining keys may take to copy, so that enough of the pause is left for the cutover. */

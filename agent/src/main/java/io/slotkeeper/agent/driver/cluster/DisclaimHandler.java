@@ -25,8 +25,8 @@ final class DisclaimHandler implements CommandHandler<AgentCommand.DropSlotClaim
     public Future<Outcome> handle(AgentCommand.DropSlotClaims command, Permit permit) {
         return node.refresh().compose(read -> permit.requireValid()).compose(permitted -> node.clusterNodes()
                 .filter(nodes -> node.isViewFresh())
-                .filter(nodes ->
-                        nodes.lines().stream().anyMatch(line -> command.members().contains(line.id())))
+                .filter(nodes -> nodes.lines().stream()
+                        .anyMatch(line -> command.members().contains(line.id())))
                 .map(this::disclaim)
                 .orElseGet(() -> Future.succeededFuture(Outcome.failed(
                         "the node knows no member of this cluster, so its slots may belong to another cluster"))));
@@ -37,7 +37,8 @@ final class DisclaimHandler implements CommandHandler<AgentCommand.DropSlotClaim
         return node.runAndRefresh(SlotRequests.unassign(slots))
                 .map(replies -> claimsNothing()
                         ? Outcome.DONE.markFresh()
-                        : Outcome.failed("the node still owns slots after CLUSTER DELSLOTS").markFresh());
+                        : Outcome.failed("the node still owns slots after CLUSTER DELSLOTS")
+                                .markFresh());
     }
 
     private boolean claimsNothing() {

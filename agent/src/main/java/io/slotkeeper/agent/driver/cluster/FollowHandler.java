@@ -11,9 +11,9 @@ import io.slotkeeper.agent.order.Outcome;
 import io.slotkeeper.agent.order.Permit;
 import io.slotkeeper.agent.slots.SlotRequests;
 import io.slotkeeper.core.map.NodeId;
+import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.protocol.ReportedNodeState;
-import io.slotkeeper.core.protocol.AgentCommand;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.List;
@@ -48,9 +48,12 @@ final class FollowHandler implements CommandHandler<AgentCommand.Follow> {
 
     private Future<Outcome> follow(NodeId primary) {
         if (mislabeled.isMislabeled()) {
-            return mislabeled.follow(primary)
-                    .map(tried -> verifyFollows(
-                            primary, "it is replicating but lists itself as a primary, which is a server bug; restart the node"));
+            return mislabeled
+                    .follow(primary)
+                    .map(
+                            tried -> verifyFollows(
+                                    primary,
+                                    "it is replicating but lists itself as a primary, which is a server bug; restart the node"));
         }
         // A primary gets here only if it was just seen without slots and keys.
         boolean isPrimary = node.state()
@@ -58,8 +61,9 @@ final class FollowHandler implements CommandHandler<AgentCommand.Follow> {
                 .filter(view -> view.role() == NodeRole.PRIMARY)
                 .isPresent();
         return (isPrimary ? forceFullSync() : Future.succeededFuture(""))
-                .compose(refusal ->
-                        refusal.isEmpty() ? replicate(primary) : Future.succeededFuture(verifyFollows(primary, refusal)));
+                .compose(refusal -> refusal.isEmpty()
+                        ? replicate(primary)
+                        : Future.succeededFuture(verifyFollows(primary, refusal)));
     }
 
     /**
@@ -80,7 +84,8 @@ final class FollowHandler implements CommandHandler<AgentCommand.Follow> {
             return node.run(ADVANCE_OFFSET).compose(replies -> replication()
                     .map(after -> after.offset() > before.offset()
                             ? ""
-                            : "it has no keys, and a full sync could not be forced: " + Outcome.ofReplies(replies).text()));
+                            : "it has no keys, and a full sync could not be forced: "
+                                    + Outcome.ofReplies(replies).text()));
         });
     }
 
@@ -142,14 +147,16 @@ final class FollowHandler implements CommandHandler<AgentCommand.Follow> {
             return Optional.of("the node cannot be a replica of itself; choose another primary");
         }
         if (nodes.get().node(primary).isEmpty()) {
-            return Optional.of(
-                    "the node does not know " + primary.abbreviated() + " yet; retry after CLUSTER MEET has connected them");
+            return Optional.of("the node does not know " + primary.abbreviated()
+                    + " yet; retry after CLUSTER MEET has connected them");
         }
         if (view.get().role() == NodeRole.PRIMARY && !view.get().slots().isEmpty()) {
-            return Optional.of("the node is a primary and owns slots " + view.get().slots() + "; a primary can become a replica only without slots and keys");
+            return Optional.of("the node is a primary and owns slots "
+                    + view.get().slots() + "; a primary can become a replica only without slots and keys");
         }
         if (view.get().role() == NodeRole.PRIMARY && view.get().keys() > 0) {
-            return Optional.of("the node is a primary and holds " + view.get().keys() + " keys; a primary can become a replica only without slots and keys");
+            return Optional.of("the node is a primary and holds " + view.get().keys()
+                    + " keys; a primary can become a replica only without slots and keys");
         }
         return Optional.empty();
     }

@@ -8,8 +8,8 @@ import io.slotkeeper.agent.order.CommandHandler;
 import io.slotkeeper.agent.order.Outcome;
 import io.slotkeeper.agent.order.Permit;
 import io.slotkeeper.core.map.NodeId;
-import io.slotkeeper.core.protocol.CommandReply.Result;
 import io.slotkeeper.core.protocol.AgentCommand;
+import io.slotkeeper.core.protocol.CommandReply.Result;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.Map;
@@ -40,7 +40,8 @@ final class ForgetHandler implements CommandHandler<AgentCommand.Forget> {
                                     .toList())
                             .map(Outcome::ofReplies);
             return forgotten.map(outcome -> outcome.result() == Result.DONE && !owners.isEmpty()
-                    ? Outcome.failed("nodes that do not belong to the cluster own slots: " + names(owners) + "; move the slots back to members, and these nodes will be forgotten")
+                    ? Outcome.failed("nodes that do not belong to the cluster own slots: " + names(owners)
+                            + "; move the slots back to members, and these nodes will be forgotten")
                     : outcome.markFresh());
         });
     }

@@ -8,9 +8,9 @@ import io.slotkeeper.agent.node.Request;
 import io.slotkeeper.agent.order.CommandHandler;
 import io.slotkeeper.agent.order.Outcome;
 import io.slotkeeper.agent.order.Permit;
+import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.Endpoint;
 import io.slotkeeper.core.protocol.NodeRole;
-import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.Presence;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -32,7 +32,12 @@ final class MeetHandler implements CommandHandler<AgentCommand.Meet> {
     private final RejoinDelayShortener rejoinDelay;
     private final NodeAddressProbe addressProbe;
 
-    MeetHandler(Vertx vertx, NodeWatch node, HostResolver resolver, RejoinDelayShortener rejoinDelay, NodeAddressProbe addressProbe) {
+    MeetHandler(
+            Vertx vertx,
+            NodeWatch node,
+            HostResolver resolver,
+            RejoinDelayShortener rejoinDelay,
+            NodeAddressProbe addressProbe) {
         this.vertx = vertx;
         this.node = node;
         this.resolver = resolver;
@@ -79,7 +84,9 @@ final class MeetHandler implements CommandHandler<AgentCommand.Meet> {
                 .toList();
         // Skip the address check for a joining node: it is alone, so it cannot merge two clusters, and other nodes are
         // waiting for it.
-        return isJoining() ? sendMeet(unknown, permit) : withoutReusedAddresses(unknown).compose(verified -> sendMeet(verified, permit));
+        return isJoining()
+                ? sendMeet(unknown, permit)
+                : withoutReusedAddresses(unknown).compose(verified -> sendMeet(verified, permit));
     }
 
     /**
@@ -87,7 +94,8 @@ final class MeetHandler implements CommandHandler<AgentCommand.Meet> {
      * clusters.
      */
     private Future<List<Endpoint>> withoutReusedAddresses(List<Endpoint> peers) {
-        List<Future<Presence>> found = peers.stream().map(addressProbe::identify).toList();
+        List<Future<Presence>> found =
+                peers.stream().map(addressProbe::identify).toList();
         return Future.join(found).map(all -> IntStream.range(0, peers.size())
                 .filter(i -> found.get(i).result() != Presence.ANOTHER)
                 .mapToObj(peers::get)

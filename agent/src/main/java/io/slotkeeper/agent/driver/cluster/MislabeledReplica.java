@@ -90,7 +90,9 @@ final class MislabeledReplica {
                 NodeRequests.of("CLUSTER", "ADDSLOTS", Integer.toString(slot))));
         requests.addAll(SlotRequests.set(SlotStateChange.Kind.NODE, slot, primary));
         requests.addAll(List.of(
-                unassign, NodeRequests.configSet(ALLOW_REPLICA_MIGRATION, allowed ? "yes" : "no"), NodeRequests.of("EXEC")));
+                unassign,
+                NodeRequests.configSet(ALLOW_REPLICA_MIGRATION, allowed ? "yes" : "no"),
+                NodeRequests.of("EXEC")));
         return requests;
     }
 }

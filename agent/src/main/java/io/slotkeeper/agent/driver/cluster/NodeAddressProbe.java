@@ -73,7 +73,8 @@ final class NodeAddressProbe {
     }
 
     private Future<Presence> queryNodeId(SideConnection connection, Endpoint node) {
-        return TimeLimit.within(vertx, LOGIN_TIMEOUT_MILLIS, connection.run(List.of(NodeRequests.of("CLUSTER", "MYID"))))
+        return TimeLimit.within(
+                        vertx, LOGIN_TIMEOUT_MILLIS, connection.run(List.of(NodeRequests.of("CLUSTER", "MYID"))))
                 .map(replies -> replies.get(0).isError()
                         ? Presence.ofError("-" + replies.get(0).error())
                         : Presence.of(node.id(), replies.get(0).text()))

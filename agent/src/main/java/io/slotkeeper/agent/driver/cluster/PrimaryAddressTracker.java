@@ -33,7 +33,8 @@ final class PrimaryAddressTracker {
             return followed;
         }
         boolean moved = now.isPresent()
-                && lastLinked.filter(before -> before.primary.equals(now.get().primary)
+                && lastLinked
+                        .filter(before -> before.primary.equals(now.get().primary)
                                 && before.replicationPort == now.get().replicationPort
                                 && before.listedPort != now.get().listedPort)
                         .isPresent();

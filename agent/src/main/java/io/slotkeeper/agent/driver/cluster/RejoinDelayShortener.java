@@ -80,7 +80,8 @@ final class RejoinDelayShortener {
     private void restoreOnceWritable(String regularTimeout) {
         settings.nodeTimeout(Optional.of(regularTimeout));
         awaitWritable(System.nanoTime())
-                .transform(waited -> node.run(List.of(NodeRequests.configSet(NodeSettings.NODE_TIMEOUT, regularTimeout))))
+                .transform(
+                        waited -> node.run(List.of(NodeRequests.configSet(NodeSettings.NODE_TIMEOUT, regularTimeout))))
                 .onComplete(restored -> {
                     shortened = false;
                     settings.nodeTimeout(Optional.empty());

@@ -8,9 +8,9 @@ import io.slotkeeper.agent.node.Request;
 import io.slotkeeper.agent.order.CommandHandler;
 import io.slotkeeper.agent.order.Outcome;
 import io.slotkeeper.agent.order.Permit;
+import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.protocol.ReportedNodeState;
-import io.slotkeeper.core.protocol.AgentCommand;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.List;
@@ -52,7 +52,9 @@ final class RetireHandler implements CommandHandler<AgentCommand.Retire> {
                 return refused("the node owns slots " + view.get().slots());
             }
             if (primary && view.get().keys() > 0) {
-                return refused("the node is a primary and holds " + view.get().keys() + " keys; inspect them, and delete them with FLUSHALL if they are not needed" + (view.get().fenced() ? ", after CONFIG SET min-replicas-to-write 0" : ""));
+                return refused("the node is a primary and holds " + view.get().keys()
+                        + " keys; inspect them, and delete them with FLUSHALL if they are not needed"
+                        + (view.get().fenced() ? ", after CONFIG SET min-replicas-to-write 0" : ""));
             }
             return reset();
         });
@@ -78,7 +80,8 @@ final class RetireHandler implements CommandHandler<AgentCommand.Retire> {
             // Redis 6.2 has no functions and rejects the command.
             if (replies.get(0).isError()
                     && InfoReply.parse(replies.get(3).text()).number("number_of_libraries", 0) > 0) {
-                problems.add("its functions were not deleted (FUNCTION FLUSH: " + replies.get(0).error() + ")");
+                problems.add("its functions were not deleted (FUNCTION FLUSH: "
+                        + replies.get(0).error() + ")");
             }
             if (replies.get(1).isError()) {
                 problems.add("its AOF may still hold keys (FLUSHALL: "

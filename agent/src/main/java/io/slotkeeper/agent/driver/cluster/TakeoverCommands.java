@@ -43,7 +43,10 @@ final class TakeoverCommands {
         requests.addAll(SlotRequests.chunked("DELSLOTS", slots.get().slotsToUnassign()));
         requests.addAll(SlotRequests.chunked("ADDSLOTS", slots.get().slotsToAdd()));
         boolean deletesKeys = valkey.isPresent()
-                || node.state().view().filter(ReportedNodeState::mayTrimAtTakeover).isPresent();
+                || node.state()
+                        .view()
+                        .filter(ReportedNodeState::mayTrimAtTakeover)
+                        .isPresent();
         requests.add(deletesKeys ? requests.size() : 0, takeover);
         requests.addAll(SlotRequests.chunked("DELSLOTS", temporarySlots));
         return requests;
@@ -54,7 +57,10 @@ final class TakeoverCommands {
      * because their IMPORTING state may have been cleared since.
      */
     private static SlotSet temporarySlots(Takeover slots, ReportedNodeState view, boolean announcesAfterTransaction) {
-        return announcesAfterTransaction ? slots.awaitedSlots().union(slots.slotsWithoutState(view.anomalies().open())) : slots.awaitedSlots();
+        return announcesAfterTransaction
+                ? slots.awaitedSlots()
+                        .union(slots.slotsWithoutState(view.anomalies().open()))
+                : slots.awaitedSlots();
     }
 
     /**

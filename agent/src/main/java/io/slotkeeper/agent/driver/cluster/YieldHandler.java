@@ -8,9 +8,9 @@ import io.slotkeeper.agent.order.CommandHandler;
 import io.slotkeeper.agent.order.Outcome;
 import io.slotkeeper.agent.order.Permit;
 import io.slotkeeper.agent.slots.SlotRequests;
+import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.protocol.ReportedNodeState;
-import io.slotkeeper.core.protocol.AgentCommand;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.Optional;
@@ -72,7 +72,8 @@ final class YieldHandler implements CommandHandler<AgentCommand.Yield> {
     }
 
     /** Runs a step if the node is a primary that needs it. A replica has already yielded. */
-    private Future<Outcome> step(Predicate<ReportedNodeState> needed, Function<ReportedNodeState, Future<Outcome>> work) {
+    private Future<Outcome> step(
+            Predicate<ReportedNodeState> needed, Function<ReportedNodeState, Future<Outcome>> work) {
         Optional<ReportedNodeState> view = node.state().view();
         if (view.isEmpty()) {
             return Future.succeededFuture(Outcome.failed(
@@ -85,7 +86,8 @@ final class YieldHandler implements CommandHandler<AgentCommand.Yield> {
 
     private Future<Outcome> removeSlots(ReportedNodeState before) {
         return node.runAndRefresh(SlotRequests.unassign(before.slots()))
-                .map(replies -> verifyCleared(view -> view.slots().isEmpty(), "owns slots", Outcome.ofReplies(replies)));
+                .map(replies ->
+                        verifyCleared(view -> view.slots().isEmpty(), "owns slots", Outcome.ofReplies(replies)));
     }
 
     private Future<Outcome> flushKeys() {

@@ -23,7 +23,9 @@ class PrimaryAddressTrackerTest {
     @ParameterizedTest
     @CsvSource({"0, 21651", "21501, 21601", "21651, 21651"})
     void aNodeWithTwoPortsIsOneNode(int listedPort, int replicationPort) {
-        assertThat(followedPrimary(listedPort, replicationPort, "down")).as("nothing is known yet").isPresent();
+        assertThat(followedPrimary(listedPort, replicationPort, "down"))
+                .as("nothing is known yet")
+                .isPresent();
         assertThat(followedPrimary(listedPort, replicationPort, "up")).isPresent();
         assertThat(followedPrimary(listedPort, replicationPort, "down")).isPresent();
     }
@@ -41,8 +43,8 @@ class PrimaryAddressTrackerTest {
                 + "@31652 myself,slave,nofailover " + PRIMARY + " 0 0 1 connected\n");
         return tracker.followedPrimary(
                 nodes,
-                InfoReply.parse("role:slave\nmaster_host:127.0.0.1\nmaster_port:" + replicationPort + "\nmaster_link_status:"
-                        + link + "\n"),
+                InfoReply.parse("role:slave\nmaster_host:127.0.0.1\nmaster_port:" + replicationPort
+                        + "\nmaster_link_status:" + link + "\n"),
                 false);
     }
 }

@@ -85,13 +85,15 @@ final class NodePool extends ConnectionPool {
     @Override
     public Connection borrowObject(Duration limit) throws Exception {
         long startNanos = System.nanoTime();
-        while (limit.isNegative() || limit.minusNanos(System.nanoTime() - startNanos).compareTo(POLL_INTERVAL) > 0) {
+        while (limit.isNegative()
+                || limit.minusNanos(System.nanoTime() - startNanos).compareTo(POLL_INTERVAL) > 0) {
             long attemptNanos = System.nanoTime();
             try {
                 return super.borrowObject(POLL_INTERVAL);
             } catch (NoSuchElementException e) {
-                boolean timedOut =
-                        getBlockWhenExhausted() && e.getCause() == null && System.nanoTime() - attemptNanos >= POLL_INTERVAL.toNanos();
+                boolean timedOut = getBlockWhenExhausted()
+                        && e.getCause() == null
+                        && System.nanoTime() - attemptNanos >= POLL_INTERVAL.toNanos();
                 if (!timedOut) {
                     throw e;
                 }

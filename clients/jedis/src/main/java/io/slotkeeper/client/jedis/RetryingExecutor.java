@@ -179,7 +179,8 @@ final class RetryingExecutor extends ClusterCommandExecutor {
     private void requireRepeatable(CommandArguments arguments, JedisException broken) {
         if (!mayRunTwice(arguments)) {
             throw new OutcomeUnknownException(
-                    "the connection broke before the reply to " + arguments.getCommand() + " arrived: the command may or may not have run",
+                    "the connection broke before the reply to " + arguments.getCommand()
+                            + " arrived: the command may or may not have run",
                     broken);
         }
     }

@@ -222,7 +222,8 @@ final class SlotMapConnectionProvider extends ClusterConnectionProvider {
 
     private Map<String, ConnectionPool> pools(Stream<Node> nodes) {
         Map<String, ConnectionPool> named = new LinkedHashMap<>();
-        nodes.map(SlotMapConnectionProvider::addressOf).forEach(address -> named.put(address.toString(), poolOf(address)));
+        nodes.map(SlotMapConnectionProvider::addressOf)
+                .forEach(address -> named.put(address.toString(), poolOf(address)));
         return named;
     }
 

@@ -99,7 +99,11 @@ public final class FollowingClusterClient extends RedisClusterClient {
         this.reconnections = getResources().eventBus().subscribe(ReconnectFailedEvent.class, this::onReconnectFailed);
         this.preconnectTask = getResources()
                 .eventExecutorGroup()
-                .scheduleWithFixedDelay(this::preconnectReplicas, PRECONNECT_INTERVAL_MILLIS, PRECONNECT_INTERVAL_MILLIS, TimeUnit.MILLISECONDS);
+                .scheduleWithFixedDelay(
+                        this::preconnectReplicas,
+                        PRECONNECT_INTERVAL_MILLIS,
+                        PRECONNECT_INTERVAL_MILLIS,
+                        TimeUnit.MILLISECONDS);
     }
 
     /**

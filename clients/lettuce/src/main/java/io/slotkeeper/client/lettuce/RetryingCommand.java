@@ -73,8 +73,8 @@ final class RetryingCommand<K, V, T> extends CommandWrapper<K, V, T> {
     /** Handles the loss of the connection before the reply has arrived. Fails the command unless it can be retried. */
     void onConnectionLost() {
         if (replyChannel != null && !isDone() && (partialReply || !mayRunTwice())) {
-            super.completeExceptionally(new OutcomeUnknownException(
-                    "the connection broke before the reply to " + getType() + " arrived: the command may or may not have run"));
+            super.completeExceptionally(new OutcomeUnknownException("the connection broke before the reply to "
+                    + getType() + " arrived: the command may or may not have run"));
         }
     }
 

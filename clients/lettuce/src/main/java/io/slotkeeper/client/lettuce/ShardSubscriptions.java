@@ -53,7 +53,8 @@ final class ShardSubscriptions<K, V> extends RedisPubSubAdapter<K, V> {
     public void ssubscribed(K channel, long count) {
         ByteBuffer name = codec.encodeKey(channel);
         channels.put(
-                name, new Subscription<>(channel, owner(client.slots().map(), name).flatMap(Shard::primary)));
+                name,
+                new Subscription<>(channel, owner(client.slots().map(), name).flatMap(Shard::primary)));
     }
 
     @Override
@@ -72,7 +73,8 @@ final class ShardSubscriptions<K, V> extends RedisPubSubAdapter<K, V> {
      */
     void onMap(SlotMap map) {
         channels.forEach((name, subscription) -> {
-            boolean served = subscription.node()
+            boolean served = subscription
+                    .node()
                     .filter(node -> owner(map, name)
                             .filter(shard -> shard.nodes().anyMatch(node::equals))
                             .isPresent())

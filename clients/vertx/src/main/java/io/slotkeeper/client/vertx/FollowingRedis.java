@@ -151,7 +151,8 @@ public final class FollowingRedis implements Redis {
         OptionalInt slot = slotOf(requests);
         return slot.isEmpty()
                 ? cluster.batch(requests)
-                : new RetryingRequest<>(this, slot.getAsInt(), requests, connection -> connection.batch(requests)).start();
+                : new RetryingRequest<>(this, slot.getAsInt(), requests, connection -> connection.batch(requests))
+                        .start();
     }
 
     /**

@@ -53,7 +53,8 @@ final class RetryingRequest<T> {
     private int redirections;
     private Deque<Node> replicas = new ArrayDeque<>();
 
-    RetryingRequest(FollowingRedis client, int slot, List<Request> requests, Function<RedisConnection, Future<T>> operation) {
+    RetryingRequest(
+            FollowingRedis client, int slot, List<Request> requests, Function<RedisConnection, Future<T>> operation) {
         this.client = client;
         this.slot = slot;
         this.requests = requests;
@@ -166,7 +167,8 @@ final class RetryingRequest<T> {
             result.tryFail(cause);
         } else if (!mayRetry(failure)) {
             result.tryFail(new OutcomeUnknownException(
-                    "no reply to " + requests.get(0).command() + " (" + cause.getMessage() + "): the command may or may not have run",
+                    "no reply to " + requests.get(0).command() + " (" + cause.getMessage()
+                            + "): the command may or may not have run",
                     cause));
         } else if (redirection.isPresent() && ++redirections <= MAX_REDIRECTIONS) {
             followRedirection(map, redirection.get());

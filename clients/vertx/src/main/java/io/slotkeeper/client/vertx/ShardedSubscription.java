@@ -128,7 +128,8 @@ public final class ShardedSubscription {
     }
 
     private boolean isCurrentNode(Node node) {
-        return target.filter(current -> current.address().equals(node.address())).isPresent();
+        return target.filter(current -> current.address().equals(node.address()))
+                .isPresent();
     }
 
     private void subscribe() {
@@ -155,7 +156,8 @@ public final class ShardedSubscription {
                 .compose(connection -> {
                     connection.handler(reply -> context.execute(reply, received -> onReply(current, received)));
                     connection.exceptionHandler(failed);
-                    connection.endHandler(none -> failed.handle(new IllegalStateException("the connection was closed")));
+                    connection.endHandler(
+                            none -> failed.handle(new IllegalStateException("the connection was closed")));
                     return connection.send(Request.cmd(Command.SSUBSCRIBE).arg(channel));
                 })
                 .onFailure(failed);
@@ -186,7 +188,11 @@ public final class ShardedSubscription {
             lost(current, new IllegalStateException(text));
         } else {
             if (started.future().succeeded()) {
-                LOG.warn("The subscription to {} has ended because {} rejected it ({}).", channel, current.address(), text);
+                LOG.warn(
+                        "The subscription to {} has ended because {} rejected it ({}).",
+                        channel,
+                        current.address(),
+                        text);
             }
             end(new IllegalStateException(current.address() + " rejected the subscription: " + text));
         }

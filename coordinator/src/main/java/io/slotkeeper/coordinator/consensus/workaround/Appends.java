@@ -78,7 +78,8 @@ final class Appends {
         RaftLog log = follower.getRaftLog();
         long last = request.getEntries(request.getEntriesCount() - 1).getIndex();
         long configurationIndex = follower.getRaftConf().getLogEntryIndex();
-        if (configurationIndex <= last || !log.contains(TermIndex.valueOf(request.getLeaderTerm(), configurationIndex))) {
+        if (configurationIndex <= last
+                || !log.contains(TermIndex.valueOf(request.getLeaderTerm(), configurationIndex))) {
             return request;
         }
         AppendEntriesRequestProto.Builder longer = request.toBuilder();

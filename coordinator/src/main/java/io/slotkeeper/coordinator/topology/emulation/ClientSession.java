@@ -151,10 +151,9 @@ public final class ClientSession {
             }
         }
         if (authenticator.isPasswordRequired() && !authenticated) {
-            return Reply.error(
-                    "NOAUTH HELLO must be called with the client already authenticated, otherwise the HELLO"
-                            + " <proto> AUTH <user> <pass> option can be used to authenticate the client and select the RESP"
-                            + " protocol version at the same time");
+            return Reply.error("NOAUTH HELLO must be called with the client already authenticated, otherwise the HELLO"
+                    + " <proto> AUTH <user> <pass> option can be used to authenticate the client and select the RESP"
+                    + " protocol version at the same time");
         }
         name = requestedName;
         protocol = words.size() > 1 ? Integer.parseInt(words.get(1)) : protocol;
@@ -277,7 +276,8 @@ public final class ClientSession {
     }
 
     private static Reply notANodeError(String command) {
-        return Reply.error("ERR this is a coordinator, which stores no keys: send '" + command + "' to a node, see CLUSTER NODES");
+        return Reply.error(
+                "ERR this is a coordinator, which stores no keys: send '" + command + "' to a node, see CLUSTER NODES");
     }
 
     private static Reply wrongArity(String command) {

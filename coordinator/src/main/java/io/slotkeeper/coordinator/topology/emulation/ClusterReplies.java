@@ -41,8 +41,8 @@ final class ClusterReplies {
                         : Reply.error("ERR CLUSTER KEYSLOT requires exactly one key");
             case "replicas", "slaves" -> replicas(words, topology);
             default ->
-                Reply.error(
-                        "ERR a coordinator supports only CLUSTER SLOTS, SHARDS, NODES, INFO, MYID, KEYSLOT and" + " REPLICAS; use the slotkeeper command to change the cluster");
+                Reply.error("ERR a coordinator supports only CLUSTER SLOTS, SHARDS, NODES, INFO, MYID, KEYSLOT and"
+                        + " REPLICAS; use the slotkeeper command to change the cluster");
         };
     }
 

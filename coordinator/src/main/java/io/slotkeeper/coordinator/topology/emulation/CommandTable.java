@@ -32,7 +32,8 @@ public final class CommandTable {
             return Reply.items(
                     Reply.text(name),
                     Reply.number(arity),
-                    new Reply.ArrayReply(flags.stream().<Reply>map(Reply.Status::new).toList()),
+                    new Reply.ArrayReply(
+                            flags.stream().<Reply>map(Reply.Status::new).toList()),
                     Reply.number(first),
                     Reply.number(last),
                     Reply.number(step));

@@ -42,7 +42,9 @@ final class SentinelReplies {
             case "ckquorum" ->
                 ofShard(words, topology, shard -> new Reply.Status("OK " + sentinels(topology) + " usable Sentinels."));
             default ->
-                Reply.error("ERR a coordinator supports only SENTINEL GET-MASTER-ADDR-BY-NAME, MASTERS, MASTER, REPLICAS," + " SENTINELS and CKQUORUM; use the slotkeeper command to change the cluster");
+                Reply.error(
+                        "ERR a coordinator supports only SENTINEL GET-MASTER-ADDR-BY-NAME, MASTERS, MASTER, REPLICAS,"
+                                + " SENTINELS and CKQUORUM; use the slotkeeper command to change the cluster");
         };
     }
 

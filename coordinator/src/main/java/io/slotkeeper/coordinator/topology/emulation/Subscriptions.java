@@ -44,7 +44,8 @@ final class Subscriptions {
             return List.of(Reply.error("ERR wrong number of arguments for '" + command + "' command"));
         }
         if (count() + names.size() > MAX_SUBSCRIPTIONS) {
-            return List.of(Reply.error("ERR more than " + MAX_SUBSCRIPTIONS + " subscriptions are not allowed on a coordinator"));
+            return List.of(Reply.error(
+                    "ERR more than " + MAX_SUBSCRIPTIONS + " subscriptions are not allowed on a coordinator"));
         }
         List<Reply> answers = new ArrayList<>();
         for (String name : names) {

@@ -1,6 +1,5 @@
 package io.slotkeeper.core.adopt;
 
-import io.slotkeeper.core.slot.KeySlot;
 import io.slotkeeper.core.analysis.ObservedNode;
 import io.slotkeeper.core.context.CommandOutcome;
 import io.slotkeeper.core.context.Effect;
@@ -10,16 +9,17 @@ import io.slotkeeper.core.declare.Declarations;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.map.Shard;
-import io.slotkeeper.core.protocol.NodeConfig;
 import io.slotkeeper.core.protocol.AgentCommand;
+import io.slotkeeper.core.protocol.NodeConfig;
 import io.slotkeeper.core.protocol.ProcessState;
+import io.slotkeeper.core.record.GenerationStarted;
 import io.slotkeeper.core.record.ManagementMode;
 import io.slotkeeper.core.record.ManagementModeChanged;
-import io.slotkeeper.core.record.GenerationStarted;
 import io.slotkeeper.core.record.SlotMapRecord;
 import io.slotkeeper.core.request.ManagementRequest;
 import io.slotkeeper.core.request.ManagementResult;
 import io.slotkeeper.core.request.RefusalCode;
+import io.slotkeeper.core.slot.KeySlot;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -130,7 +130,8 @@ public final class Adoption {
     private boolean isCompleteEnough(List<Shard> shards) {
         int slots = shards.stream().mapToInt(shard -> shard.slots().size()).sum();
         return slots == KeySlot.SLOTS
-                || (!shards.isEmpty() && AdoptionCheck.unavailableNodes(observedNodes()).isEmpty());
+                || (!shards.isEmpty()
+                        && AdoptionCheck.unavailableNodes(observedNodes()).isEmpty());
     }
 
     private void refuseToObserve(long requestId) {
@@ -139,7 +140,8 @@ public final class Adoption {
             context.refuse(
                     requestId,
                     RefusalCode.ADOPTION_REFUSED,
-                    "no agent has reported a node that owns slots, or the nodes disagree about the owners; start an agent for" + " every node, and run `redis-cli --cluster check`");
+                    "no agent has reported a node that owns slots, or the nodes disagree about the owners; start an agent for"
+                            + " every node, and run `redis-cli --cluster check`");
         } else {
             refuseAdoption(requestId, unavailableNodes, "");
         }
@@ -171,16 +173,17 @@ public final class Adoption {
         }
         List<Shard> shards = topology.get();
         long version = context.state().map().version();
-        declarations.findCommonConfig(observedNodes.stream().map(ObservedNode::node).toList(), agreement -> {
-            if (context.state().map().version() == version) {
-                String text = ManagementTexts.shards(shards)
-                        + ManagementTexts.takeOver(observedNodes)
-                        + agreement.map(CommonNodeConfig::text).orElse("");
-                change(requestId, dryRun, ManagementMode.TAKING_OVER, shards, "ADOPT_REQUESTED", text);
-            } else {
-                refuseAdoption(requestId, List.of("The cluster changed during the check; try again."), "");
-            }
-        });
+        declarations.findCommonConfig(
+                observedNodes.stream().map(ObservedNode::node).toList(), agreement -> {
+                    if (context.state().map().version() == version) {
+                        String text = ManagementTexts.shards(shards)
+                                + ManagementTexts.takeOver(observedNodes)
+                                + agreement.map(CommonNodeConfig::text).orElse("");
+                        change(requestId, dryRun, ManagementMode.TAKING_OVER, shards, "ADOPT_REQUESTED", text);
+                    } else {
+                        refuseAdoption(requestId, List.of("The cluster changed during the check; try again."), "");
+                    }
+                });
     }
 
     private void refuseAdoption(long requestId, List<String> problems, String details) {
@@ -194,13 +197,16 @@ public final class Adoption {
             answer(requestId, "Slotkeeper is already " + mode().displayName() + ".");
         } else if (isEmpty()) {
             context.refuse(
-                    requestId, RefusalCode.CLUSTER_NOT_FORMED, "the cluster has no shards, so there is nothing to release");
+                    requestId,
+                    RefusalCode.CLUSTER_NOT_FORMED,
+                    "the cluster has no shards, so there is nothing to release");
         } else if (!context.state().elections().isEmpty()
                 || context.state().operations().hasLive()) {
             context.refuse(
                     requestId,
                     RefusalCode.OPERATION_IN_PROGRESS,
-                    "a failover, switchover or operation is in progress; wait for it to end, or abort the operation" + " (see `slotkeeper operations`)");
+                    "a failover, switchover or operation is in progress; wait for it to end, or abort the operation"
+                            + " (see `slotkeeper operations`)");
         } else {
             releaseIfSafe(requestId, dryRun);
         }
@@ -210,7 +216,8 @@ public final class Adoption {
         List<String> problems = ReleaseCheck.problems(
                 context.state().map().shards().stream().map(context::view).toList());
         if (problems.isEmpty()) {
-            List<ObservedNode> observedNodes = nodesOfMap().stream().map(context::observed).toList();
+            List<ObservedNode> observedNodes =
+                    nodesOfMap().stream().map(context::observed).toList();
             String text = ManagementTexts.release(observedNodes, context.management());
             change(requestId, dryRun, ManagementMode.HANDING_BACK, List.of(), "RELEASE_REQUESTED", text);
         } else {
@@ -218,7 +225,8 @@ public final class Adoption {
         }
     }
 
-    private void change(long requestId, boolean dryRun, ManagementMode to, List<Shard> shards, String code, String text) {
+    private void change(
+            long requestId, boolean dryRun, ManagementMode to, List<Shard> shards, String code, String text) {
         if (dryRun) {
             answer(requestId, "Would do this: " + text);
             return;
@@ -239,8 +247,8 @@ public final class Adoption {
         if (to == ManagementMode.TAKING_OVER && mode() == ManagementMode.HANDING_BACK) {
             former.putAll(context.management().originalConfig());
         } else if (to == ManagementMode.TAKING_OVER) {
-            observedNodes().forEach(s ->
-                    s.reportedState().ifPresent(view -> former.put(s.id(), view.config().restoredOnRelease())));
+            observedNodes().forEach(s -> s.reportedState()
+                    .ifPresent(view -> former.put(s.id(), view.config().restoredOnRelease())));
         }
         return new ManagementModeChanged(
                 context.state().map().version(),
@@ -276,7 +284,8 @@ public final class Adoption {
                     ManagementMode.OBSERVING,
                     List.of(),
                     "SUPERSEDED",
-                    "Another coordinator group has taken over the nodes, and the agents obey that group. This group now only" + " observes. Stop it, or take the nodes back with `slotkeeper adopt`."));
+                    "Another coordinator group has taken over the nodes, and the agents obey that group. This group now only"
+                            + " observes. Stop it, or take the nodes back with `slotkeeper adopt`."));
         }
     }
 
@@ -318,20 +327,26 @@ public final class Adoption {
                 // Skip nodes that are down: their replicas already leave failovers to Slotkeeper, and they are
                 // configured when they return.
                 .filter(s -> !s.isIn(ProcessState.GONE))
-                .filter(s -> s.reportedState().filter(v -> s.isUp() && v.configured()).isEmpty())
+                .filter(s -> s.reportedState()
+                        .filter(v -> s.isUp() && v.configured())
+                        .isEmpty())
                 .toList();
         if (unconfigured.isEmpty()) {
             context.propose(record(
                     ManagementMode.IN_CHARGE,
                     List.of(),
                     "ADOPTED",
-                    "Slotkeeper now manages the cluster. The built-in automatic failover is disabled on all nodes, and their previous settings" + " are saved for `slotkeeper release`."));
+                    "Slotkeeper now manages the cluster. The built-in automatic failover is disabled on all nodes, and their previous settings"
+                            + " are saved for `slotkeeper release`."));
         } else if (context.now().millisSince(modeSinceNanos) > ADOPTION_TIMEOUT_MILLIS) {
             context.propose(record(
                     ManagementMode.HANDING_BACK,
                     List.of(),
                     "ADOPTION_FAILED",
-                    "The adoption failed, because these nodes could not be configured within " + ADOPTION_TIMEOUT_MILLIS / 1000 + " s: " + unconfigured.stream().map(ObservedNode::name).collect(Collectors.joining(", ")) + ". Slotkeeper is restoring the previous settings."));
+                    "The adoption failed, because these nodes could not be configured within "
+                            + ADOPTION_TIMEOUT_MILLIS / 1000 + " s: "
+                            + unconfigured.stream().map(ObservedNode::name).collect(Collectors.joining(", "))
+                            + ". Slotkeeper is restoring the previous settings."));
         }
     }
 
@@ -346,11 +361,12 @@ public final class Adoption {
                             "The release is aborted: " + risk.get()
                                     + ". Slotkeeper manages the cluster again; repeat `slotkeeper release` once it is healthy."));
         } else if (handBack.advance()) {
-            context.propose(record(
-                    ManagementMode.OBSERVING,
-                    List.of(),
-                    "RELEASED",
-                    "The cluster is released. The nodes have their previous settings and handle failovers themselves again. Slotkeeper only observes."));
+            context.propose(
+                    record(
+                            ManagementMode.OBSERVING,
+                            List.of(),
+                            "RELEASED",
+                            "The cluster is released. The nodes have their previous settings and handle failovers themselves again. Slotkeeper only observes."));
         }
     }
 

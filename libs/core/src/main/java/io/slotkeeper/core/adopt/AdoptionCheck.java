@@ -3,8 +3,8 @@ package io.slotkeeper.core.adopt;
 import io.slotkeeper.core.analysis.ObservedNode;
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.protocol.NodeRole;
-import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.slotkeeper.core.protocol.OpenSlotGroup;
+import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.slotkeeper.core.protocol.ViewDigest;
 import io.slotkeeper.core.slot.SlotSet;
 import java.util.ArrayList;
@@ -74,8 +74,9 @@ public final class AdoptionCheck {
     /** Returns a node that knows more nodes than have agents, if there is one. */
     public static Optional<ObservedNode> findNodeWithUnknownPeers(List<ObservedNode> observedNodes) {
         return observedNodes.stream()
-                .filter(s ->
-                        s.reportedState().filter(v -> v.knownNodes() > observedNodes.size()).isPresent())
+                .filter(s -> s.reportedState()
+                        .filter(v -> v.knownNodes() > observedNodes.size())
+                        .isPresent())
                 .findFirst();
     }
 
@@ -100,9 +101,12 @@ public final class AdoptionCheck {
         } else if (observed.isUnusable()) {
             addProblem(
                     observed,
-                    "cannot be used: " + observed.report().orElseThrow().problem().text());
+                    "cannot be used: "
+                            + observed.report().orElseThrow().problem().text());
         } else if (!observed.isUp() || observed.reportedState().isEmpty()) {
-            addProblem(observed, "does not respond; start it, or remove it with CLUSTER FORGET on all other nodes and stop its agent");
+            addProblem(
+                    observed,
+                    "does not respond; start it, or remove it with CLUSTER FORGET on all other nodes and stop its agent");
         }
     }
 
@@ -122,22 +126,26 @@ public final class AdoptionCheck {
         if (view.knownNodes() != observedNodes.size()) {
             addProblem(
                     observed,
-                    "knows " + view.knownNodes() + " cluster nodes, but " + observedNodes.size() + " nodes have an agent; run exactly one agent for each node of this cluster, and none for other nodes");
+                    "knows " + view.knownNodes() + " cluster nodes, but " + observedNodes.size()
+                            + " nodes have an agent; run exactly one agent for each node of this cluster, and none for other nodes");
         }
         if (!view.anomalies().disconnectedPeers().isEmpty()) {
             addProblem(
                     observed,
-                    "has no cluster bus link to " + view.anomalies().disconnectedPeers() + "; wait until `" + CHECK + "` reports no errors");
+                    "has no cluster bus link to " + view.anomalies().disconnectedPeers() + "; wait until `" + CHECK
+                            + "` reports no errors");
         }
         for (OpenSlotGroup open : view.anomalies().openSlots()) {
             addProblem(
                     observed,
-                    "has slot" + (open.slots().size() == 1 ? " " : "s ") + open.slots() + " in the " + open.direction() + " state; complete the migration, or run `redis-cli --cluster fix`");
+                    "has slot" + (open.slots().size() == 1 ? " " : "s ") + open.slots() + " in the " + open.direction()
+                            + " state; complete the migration, or run `redis-cli --cluster fix`");
         }
         if (view.viewDigest() != digest || !view.clusterOk()) {
             addProblem(
                     observed,
-                    "reports cluster_state:fail or disagrees with the primaries about slot owners; wait until `" + CHECK + "` reports no errors");
+                    "reports cluster_state:fail or disagrees with the primaries about slot owners; wait until `" + CHECK
+                            + "` reports no errors");
         }
         if (view.role() == NodeRole.REPLICA) {
             checkReplica(observed, view);
@@ -146,7 +154,8 @@ public final class AdoptionCheck {
 
     private void checkReplica(ObservedNode observed, ReportedNodeState view) {
         Optional<ObservedNode> primary = view.primary()
-                .flatMap(id -> observedNodes.stream().filter(s -> s.id().equals(id)).findFirst());
+                .flatMap(id ->
+                        observedNodes.stream().filter(s -> s.id().equals(id)).findFirst());
         if (primary.filter(p -> p.isUpAs(NodeRole.PRIMARY)).isEmpty()) {
             addProblem(
                     observed,

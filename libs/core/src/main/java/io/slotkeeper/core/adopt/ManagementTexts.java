@@ -45,8 +45,10 @@ final class ManagementTexts {
 
     /** Describes the settings that a release restores on the nodes. */
     static String release(List<ObservedNode> observedNodes, ManagementState management) {
-        String changes = changes(observedNodes, " back", observed -> observed.reportedState()
-                .map(view -> view.config().describeChangesTo(management.originalConfig(observed.id()).settings())));
+        String changes = changes(
+                observedNodes, " back", observed -> observed.reportedState().map(view -> view.config()
+                        .describeChangesTo(
+                                management.originalConfig(observed.id()).settings())));
         return "After the release, the nodes handle failovers themselves." + changes + bootGuards(observedNodes);
     }
 
@@ -62,7 +64,8 @@ final class ManagementTexts {
     }
 
     /** Describes the changed settings. Nodes with the same changes are listed together. */
-    private static String changes(List<ObservedNode> observedNodes, String back, Function<ObservedNode, Optional<String>> changeOf) {
+    private static String changes(
+            List<ObservedNode> observedNodes, String back, Function<ObservedNode, Optional<String>> changeOf) {
         Map<String, List<String>> nodes = new TreeMap<>();
         observedNodes.forEach(observed -> changeOf.apply(observed)
                 .filter(change -> !change.isEmpty())

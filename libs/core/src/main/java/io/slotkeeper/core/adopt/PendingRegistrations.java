@@ -59,7 +59,8 @@ final class PendingRegistrations {
     }
 
     private static String problemText(AgentReport report) {
-        String server = "The server " + report.identity().host() + ":" + report.identity().port() + " of agent " + report.identity().name();
+        String server = "The server " + report.identity().host() + ":"
+                + report.identity().port() + " of agent " + report.identity().name();
         return report.problem() == NodeProblem.NONE
                 ? server + " has not responded yet; start it, or correct the agent's --redis option."
                 : server + " cannot be used: " + report.problem().text() + ".";

@@ -1,10 +1,10 @@
 package io.slotkeeper.core.adopt;
 
-import io.slotkeeper.core.analysis.ShardConditions;
 import io.slotkeeper.core.analysis.ObservedNode;
+import io.slotkeeper.core.analysis.ShardConditions;
 import io.slotkeeper.core.analysis.ShardView;
-import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.slotkeeper.core.protocol.ProcessState;
+import io.slotkeeper.core.protocol.ReportedNodeState;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -32,7 +32,8 @@ final class ReleaseCheck {
                 .toList();
         if (!silent.isEmpty()) {
             return List.of(
-                    "no agent is sending heartbeats for " + String.join(", ", silent) + ", so the previous settings cannot be restored there; start each missing agent again on its node's host");
+                    "no agent is sending heartbeats for " + String.join(", ", silent)
+                            + ", so the previous settings cannot be restored there; start each missing agent again on its node's host");
         }
         return shards.stream().flatMap(ReleaseCheck::risks).toList();
     }
@@ -44,7 +45,8 @@ final class ReleaseCheck {
     static Optional<String> restartedPrimary(ShardView shard) {
         return shard.replicas().stream()
                 .filter(replica -> ShardConditions.mayOverwrite(shard, replica))
-                .map(replica -> shard.primary().name() + " has restarted and may lack data that " + replica.name() + " holds")
+                .map(replica ->
+                        shard.primary().name() + " has restarted and may lack data that " + replica.name() + " holds")
                 .findFirst();
     }
 
@@ -55,18 +57,28 @@ final class ReleaseCheck {
     private static Optional<String> risk(ShardView shard, ObservedNode replica) {
         String primary = shard.primary().name();
         if (ShardConditions.claims(shard, replica) || ShardConditions.wouldLoseKeysAsReplica(shard, replica)) {
-            return Optional.of(replica.name() + " and " + primary + " both act as the primary, and Redis would discard the data of one of them; wait until the first becomes a replica, or follow the advice in `slotkeeper" + " status`");
+            return Optional.of(replica.name() + " and " + primary
+                    + " both act as the primary, and Redis would discard the data of one of them; wait until the first becomes a replica, or follow the advice in `slotkeeper"
+                    + " status`");
         }
         if (!shard.shard().slots().isEmpty() && hasUnknownData(shard.primary())) {
-            return Optional.of("the data on " + primary + " is unknown, and a full sync might overwrite newer data on " + replica.name() + "; wait until the primary responds, or follow the advice in `slotkeeper status`");
+            return Optional.of("the data on " + primary + " is unknown, and a full sync might overwrite newer data on "
+                    + replica.name()
+                    + "; wait until the primary responds, or follow the advice in `slotkeeper status`");
         }
         if (!shard.shard().slots().isEmpty() && shard.primary().isDown() && runsButCannotBePromoted(replica)) {
-            return Optional.of(primary + " is down and might come back with less data than " + replica.name() + ", which Redis cannot promote; follow the advice in `slotkeeper status` first");
+            return Optional.of(primary + " is down and might come back with less data than " + replica.name()
+                    + ", which Redis cannot promote; follow the advice in `slotkeeper status` first");
         }
         if (!ShardConditions.mayOverwrite(shard, replica)) {
             return Optional.empty();
         }
-        return Optional.of(primary + " has restarted and would overwrite " + replica.name() + ", which may hold newer data; " + (replica.isUp() ? "wait until Slotkeeper has compared their data, or follow the advice in `slotkeeper status`" : "start that replica, or remove it with `slotkeeper remove-replica " + replica.node().agent() + "`"));
+        return Optional.of(
+                primary + " has restarted and would overwrite " + replica.name() + ", which may hold newer data; "
+                        + (replica.isUp()
+                                ? "wait until Slotkeeper has compared their data, or follow the advice in `slotkeeper status`"
+                                : "start that replica, or remove it with `slotkeeper remove-replica "
+                                        + replica.node().agent() + "`"));
     }
 
     /**
@@ -88,6 +100,9 @@ final class ReleaseCheck {
      */
     private static boolean runsButCannotBePromoted(ObservedNode replica) {
         return !replica.isDown()
-                && !(replica.isUp() && replica.reportedState().filter(ReportedNodeState::synced).isPresent());
+                && !(replica.isUp()
+                        && replica.reportedState()
+                                .filter(ReportedNodeState::synced)
+                                .isPresent());
     }
 }

@@ -44,11 +44,13 @@ import java.util.function.Predicate;
 public enum AnalysisCode {
     SHARD_LOST(ALERT, ShardConditions::allDown, FindingMessages::shardLost),
     PRIMARY_KILLED(PROMOTE, view -> view.primary().isKilled(), FindingMessages::primaryKilled),
-    PRIMARY_CRASHED(PROMOTE, view -> view.primary().isDown() && !view.primary().isKilled(), FindingMessages::primaryCrashed),
+    PRIMARY_CRASHED(
+            PROMOTE, view -> view.primary().isDown() && !view.primary().isKilled(), FindingMessages::primaryCrashed),
     PRIMARY_RESTARTED_EMPTY(FENCE_AND_PROMOTE, ShardConditions::restartedEmpty, FindingMessages::restartedEmpty),
     PRIMARY_LOADING(FENCE_AND_PROMOTE, ShardConditions::loading, FindingMessages::primaryLoading),
     PRIMARY_HUNG(FENCE_AND_PROMOTE, view -> view.primary().isIn(ProcessState.HUNG), FindingMessages::primaryHung),
-    PRIMARY_BUSY(ALERT, view -> view.primary().isIn(ProcessState.BUSY, ProcessState.SILENT), FindingMessages::primaryBusy),
+    PRIMARY_BUSY(
+            ALERT, view -> view.primary().isIn(ProcessState.BUSY, ProcessState.SILENT), FindingMessages::primaryBusy),
     PRIMARY_UNREACHABLE(WAIT_AND_PROMOTE, ShardConditions::primaryUnreachable, FindingMessages::primaryUnreachable),
     PRIMARY_PARTITIONED(WAIT_AND_PROMOTE, ShardConditions::primaryPartitioned, FindingMessages::primaryPartitioned),
     PRIMARY_REFUSES_WRITES(SWITCH_OVER, ShardConditions::refusesWrites, FindingMessages::refusesWrites),

@@ -97,8 +97,10 @@ public enum DataComparison {
         if (primaryState.isElected()) {
             return ofElected(primary, replica);
         }
-        boolean sameReplicationIdAsRdb = primaryState.resumePoint().replicationId().equals(otherState.replicationId());
-        if (sameReplicationIdAsRdb && otherState.offset() < primaryState.resumePoint().offset()) {
+        boolean sameReplicationIdAsRdb =
+                primaryState.resumePoint().replicationId().equals(otherState.replicationId());
+        if (sameReplicationIdAsRdb
+                && otherState.offset() < primaryState.resumePoint().offset()) {
             return ALL;
         }
         if (primaryState.keys() == 0 || primaryState.lacksWritesOf(otherState)) {
@@ -185,7 +187,11 @@ public enum DataComparison {
         return primary.dataAwaited() || replica.dataAwaited();
     }
 
-    private static DataComparison byHistory(ObservedNode primary, ObservedNode replica, ReplicationHistory primaryHistory, ReplicationHistory replicaHistory) {
+    private static DataComparison byHistory(
+            ObservedNode primary,
+            ObservedNode replica,
+            ReplicationHistory primaryHistory,
+            ReplicationHistory replicaHistory) {
         if (primaryHistory.last().isEmpty() && hasFarMoreKeys(primary, replica)) {
             // Valkey without Lua lists functions, but cannot store the history.
             return LESS;
@@ -242,7 +248,8 @@ public enum DataComparison {
     /** Returns whether the replica received writes, and not only pings, beyond the end of the primary's RDB. */
     private static boolean hasWritesAfterRdb(ObservedNode primary, ObservedNode replica) {
         return replica.reportedState().orElseThrow().synced()
-                && replica.offset() >= primary.reportedState().orElseThrow().resumePoint().offset()
+                && replica.offset()
+                        >= primary.reportedState().orElseThrow().resumePoint().offset()
                 && replica.data().filter(DataReport::writesAfterCheckpoint).isPresent();
     }
 
@@ -286,7 +293,8 @@ public enum DataComparison {
     private static boolean hasAcceptedFewWrites(ObservedNode primary, ObservedNode replica) {
         long start = primary.data().map(DataReport::startOffset).orElse(0L);
         long uptime = primary.data().map(DataReport::uptimeSeconds).orElse(0L);
-        boolean fenced = primary.reportedState().filter(ReportedNodeState::fenced).isPresent();
+        boolean fenced =
+                primary.reportedState().filter(ReportedNodeState::fenced).isPresent();
         long acceptedBytes = primary.offset() - start;
         boolean few = acceptedBytes <= FEW_BYTES && (start > 0 || fenced || uptime <= FRESH_SECONDS);
         return few || hasNoWritesSinceStart(primary) || (start > 0 && acceptedBytes < replica.offset() - start);

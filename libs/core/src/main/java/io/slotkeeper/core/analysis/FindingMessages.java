@@ -23,9 +23,11 @@ final class FindingMessages {
         if (view.shard().slots().isEmpty()) {
             return nodesDown + ". The shard has no slots; remove it with `slotkeeper remove-shard " + id + "`.";
         }
-        String others =
-                view.anyNode(ObservedNode::isReplacedAtAddress) ? " Different nodes, which do not have its data, now answer at their addresses." : "";
-        return nodesDown + ". The shard is unavailable until a node comes back." + others + " " + DataLossAdvice.of(view);
+        String others = view.anyNode(ObservedNode::isReplacedAtAddress)
+                ? " Different nodes, which do not have its data, now answer at their addresses."
+                : "";
+        return nodesDown + ". The shard is unavailable until a node comes back." + others + " "
+                + DataLossAdvice.of(view);
     }
 
     static String primaryCrashed(ShardView view) {
@@ -49,24 +51,34 @@ final class FindingMessages {
     static String fullSyncWithheld(ShardView view) {
         String shard = view.shard().id();
         String replicas = names(view, replica -> ShardConditions.isUndecided(view.primary(), replica));
-        return "Primary " + view.primary().name() + " and " + replicas + " may each hold writes that the other lacks, so full syncs are blocked. To keep the data of " + replicas + ", run `slotkeeper failover " + shard + "`. To keep the primary's data, run `slotkeeper failover " + shard + " --to " + view.primary().node().agent() + "`.";
+        return "Primary " + view.primary().name() + " and " + replicas
+                + " may each hold writes that the other lacks, so full syncs are blocked. To keep the data of "
+                + replicas + ", run `slotkeeper failover " + shard
+                + "`. To keep the primary's data, run `slotkeeper failover " + shard + " --to "
+                + view.primary().node().agent() + "`.";
     }
 
     static String fullSyncPostponed(ShardView view) {
-        return "Primary " + view.primary().name() + " has restarted, and full syncs to its replicas are blocked because " + names(view, replica -> !replica.isUpWithState()) + " may hold newer data and cannot be checked. Wait until that replica has loaded its data, or start it and its agent." + " To continue without it, stop it and remove it with `slotkeeper remove-replica`.";
+        return "Primary " + view.primary().name()
+                + " has restarted, and full syncs to its replicas are blocked because "
+                + names(view, replica -> !replica.isUpWithState())
+                + " may hold newer data and cannot be checked. Wait until that replica has loaded its data, or start it and its agent."
+                + " To continue without it, stop it and remove it with `slotkeeper remove-replica`.";
     }
 
     /** Names the cause if it is known, and otherwise the most common causes. */
     static String replicaCutOff(ShardView view) {
         return view.replicas().stream()
                 .filter(ObservedNode::isCutOff)
-                .map(replica -> "Replica " + replica.name() + " has received no replication data for " + replica.cutOffMillis() / 1000 + " s and lacks all writes since then: "
+                .map(replica -> "Replica " + replica.name() + " has received no replication data for "
+                        + replica.cutOffMillis() / 1000 + " s and lacks all writes since then: "
                         + olderVersion(view, replica)
                                 .or(() -> replica.data()
                                         .map(DataReport::linkDownReason)
                                         .filter(reason -> !reason.isEmpty()))
                                 .orElse("its link to " + view.primary().name()
-                                        + " is down. Check the replica's log; the usual causes are masterauth, a certificate, or" + " the primary's client-output-buffer-limit")
+                                        + " is down. Check the replica's log; the usual causes are masterauth, a certificate, or"
+                                        + " the primary's client-output-buffer-limit")
                         + ".")
                 .collect(Collectors.joining(" "));
     }
@@ -75,7 +87,8 @@ final class FindingMessages {
      * Blames the version only if the replica needs a full sync, because the replication stream works across versions.
      */
     private static Optional<String> olderVersion(ShardView view, ObservedNode replica) {
-        boolean needsFullSync = replica.reportedState().filter(ReportedNodeState::synced).isEmpty();
+        boolean needsFullSync =
+                replica.reportedState().filter(ReportedNodeState::synced).isEmpty();
         return needsFullSync && VersionSkew.olderThan(view, view.primary()).contains(replica)
                 ? Optional.of(
                         "it runs " + replica.release().orElseThrow() + " and probably cannot load a full sync from "
@@ -94,11 +107,16 @@ final class FindingMessages {
 
     static String primaryBusy(ShardView view) {
         return "Primary " + view.primary().name()
-                + " does not answer, but appears to be busy. Slotkeeper waits until the agent's --busy-after timeout expires. To fail over now, run `slotkeeper failover " + view.shard().id() + "`.";
+                + " does not answer, but appears to be busy. Slotkeeper waits until the agent's --busy-after timeout expires. To fail over now, run `slotkeeper failover "
+                + view.shard().id() + "`.";
     }
 
     static String primaryPartitioned(ShardView view) {
-        return "Agent " + view.primary().node().agent() + " has stopped sending heartbeats, and the leader cannot reach primary " + view.primary().node().address() + ", although a replica's agent can. To replace the primary, run `slotkeeper failover " + view.shard().id() + "`.";
+        return "Agent " + view.primary().node().agent()
+                + " has stopped sending heartbeats, and the leader cannot reach primary "
+                + view.primary().node().address()
+                + ", although a replica's agent can. To replace the primary, run `slotkeeper failover "
+                + view.shard().id() + "`.";
     }
 
     static String splitClaim(ShardView view) {
@@ -107,7 +125,10 @@ final class FindingMessages {
     }
 
     static String primaryUnreachable(ShardView view) {
-        return "Agent " + view.primary().node().agent() + " has stopped sending heartbeats, and neither the leader nor the replicas can reach primary " + view.primary().node().address() + (view.primary().addressTaken() ? ": a different server answers at that address." : ".");
+        return "Agent " + view.primary().node().agent()
+                + " has stopped sending heartbeats, and neither the leader nor the replicas can reach primary "
+                + view.primary().node().address()
+                + (view.primary().addressTaken() ? ": a different server answers at that address." : ".");
     }
 
     static String refusesWrites(ShardView view) {
@@ -119,7 +140,8 @@ final class FindingMessages {
     static String replicaRefusesWrites(ShardView view) {
         return view.replicas().stream()
                 .filter(replica -> replica.obstacle().isPresent())
-                .map(replica -> "Replica " + replica.name() + " could not serve clients if it were promoted: " + replica.obstacle().get().text() + ". To fix this, "
+                .map(replica -> "Replica " + replica.name() + " could not serve clients if it were promoted: "
+                        + replica.obstacle().get().text() + ". To fix this, "
                         + replica.obstacle().get().remedy() + ".")
                 .collect(Collectors.joining(" "));
     }
@@ -128,23 +150,27 @@ final class FindingMessages {
         Predicate<ObservedNode> silent = node -> node.agentLost() && !node.agentMoved();
         List<String> causes = new ArrayList<>();
         if (view.anyNode(silent)) {
-            causes.add("No heartbeats from " + agents(view, silent) + ". A node without a running agent cannot be fenced or repaired; restart the agent.");
+            causes.add("No heartbeats from " + agents(view, silent)
+                    + ". A node without a running agent cannot be fenced or repaired; restart the agent.");
         }
         view.nodes()
                 .filter(ObservedNode::agentMoved)
                 .forEach(
                         node -> causes.add(
-                                "The agent of " + node.name() + " has moved to a different address, so the node cannot be fenced or repaired. Start the node where its agent runs, and stop it if it still runs elsewhere."));
+                                "The agent of " + node.name()
+                                        + " has moved to a different address, so the node cannot be fenced or repaired. Start the node where its agent runs, and stop it if it still runs elsewhere."));
         return String.join(" ", causes)
                 + view.replicas().stream()
                         .filter(replica ->
                                 replica.agentLost() && !replica.reachable().orElse(false))
-                        .map(replica -> " If the host is permanently lost, remove the replica with `slotkeeper forget " + replica.node().agent() + "`.")
+                        .map(replica -> " If the host is permanently lost, remove the replica with `slotkeeper forget "
+                                + replica.node().agent() + "`.")
                         .collect(Collectors.joining());
     }
 
     static String wrongPrimary(ShardView view) {
-        return names(view, replica -> ShardConditions.followsWrongPrimary(view, replica)) + " should replicate from " + view.primary().name() + " but does not."
+        return names(view, replica -> ShardConditions.followsWrongPrimary(view, replica)) + " should replicate from "
+                + view.primary().name() + " but does not."
                 + view.replicas().stream()
                         .filter(replica -> ShardConditions.wouldLoseKeysAsReplica(view, replica))
                         .map(replica -> keysAtRisk(view, replica))
@@ -156,11 +182,15 @@ final class FindingMessages {
         String holds = ShardConditions.hasFarMoreKeys(view, former)
                 ? " holds far more keys than the primary"
                 : " may hold writes that the primary lacks";
-        return " " + agent + holds + ", and would lose that data by becoming a replica. To accept the loss, run `slotkeeper failover " + view.shard().id() + " --to " + view.primary().node().agent() + "`. Otherwise run `slotkeeper remove-replica " + agent + "` to remove the node with its keys intact.";
+        return " " + agent + holds
+                + ", and would lose that data by becoming a replica. To accept the loss, run `slotkeeper failover "
+                + view.shard().id() + " --to " + view.primary().node().agent()
+                + "`. Otherwise run `slotkeeper remove-replica " + agent + "` to remove the node with its keys intact.";
     }
 
     static String openSlot(ShardView view) {
-        return "Slots " + view.orphanedSlots() + " are in the IMPORTING or MIGRATING state on a node of the shard, but no operation is migrating them.";
+        return "Slots " + view.orphanedSlots()
+                + " are in the IMPORTING or MIGRATING state on a node of the shard, but no operation is migrating them.";
     }
 
     static String foreignChange(ShardView view) {
@@ -179,7 +209,10 @@ final class FindingMessages {
     private static String keepKeysAdvice(ShardView view, ObservedNode node) {
         boolean stray =
                 node.report().orElseThrow().problem() == NodeProblem.DATA_WITHOUT_SLOTS && !node.equals(view.primary());
-        return stray ? " Run `slotkeeper remove-replica " + node.node().agent() + "` to remove the node with its keys intact." : "";
+        return stray
+                ? " Run `slotkeeper remove-replica " + node.node().agent()
+                        + "` to remove the node with its keys intact."
+                : "";
     }
 
     static String replicaDown(ShardView view) {
@@ -200,8 +233,7 @@ final class FindingMessages {
                             : " Do not restart it: it may hold the only copy of the data.");
         }
         if (!replica.isReplacedAtAddress()) {
-            return "Replica " + replica.name() + " is down. Restart it, or remove it with " + remove
-                    + ".";
+            return "Replica " + replica.name() + " is down. Restart it, or remove it with " + remove + ".";
         }
         boolean used = replica.report()
                 .flatMap(AgentReport::nodeState)
@@ -210,20 +242,25 @@ final class FindingMessages {
         return "Replica " + replica.name() + " is down, and a different node answers at its address. "
                 + (used
                         ? ""
-                        : "Add the new node as a replica with `slotkeeper add-replica " + view.shard().id() + " --nodes " + agent + "`. ") + "Remove the lost replica with " + remove + ".";
+                        : "Add the new node as a replica with `slotkeeper add-replica "
+                                + view.shard().id() + " --nodes " + agent + "`. ")
+                + "Remove the lost replica with " + remove + ".";
     }
 
     static String awaitsFirstSync(ShardView view) {
-        return "No replica of the shard has finished its initial sync, so the shard becomes unavailable if " + view.primary().name() + " fails.";
+        return "No replica of the shard has finished its initial sync, so the shard becomes unavailable if "
+                + view.primary().name() + " fails.";
     }
 
     static String withoutReplica(ShardView view) {
         if (view.primary().isDown() || ShardConditions.isCutOff(view)) {
             return "No replica of the shard is up either.";
         }
-        return "No replica of the shard is up, so the shard becomes unavailable if " + view.primary().name() + " fails."
+        return "No replica of the shard is up, so the shard becomes unavailable if "
+                + view.primary().name() + " fails."
                 + (view.replicas().isEmpty()
-                        ? " Add a replica with `slotkeeper add-replica " + view.shard().id() + "`."
+                        ? " Add a replica with `slotkeeper add-replica "
+                                + view.shard().id() + "`."
                         : "");
     }
 

@@ -9,8 +9,8 @@ import io.slotkeeper.core.protocol.KillReason;
 import io.slotkeeper.core.protocol.NodeCondition;
 import io.slotkeeper.core.protocol.NodeProblem;
 import io.slotkeeper.core.protocol.NodeRole;
-import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.slotkeeper.core.protocol.ProcessState;
+import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.slotkeeper.core.protocol.ServerRelease;
 import io.slotkeeper.core.protocol.WriteObstacle;
 import java.util.Objects;
@@ -194,7 +194,8 @@ public record ObservedNode(
      * away, and that either enforced the lease in its last heartbeat or has not sent a heartbeat yet.
      */
     public boolean isGuarded() {
-        return !agentMoved && report.filter(r -> !r.guardStatus().enforcesLease()).isEmpty();
+        return !agentMoved
+                && report.filter(r -> !r.guardStatus().enforcesLease()).isEmpty();
     }
 
     /** Returns whether this replica has received no replication data for longer than a normal reconnect takes. */
@@ -219,7 +220,8 @@ public record ObservedNode(
 
     /** Returns whether the node, as last reported, replicates from that primary and its link is up. */
     public boolean follows(NodeId primary) {
-        return reportedState().map(v -> v.primary().filter(primary::equals).isPresent() && v.linkUp())
+        return reportedState()
+                .map(v -> v.primary().filter(primary::equals).isPresent() && v.linkUp())
                 .orElse(false);
     }
 

@@ -3,8 +3,8 @@ package io.slotkeeper.core.analysis;
 import io.slotkeeper.core.map.ShardState;
 import io.slotkeeper.core.protocol.FenceValue;
 import io.slotkeeper.core.protocol.NodeRole;
-import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.slotkeeper.core.protocol.ProcessState;
+import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.slotkeeper.core.protocol.SyncGuard;
 import java.util.Optional;
 
@@ -74,7 +74,8 @@ public final class ServingCheck {
         if (continuity == ProcessContinuity.SAME_PROCESS) {
             return view.isPrimaryUnverified();
         }
-        return continuity == ProcessContinuity.INTERRUPTED || view.anyReplica(replica -> replica.isUpAs(NodeRole.REPLICA));
+        return continuity == ProcessContinuity.INTERRUPTED
+                || view.anyReplica(replica -> replica.isUpAs(NodeRole.REPLICA));
     }
 
     private static Optional<String> noHeartbeat(ObservedNode primary) {
@@ -89,7 +90,8 @@ public final class ServingCheck {
             return Optional.of("Primary " + primary.name() + " is down.");
         }
         if (primary.isIn(ProcessState.LOADING)) {
-            return Optional.of("Primary " + primary.name() + " is loading its data set; wait until loading has finished.");
+            return Optional.of(
+                    "Primary " + primary.name() + " is loading its data set; wait until loading has finished.");
         }
         return primary.isIn(ProcessState.SILENT, ProcessState.BUSY, ProcessState.HUNG)
                 ? Optional.of("Primary " + primary.name() + " does not answer.")
@@ -107,12 +109,14 @@ public final class ServingCheck {
         if (state.isUnverified() && managed && view.anyReplica(replica -> !isInSync(view, replica))) {
             return Optional.of(primary + " has restarted, and its data has not been compared with its replicas' yet.");
         }
-        if (state.isUnverified() && view.anyReplica(replica -> replica.isUp() && ShardConditions.mayOverwrite(view, replica))) {
+        if (state.isUnverified()
+                && view.anyReplica(replica -> replica.isUp() && ShardConditions.mayOverwrite(view, replica))) {
             return Optional.of(
                     primary + " has restarted, and a replica may hold data that it lacks." + MANUAL_TAKEOVER_ADVICE);
         }
         if (!state.clusterOk()) {
-            return Optional.of(primary + " rejects clients (cluster_state:fail) until it can reach a majority of the primaries.");
+            return Optional.of(
+                    primary + " rejects clients (cluster_state:fail) until it can reach a majority of the primaries.");
         }
         if (state.fenced()) {
             return Optional.of(primary + " is fenced: it rejects writes until " + endOfFence(state, managed) + ".");
@@ -126,8 +130,8 @@ public final class ServingCheck {
                         replica.isUp() && replica.follows(view.primary().id()))
                 .count();
         return required > Math.max(linked, state.replicaRequirement().goodReplicas())
-                ? Optional.of(
-                        primary + " rejects writes: min-replicas-to-write is " + required + ", but only " + linked + " replicas are in sync. Start the missing replicas.")
+                ? Optional.of(primary + " rejects writes: min-replicas-to-write is " + required + ", but only " + linked
+                        + " replicas are in sync. Start the missing replicas.")
                 : Optional.empty();
     }
 

@@ -2,10 +2,10 @@ package io.slotkeeper.core.analysis;
 
 import io.slotkeeper.core.map.ShardState;
 import io.slotkeeper.core.protocol.DataReport;
-import io.slotkeeper.core.protocol.ReplicationHistory;
 import io.slotkeeper.core.protocol.NodeRole;
-import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.slotkeeper.core.protocol.ProcessState;
+import io.slotkeeper.core.protocol.ReplicationHistory;
+import io.slotkeeper.core.protocol.ReportedNodeState;
 import java.util.Optional;
 
 /** The conditions of the analysis table. All methods are pure. */
@@ -36,7 +36,10 @@ public final class ShardConditions {
     }
 
     private static boolean blocksFullSyncs(ShardView view) {
-        return view.primary().reportedState().filter(ReportedNodeState::fullSyncBlocked).isPresent();
+        return view.primary()
+                .reportedState()
+                .filter(ReportedNodeState::fullSyncBlocked)
+                .isPresent();
     }
 
     private static boolean hasMoreData(ShardView view, ObservedNode replica) {
@@ -52,7 +55,10 @@ public final class ShardConditions {
     private static boolean isFormerPrimaryWithMoreData(ShardView view, ObservedNode replica) {
         return claims(view, replica)
                 && view.primary().isUpAs(NodeRole.PRIMARY)
-                && view.primary().reportedState().filter(ReportedNodeState::isUnverified).isPresent()
+                && view.primary()
+                        .reportedState()
+                        .filter(ReportedNodeState::isUnverified)
+                        .isPresent()
                 && DataComparison.of(view.primary(), replica) == DataComparison.LESS;
     }
 
@@ -65,13 +71,16 @@ public final class ShardConditions {
      * former primary.
      */
     public static boolean mustWaitForFormerPrimary(ShardView view, ObservedNode replica) {
-        boolean synced = replica.reportedState().filter(ReportedNodeState::synced).isPresent();
+        boolean synced =
+                replica.reportedState().filter(ReportedNodeState::synced).isPresent();
         return view.anyReplica(former -> isFormerPrimaryWithMoreData(view, former)
                 && (haveSameSlots(former, view.primary()) || !(synced || covers(replica, former))));
     }
 
     private static boolean haveSameSlots(ObservedNode one, ObservedNode other) {
-        return one.reportedState().map(ReportedNodeState::slots).equals(other.reportedState().map(ReportedNodeState::slots));
+        return one.reportedState()
+                .map(ReportedNodeState::slots)
+                .equals(other.reportedState().map(ReportedNodeState::slots));
     }
 
     private static boolean covers(ObservedNode one, ObservedNode other) {
@@ -105,17 +114,22 @@ public final class ShardConditions {
         ObservedNode primary = shard.primary();
         if (shard.shard().slots().isEmpty()
                 || !primary.isUpAs(NodeRole.PRIMARY)
-                || primary.reportedState().filter(ReportedNodeState::fullSyncBlocked).isEmpty()) {
+                || primary.reportedState()
+                        .filter(ReportedNodeState::fullSyncBlocked)
+                        .isEmpty()) {
             return false;
         }
         return replica.isUpWithState()
                 ? DataComparison.of(primary, replica) != DataComparison.ALL
-                : primary.reportedState().filter(ReportedNodeState::isUnverified).isPresent();
+                : primary.reportedState()
+                        .filter(ReportedNodeState::isUnverified)
+                        .isPresent();
     }
 
     /** Returns whether it is impossible to determine which of the two nodes has the authoritative data. */
     static boolean isUndecided(ObservedNode primary, ObservedNode replica) {
-        return replica.isUpAs(NodeRole.REPLICA) && DataComparison.of(primary, replica).isUndecided();
+        return replica.isUpAs(NodeRole.REPLICA)
+                && DataComparison.of(primary, replica).isUndecided();
     }
 
     /** Returns whether a replica has received no replication data for a while, although its primary is up. */
@@ -218,7 +232,8 @@ public final class ShardConditions {
      */
     public static boolean hasFarMoreKeys(ShardView view, ObservedNode node) {
         long keys = node.reportedState().map(ReportedNodeState::keys).orElse(0L);
-        long served = view.primary().reportedState().map(ReportedNodeState::keys).orElse(0L);
+        long served =
+                view.primary().reportedState().map(ReportedNodeState::keys).orElse(0L);
         return keys / FAR_MORE_KEYS_FACTOR > served && !covers(view.primary(), node);
     }
 
@@ -237,7 +252,8 @@ public final class ShardConditions {
 
     private static boolean mayLack(ObservedNode primary, ObservedNode node) {
         return primary.reportedState().filter(ReportedNodeState::isUnverified).isPresent()
-                && (DataComparison.of(primary, node).isUndecided() || DataComparison.of(primary, node) == DataComparison.LESS);
+                && (DataComparison.of(primary, node).isUndecided()
+                        || DataComparison.of(primary, node) == DataComparison.LESS);
     }
 
     /**
@@ -292,7 +308,7 @@ public final class ShardConditions {
     static boolean awaitsFirstSync(ShardView view) {
         return view.primary().isUp()
                 && view.anyReplica(ObservedNode::isUp)
-                && !view.anyReplica(
-                        r -> r.isUp() && r.reportedState().filter(ReportedNodeState::synced).isPresent());
+                && !view.anyReplica(r -> r.isUp()
+                        && r.reportedState().filter(ReportedNodeState::synced).isPresent());
     }
 }

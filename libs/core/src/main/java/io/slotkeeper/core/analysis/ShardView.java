@@ -24,7 +24,12 @@ import java.util.stream.Stream;
  * @param isOnlyShard this is the only shard of the cluster
  */
 public record ShardView(
-        Shard shard, ObservedNode primary, List<ObservedNode> replicas, SlotSet moving, SlotSet unclaimedSlots, boolean isOnlyShard) {
+        Shard shard,
+        ObservedNode primary,
+        List<ObservedNode> replicas,
+        SlotSet moving,
+        SlotSet unclaimedSlots,
+        boolean isOnlyShard) {
     public ShardView {
         replicas = List.copyOf(replicas);
     }
@@ -115,6 +120,8 @@ public record ShardView(
         boolean comparable = primaryState.isPresent()
                 && replicaState.isPresent()
                 && primaryState.get().replicationId().equals(replicaState.get().replicationId());
-        return comparable ? Math.max(0, primaryState.get().offset() - replicaState.get().offset()) : -1;
+        return comparable
+                ? Math.max(0, primaryState.get().offset() - replicaState.get().offset())
+                : -1;
     }
 }

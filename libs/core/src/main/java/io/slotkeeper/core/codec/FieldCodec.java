@@ -78,7 +78,8 @@ public final class FieldCodec {
         Object read(BinaryInput in);
     }
 
-    private record SimpleCodec<T>(BiConsumer<BinaryOutput, T> writer, Function<BinaryInput, T> reader) implements Codec {
+    private record SimpleCodec<T>(BiConsumer<BinaryOutput, T> writer, Function<BinaryInput, T> reader)
+            implements Codec {
         @Override
         @SuppressWarnings("unchecked") // safe: the codec was looked up by the declared type of the component
         public void write(BinaryOutput out, Object value) {
@@ -91,7 +92,8 @@ public final class FieldCodec {
         }
     }
 
-    private record ComponentsCodec(Constructor<?> constructor, List<Method> accessors, List<Codec> codecs) implements Codec {
+    private record ComponentsCodec(Constructor<?> constructor, List<Method> accessors, List<Codec> codecs)
+            implements Codec {
         static ComponentsCodec of(Class<?> type) {
             RecordComponent[] components = type.getRecordComponents();
             try {

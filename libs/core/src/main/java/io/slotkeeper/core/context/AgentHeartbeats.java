@@ -50,10 +50,14 @@ public final class AgentHeartbeats {
      * or if another agent process holds the agent's name.
      */
     public boolean accept(Heartbeat heartbeat, Moment now) {
-        highestFencingToken = Math.max(highestFencingToken, heartbeat.leaseStatus().map(AgentLeaseStatus::highestTerm).orElse(0L));
+        highestFencingToken = Math.max(
+                highestFencingToken,
+                heartbeat.leaseStatus().map(AgentLeaseStatus::highestTerm).orElse(0L));
         AgentReport report = heartbeat.report();
         String agent = report.identity().name();
-        if (detector.session(agent).filter(session -> session.isSameAgentProcess(report)).isEmpty()
+        if (detector.session(agent)
+                        .filter(session -> session.isSameAgentProcess(report))
+                        .isEmpty()
                 || latest(report.identity())
                         .filter(last -> last.report().sequence() >= report.sequence())
                         .isPresent()) {
@@ -95,8 +99,10 @@ public final class AgentHeartbeats {
         return report.flatMap(AgentReport::nodeState)
                 .filter(view -> view.id().equals(node.id()))
                 .filter(view -> latest(report.get().identity())
-                        .filter(last ->
-                                last.report().nodeState().map(ReportedNodeState::runId).equals(Optional.of(view.runId())))
+                        .filter(last -> last.report()
+                                .nodeState()
+                                .map(ReportedNodeState::runId)
+                                .equals(Optional.of(view.runId())))
                         .flatMap(Heartbeat::capabilities)
                         .map(capabilities -> capabilities.has(capability))
                         .orElseGet(() -> view.implies(capability)))
@@ -121,7 +127,9 @@ public final class AgentHeartbeats {
             localConfigsMatch = Optional.of(areEqual(NodeCondition::users)
                     && areEqual(NodeCondition::userRules)
                     && areEqual(NodeCondition::libraries)
-                    && conditions().allMatch(condition -> condition.refusedDeclarations().isEmpty()));
+                    && conditions()
+                            .allMatch(
+                                    condition -> condition.refusedDeclarations().isEmpty()));
         }
         return localConfigsMatch.get();
     }
@@ -171,7 +179,8 @@ public final class AgentHeartbeats {
     /** Returns whether the stored data report is outdated because the node has a new process or replication ID. */
     public boolean isDataAwaited(AgentSession session) {
         return dataOf(session.report().identity().name())
-                .filter(data -> session.report().nodeState().filter(data::isAbout).isEmpty())
+                .filter(data ->
+                        session.report().nodeState().filter(data::isAbout).isEmpty())
                 .isPresent();
     }
 

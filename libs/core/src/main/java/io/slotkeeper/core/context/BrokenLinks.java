@@ -35,7 +35,8 @@ final class BrokenLinks {
         Optional<ReportedNodeState> primary =
                 view.primary().isUpAs(NodeRole.PRIMARY) ? view.primary().reportedState() : Optional.empty();
         // A primary that blocks full syncs is about to be allowed to serve them, so its links do not count as broken.
-        boolean servesFullSyncs = primary.filter(state -> !state.fullSyncBlocked()).isPresent();
+        boolean servesFullSyncs =
+                primary.filter(state -> !state.fullSyncBlocked()).isPresent();
         for (ObservedNode replica : view.replicas()) {
             if (replica.follows(view.primary().id()) || !replica.isUpAs(NodeRole.REPLICA)) {
                 outages.remove(replica.id());
@@ -50,8 +51,11 @@ final class BrokenLinks {
      * replica has never been connected.
      */
     private static Outage updatedOutage(ObservedNode replica, Outage known, Moment now) {
-        boolean hadData = replica.reportedState().filter(ReportedNodeState::synced).isPresent()
-                || replica.data().filter(data -> !data.linkDownReason().isEmpty()).isPresent();
+        boolean hadData =
+                replica.reportedState().filter(ReportedNodeState::synced).isPresent()
+                        || replica.data()
+                                .filter(data -> !data.linkDownReason().isEmpty())
+                                .isPresent();
         return known == null && !hadData
                 ? null
                 : new Outage(known == null ? now.nanos() : known.sinceNanos, now.nanos());

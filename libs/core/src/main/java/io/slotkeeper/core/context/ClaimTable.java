@@ -170,7 +170,9 @@ public final class ClaimTable {
         if (epoch.isEmpty() && !nonServingClaims.isEmpty()) {
             epoch = ofOtherShards(view.shard().id(), own);
         }
-        return epoch.isPresent() ? epoch : forgotten.epochToExceed(view.primary().id(), own);
+        return epoch.isPresent()
+                ? epoch
+                : forgotten.epochToExceed(view.primary().id(), own);
     }
 
     private OptionalLong ofFormerPrimaries(ShardView view, List<SlotClaim> nonServing) {

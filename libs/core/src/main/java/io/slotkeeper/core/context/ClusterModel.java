@@ -1,7 +1,7 @@
 package io.slotkeeper.core.context;
 
-import io.slotkeeper.core.analysis.ProcessContinuity;
 import io.slotkeeper.core.analysis.ObservedNode;
+import io.slotkeeper.core.analysis.ProcessContinuity;
 import io.slotkeeper.core.analysis.ShardView;
 import io.slotkeeper.core.decide.Exclusion;
 import io.slotkeeper.core.detect.AgentSession;
@@ -13,13 +13,13 @@ import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.options.ControlOptions;
 import io.slotkeeper.core.protocol.AgentReport;
 import io.slotkeeper.core.protocol.DataReport;
+import io.slotkeeper.core.protocol.FencingToken;
 import io.slotkeeper.core.protocol.LeaseTiming;
-import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.slotkeeper.core.protocol.Presence;
 import io.slotkeeper.core.protocol.ProcessState;
-import io.slotkeeper.core.protocol.FencingToken;
-import io.slotkeeper.core.record.ManagementMode;
+import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.slotkeeper.core.record.ClusterState;
+import io.slotkeeper.core.record.ManagementMode;
 import io.slotkeeper.core.record.ManagementState;
 import io.slotkeeper.core.slot.SlotSet;
 import java.util.HashMap;
@@ -307,7 +307,8 @@ public abstract sealed class ClusterModel permits LoopContext {
      * agent that has sent one before sends the next within a second.
      */
     private boolean isDataAwaited(AgentSession session) {
-        return now.millisSince(session.processSinceNanos()) < DATA_REPORT_TIMEOUT_MILLIS || heartbeats.isDataAwaited(session);
+        return now.millisSince(session.processSinceNanos()) < DATA_REPORT_TIMEOUT_MILLIS
+                || heartbeats.isDataAwaited(session);
     }
 
     /**

@@ -68,7 +68,8 @@ public final class EventDeduplicator {
                 seen.get(code).recorded.isPresent() && present.stream().anyMatch(other -> other.compareTo(code) < 0));
         resolved.forEach(code -> {
             if (seen.remove(code).recorded.isPresent()) {
-                context.recordEvent(Level.INFO, shard, "RECOVERED", "Shard " + shard + " has recovered from " + code + ".");
+                context.recordEvent(
+                        Level.INFO, shard, "RECOVERED", "Shard " + shard + " has recovered from " + code + ".");
             }
         });
     }
@@ -82,10 +83,12 @@ public final class EventDeduplicator {
             before = new ActiveFinding(finding.text(), since, recorded);
             seen.put(finding.code(), before);
         }
-        if (context.now().millisSince(before.sinceNanos) >= MIN_DURATION_MILLIS && shouldRecord(before.recorded, finding.text())) {
+        if (context.now().millisSince(before.sinceNanos) >= MIN_DURATION_MILLIS
+                && shouldRecord(before.recorded, finding.text())) {
             seen.put(
                     finding.code(),
-                    new ActiveFinding(finding.text(), before.sinceNanos, Optional.of(new RecordedEvent(finding.text(), now))));
+                    new ActiveFinding(
+                            finding.text(), before.sinceNanos, Optional.of(new RecordedEvent(finding.text(), now))));
             context.recordEvent(Level.WARNING, shard, finding.code().name(), finding.text());
         }
     }
@@ -129,7 +132,8 @@ public final class EventDeduplicator {
         if (decision instanceof Decision.Promote promote) {
             String text = promote.finding().text() + " " + promote.candidate().name()
                     + " would be promoted, but Slotkeeper does not manage this cluster and leaves failovers to the nodes.";
-            RecordedEvent last = lastSkips.put(shard, new RecordedEvent(text, context.now().nanos()));
+            RecordedEvent last =
+                    lastSkips.put(shard, new RecordedEvent(text, context.now().nanos()));
             if (last == null || !last.text.equals(text)) {
                 context.recordEvent(Level.WARNING, shard, "WOULD_PROMOTE", text);
             }

@@ -58,9 +58,10 @@ final class ForgottenOwners {
     void update(ShardView shard, int nodes, Moment now) {
         if (shard.shard().state() != ShardState.FORMING) {
             shard.nodes().forEach(node -> node.reportedState()
-                    .filter(view -> view.knownNodes() < nodes && view.role() == NodeRole.PRIMARY && view.propagatesForget())
-                    .ifPresent(
-                            view -> partialViews.put(new PartialView(node.id(), view.viewDigest() - digestTermOf(view)), now.nanos())));
+                    .filter(view ->
+                            view.knownNodes() < nodes && view.role() == NodeRole.PRIMARY && view.propagatesForget())
+                    .ifPresent(view -> partialViews.put(
+                            new PartialView(node.id(), view.viewDigest() - digestTermOf(view)), now.nanos())));
         }
     }
 
@@ -79,7 +80,8 @@ final class ForgottenOwners {
             // If two primaries have forgotten each other, only one of them can have the higher epoch.
             if (!gaps.contains(gap.reversed())
                     || (hasGivenSlots(model, gap) && !hasGivenSlots(model, gap.reversed()))) {
-                viewer.reportedState().ifPresent(view -> epochsToExceed.merge(gap.owner, view.configEpoch(), Math::max));
+                viewer.reportedState()
+                        .ifPresent(view -> epochsToExceed.merge(gap.owner, view.configEpoch(), Math::max));
             }
         }
     }
@@ -106,7 +108,8 @@ final class ForgottenOwners {
         Map<Long, NodeId> owners = new HashMap<>();
         for (Shard shard : map.shards()) {
             ObservedNode primary = model.view(shard).primary();
-            long term = primary.reportedState().map(ForgottenOwners::digestTermOf).orElse(0L);
+            long term =
+                    primary.reportedState().map(ForgottenOwners::digestTermOf).orElse(0L);
             terms.put(shard.id(), term);
             if (term != 0 && primary.isUpAs(NodeRole.PRIMARY)) {
                 owners.put(term, primary.id());

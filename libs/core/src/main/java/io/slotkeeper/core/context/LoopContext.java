@@ -5,13 +5,13 @@ import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.map.SlotMove;
 import io.slotkeeper.core.options.ControlOptions;
+import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.AgentReport;
+import io.slotkeeper.core.protocol.FencingToken;
 import io.slotkeeper.core.protocol.FormerPrimary;
 import io.slotkeeper.core.protocol.Guard;
 import io.slotkeeper.core.protocol.GuardedCommand;
 import io.slotkeeper.core.protocol.ReportedNodeState;
-import io.slotkeeper.core.protocol.AgentCommand;
-import io.slotkeeper.core.protocol.FencingToken;
 import io.slotkeeper.core.record.ApplyOutcome;
 import io.slotkeeper.core.record.DecisionRecorded;
 import io.slotkeeper.core.record.GenerationStarted;
@@ -217,10 +217,7 @@ public final class LoopContext extends ClusterModel {
         if (propose(record)) {
             requests.await(requestId, record.subject(), callback);
         } else {
-            refuse(
-                    requestId,
-                    RefusalCode.OPERATION_IN_PROGRESS,
-                    "a conflicting change is being committed; try again");
+            refuse(requestId, RefusalCode.OPERATION_IN_PROGRESS, "a conflicting change is being committed; try again");
         }
     }
 
@@ -252,16 +249,22 @@ public final class LoopContext extends ClusterModel {
         }
         long id = nextNumber();
         pendingCommands.put(id, trackSideEffects(node, order, callback));
-        Guard guard = new Guard(fencingToken(), shard, FencingToken.of(shard.isEmpty() ? 0 : state().generation(), epoch), notAfterNanos);
+        Guard guard = new Guard(
+                fencingToken(),
+                shard,
+                FencingToken.of(shard.isEmpty() ? 0 : state().generation(), epoch),
+                notAfterNanos);
         GuardedCommand command = new GuardedCommand(id, guard, order);
         String address = session.get().report().identity().commandAddress();
         emit(new Effect.Send(node.agent(), address, command, timeoutMillis));
     }
 
     /** Wraps the callback to track side effects of the command that node reports do not show. */
-    private Consumer<CommandOutcome> trackSideEffects(Node node, AgentCommand command, Consumer<CommandOutcome> callback) {
+    private Consumer<CommandOutcome> trackSideEffects(
+            Node node, AgentCommand command, Consumer<CommandOutcome> callback) {
         if (command instanceof AgentCommand.Promote promote) {
-            return trackForgottenNodes(node, () -> promote.formerPrimaries().stream().map(FormerPrimary::node), callback);
+            return trackForgottenNodes(
+                    node, () -> promote.formerPrimaries().stream().map(FormerPrimary::node), callback);
         }
         if (command instanceof AgentCommand.Forget forget) {
             return trackForgottenNodes(

@@ -26,10 +26,7 @@ public final class OpenSlots {
      * yet. No other component may change these slots.
      */
     public static SlotSet underMigration(ClusterState state) {
-        return state.operations()
-                .batches()
-                .map(batch -> batch.move().slots())
-                .reduce(SlotSet.empty(), SlotSet::union);
+        return state.operations().batches().map(batch -> batch.move().slots()).reduce(SlotSet.empty(), SlotSet::union);
     }
 
     /**

@@ -4,8 +4,8 @@ import io.slotkeeper.core.detect.Moment;
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.map.SlotMap;
-import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.slotkeeper.core.protocol.Presence;
+import io.slotkeeper.core.protocol.ReportedNodeState;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -50,7 +50,8 @@ final class ProbeResults {
         }
 
         boolean foundNode(Moment now) {
-            boolean reconnectOverdue = disconnectedSince.isPresent() && now.millisSince(disconnectedSince.getAsLong()) > RECONNECT_TIMEOUT_MILLIS;
+            boolean reconnectOverdue = disconnectedSince.isPresent()
+                    && now.millisSince(disconnectedSince.getAsLong()) > RECONNECT_TIMEOUT_MILLIS;
             return found == Presence.ITSELF || (found == Presence.SOMEBODY && !reconnectOverdue);
         }
     }
@@ -67,7 +68,8 @@ final class ProbeResults {
      */
     void onPeerProbe(NodeId from, NodeId to, Presence found, Optional<ReportedNodeState> view, Moment now) {
         boolean disconnected = found == Presence.SOMEBODY
-                && view.filter(v -> !v.linkUp() && v.anomalies().disconnectedPeers().contains(to))
+                && view.filter(v ->
+                                !v.linkUp() && v.anomalies().disconnectedPeers().contains(to))
                         .isPresent();
         OptionalLong before = Optional.ofNullable(peerProbes.get(new Direction(from, to)))
                 .map(PeerProbe::disconnectedSince)

@@ -3,8 +3,8 @@ package io.slotkeeper.core.context;
 import io.slotkeeper.core.analysis.ObservedNode;
 import io.slotkeeper.core.analysis.ShardView;
 import io.slotkeeper.core.map.NodeId;
-import io.slotkeeper.core.protocol.Endpoint;
 import io.slotkeeper.core.protocol.AgentCommand;
+import io.slotkeeper.core.protocol.Endpoint;
 import io.slotkeeper.core.protocol.Presence;
 
 /**

@@ -4,8 +4,8 @@ import io.slotkeeper.core.analysis.ProcessContinuity;
 import io.slotkeeper.core.detect.AgentSession;
 import io.slotkeeper.core.detect.Moment;
 import io.slotkeeper.core.map.NodeId;
-import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.slotkeeper.core.protocol.Presence;
+import io.slotkeeper.core.protocol.ReportedNodeState;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -32,7 +32,9 @@ final class UnreportedRestarts {
         ProbedProcess process = processes.get(node);
         Optional<ReportedNodeState> reported = heartbeat.report().nodeState();
         if (process != null && process.seenNanos - heartbeat.receivedNanos() > 0 && reported.isPresent()) {
-            return process.id.equals(reported.get().runId()) ? ProcessContinuity.SAME_PROCESS : ProcessContinuity.RESTARTED;
+            return process.id.equals(reported.get().runId())
+                    ? ProcessContinuity.SAME_PROCESS
+                    : ProcessContinuity.RESTARTED;
         }
         Long unanswered = unansweredNanos.get(node);
         return unanswered != null && unanswered - heartbeat.receivedNanos() > 0

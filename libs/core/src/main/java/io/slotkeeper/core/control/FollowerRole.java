@@ -25,7 +25,8 @@ final class FollowerRole {
         this.context = context;
         this.warmUp = new FollowerWarmUp(context);
         this.operationWatch = new OperationProgressTracker(context, Optional.empty());
-        this.overviews = new OverviewBuilder(context, new Pauses(context), operationWatch, new ClusterWarnings(context));
+        this.overviews =
+                new OverviewBuilder(context, new Pauses(context), operationWatch, new ClusterWarnings(context));
     }
 
     void tick() {
@@ -38,7 +39,8 @@ final class FollowerRole {
     }
 
     void onRequest(long id) {
-        context.refuse(id, RefusalCode.NOT_LEADER, "this coordinator is not the leader; send the request to the leader");
+        context.refuse(
+                id, RefusalCode.NOT_LEADER, "this coordinator is not the leader; send the request to the leader");
     }
 
     Optional<LiveProgress> progress() {

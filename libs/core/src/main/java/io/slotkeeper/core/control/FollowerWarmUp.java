@@ -54,7 +54,13 @@ final class FollowerWarmUp {
                 .forEach(primary -> context.emit(new Effect.Probe(primary.node())));
         turn = (turn + 1) % nodes.size();
         context.send(
-                nodes.get(turn), "", 0, new AgentCommand.Report(), Long.MAX_VALUE, TIMEOUT_MILLIS, FollowerWarmUp::ignoreOutcome);
+                nodes.get(turn),
+                "",
+                0,
+                new AgentCommand.Report(),
+                Long.MAX_VALUE,
+                TIMEOUT_MILLIS,
+                FollowerWarmUp::ignoreOutcome);
     }
 
     /** Does nothing: the loop has already processed the report in the reply, and the leader handles silent agents. */

@@ -48,7 +48,8 @@ final class LeaderWarmUp {
     }
 
     void tick() {
-        boolean due = context.now().millisSince(lastNanos) >= (idleDetector.isIdle() ? IDLE_INTERVAL_MILLIS : INTERVAL_MILLIS);
+        boolean due = context.now().millisSince(lastNanos)
+                >= (idleDetector.isIdle() ? IDLE_INTERVAL_MILLIS : INTERVAL_MILLIS);
         if (!(due || commitsLeft > 0 || commandsLeft > 0) || isElecting()) {
             return;
         }

@@ -19,8 +19,8 @@ import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.map.ShardState;
 import io.slotkeeper.core.membership.Formation;
-import io.slotkeeper.core.membership.ReplicaAdmission;
 import io.slotkeeper.core.membership.Registration;
+import io.slotkeeper.core.membership.ReplicaAdmission;
 import io.slotkeeper.core.membership.RetiredNodes;
 import io.slotkeeper.core.migrate.Migrations;
 import io.slotkeeper.core.migrate.PlanEstimator;
@@ -42,13 +42,13 @@ import io.slotkeeper.core.record.Maintenance;
 import io.slotkeeper.core.record.ReplicasRequired;
 import io.slotkeeper.core.record.SlotMapRecord;
 import io.slotkeeper.core.repair.LostShards;
+import io.slotkeeper.core.repair.ObservedRepairs;
 import io.slotkeeper.core.repair.Reconciler;
 import io.slotkeeper.core.repair.RepairDispatcher;
 import io.slotkeeper.core.repair.SlotRepairs;
-import io.slotkeeper.core.repair.ObservedRepairs;
-import io.slotkeeper.core.request.ManagementRequest;
 import io.slotkeeper.core.request.DrillRequest;
 import io.slotkeeper.core.request.MaintenanceRequest;
+import io.slotkeeper.core.request.ManagementRequest;
 import io.slotkeeper.core.request.OperationRequest;
 import io.slotkeeper.core.request.PromotionRequest;
 import io.slotkeeper.core.request.Request;
@@ -201,7 +201,8 @@ final class Leadership {
     void onSections(Heartbeat heartbeat, Optional<Heartbeat> previous) {
         heartbeat
                 .leaseStatus()
-                .ifPresent(note -> leases.onLeaseStatus(note, !heartbeat.leaseStatus().equals(previous.flatMap(Heartbeat::leaseStatus))));
+                .ifPresent(note -> leases.onLeaseStatus(
+                        note, !heartbeat.leaseStatus().equals(previous.flatMap(Heartbeat::leaseStatus))));
         heartbeat.externalAddress().ifPresent(registration::onReport);
         if (!heartbeat.condition().equals(previous.flatMap(Heartbeat::condition))) {
             idleDetector.markDirty();

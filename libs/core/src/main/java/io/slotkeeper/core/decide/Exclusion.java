@@ -9,13 +9,14 @@ public enum Exclusion {
     NOT_UP("it does not answer"),
     NOT_A_REPLICA("it is not a replica at the moment"),
     FOLLOWS_ANOTHER("it replicates from another primary"),
-    NOT_SYNCED(
-            "it has not completed a sync since it started; a manual `failover` can promote it as a last resort"),
+    NOT_SYNCED("it has not completed a sync since it started; a manual `failover` can promote it as a last resort"),
     CUT_OFF(
-            "its replication link had been down for several seconds when the primary failed, and the primary may come back with the" + " missing writes; it is promoted after five seconds, or at once by a manual `failover`"),
+            "its replication link had been down for several seconds when the primary failed, and the primary may come back with the"
+                    + " missing writes; it is promoted after five seconds, or at once by a manual `failover`"),
     LAGGING("its replication lag exceeds max-lag-bytes"),
     DRAINED("it is drained for a restart; `drain --undo` makes it eligible again"),
-    FORMER_HOLDS_MORE("a former primary may have newer data and is about to rejoin as a replica; the node with the most data is promoted after that"),
+    FORMER_HOLDS_MORE(
+            "a former primary may have newer data and is about to rejoin as a replica; the node with the most data is promoted after that"),
     JOINING("it has just joined, and the primary's agent has not acknowledged it yet"),
     FAILED_RECENTLY("its promotion failed a moment ago");
 

@@ -2,8 +2,8 @@ package io.slotkeeper.core.decide;
 
 import io.slotkeeper.core.analysis.Action;
 import io.slotkeeper.core.analysis.AnalysisCode;
-import io.slotkeeper.core.analysis.Finding;
 import io.slotkeeper.core.analysis.DataLossAdvice;
+import io.slotkeeper.core.analysis.Finding;
 import io.slotkeeper.core.analysis.ObservedNode;
 import io.slotkeeper.core.analysis.ShardView;
 import io.slotkeeper.core.map.ShardState;
@@ -125,7 +125,9 @@ public record FailoverPlanner(FailoverSettings settings) {
     private static String skipText(Finding finding, SkipReason reason, ReplicaRanking ranking) {
         String reasonText = reason.text();
         if (reason == SkipReason.NO_ELIGIBLE_REPLICA || reason == SkipReason.REPLICAS_LAG) {
-            reasonText += ranking.view().replicas().isEmpty() ? " (the shard has none)" : " (" + describeReplicas(ranking) + ")";
+            reasonText += ranking.view().replicas().isEmpty()
+                    ? " (the shard has none)"
+                    : " (" + describeReplicas(ranking) + ")";
         }
         return finding.text() + " No failover was started: " + reasonText + "." + remedy(reason, ranking);
     }
@@ -136,8 +138,11 @@ public record FailoverPlanner(FailoverSettings settings) {
         String failover = " `slotkeeper failover " + view.shard().id() + "`";
         return switch (reason) {
             case MAINTENANCE_PAUSE ->
-                (view.replicas().isEmpty() ? "" : failover + " promotes a replica despite the pause.") + " `slotkeeper resume` ends a cluster-wide pause, and `slotkeeper resume --shard " + view.shard().id() + "` ends a pause of this shard.";
-            case REPLICAS_LAG, REPLICA_AWAITED -> failover + " promotes the best replica anyway; writes that it has not received are lost.";
+                (view.replicas().isEmpty() ? "" : failover + " promotes a replica despite the pause.")
+                        + " `slotkeeper resume` ends a cluster-wide pause, and `slotkeeper resume --shard "
+                        + view.shard().id() + "` ends a pause of this shard.";
+            case REPLICAS_LAG, REPLICA_AWAITED ->
+                failover + " promotes the best replica anyway; writes that it has not received are lost.";
             case NO_ELIGIBLE_REPLICA ->
                 view.anyReplica(ObservedNode::isBlocked)
                         ? " A blocked replica is promoted as soon as it answers."

@@ -34,15 +34,20 @@ public final class LossEstimate {
         Optional<ReportedNodeState> primary = view.primary().reportedState();
         String name = replica.name();
         if (primary.isEmpty()) {
-            return name + " holds " + keys(state) + ". The data loss is unknown, because the leader has received no report on the primary.";
+            return name + " holds " + keys(state)
+                    + ". The data loss is unknown, because the leader has received no report on the primary.";
         }
         String former = view.primary().name();
         long lag = view.lagBytes(replica);
         if (!state.synced()) {
-            return name + " has not completed a full sync from " + former + " since it started: it holds " + keys(state) + ", and " + former + " had " + primary.get().keys() + ". Writes that it has not received are lost.";
+            return name + " has not completed a full sync from " + former + " since it started: it holds " + keys(state)
+                    + ", and " + former + " had " + primary.get().keys()
+                    + ". Writes that it has not received are lost.";
         }
         if (lag < 0) {
-            return name + " holds " + keys(state) + " from a different replication history than " + former + ", which had " + primary.get().keys() + ". Writes that it has not received are lost; the amount is unknown.";
+            return name + " holds " + keys(state) + " from a different replication history than " + former
+                    + ", which had " + primary.get().keys()
+                    + ". Writes that it has not received are lost; the amount is unknown.";
         }
         if (view.isPrimaryUnverified()) {
             return former + " has restarted, and its data is not verified. " + summary(-1);
@@ -50,8 +55,9 @@ public final class LossEstimate {
         if (lag == 0) {
             return "The replica had all writes up to the primary's last heartbeat.";
         }
-        String age =
-                replica.isCutOff() ? name + " had been disconnected from its primary for " + replica.cutOffMillis() / 1000 + " s. " : "";
+        String age = replica.isCutOff()
+                ? name + " had been disconnected from its primary for " + replica.cutOffMillis() / 1000 + " s. "
+                : "";
         return age + "The last " + lag + " bytes of writes on " + former + " are lost, measured at its last heartbeat.";
     }
 

@@ -1,13 +1,13 @@
 package io.slotkeeper.core.decide;
 
-import io.slotkeeper.core.analysis.ShardConditions;
 import io.slotkeeper.core.analysis.ObservedNode;
+import io.slotkeeper.core.analysis.ShardConditions;
 import io.slotkeeper.core.analysis.ShardView;
 import io.slotkeeper.core.analysis.VersionSkew;
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.protocol.DataReport;
-import io.slotkeeper.core.protocol.ReplicationHistory;
 import io.slotkeeper.core.protocol.NodeRole;
+import io.slotkeeper.core.protocol.ReplicationHistory;
 import io.slotkeeper.core.protocol.ReportedNodeState;
 import java.util.Comparator;
 import java.util.List;
@@ -113,7 +113,10 @@ public record ReplicaRanking(
         long lag = view.lagBytes(replica);
         return state.keys() == 0
                 && (lag < 0 || (state.offset() <= 1 && lag > MIN_BACKLOG_BYTES))
-                && view.primary().reportedState().map(primary -> primary.keys() > 0).orElse(state.offset() == 1);
+                && view.primary()
+                        .reportedState()
+                        .map(primary -> primary.keys() > 0)
+                        .orElse(state.offset() == 1);
     }
 
     /**

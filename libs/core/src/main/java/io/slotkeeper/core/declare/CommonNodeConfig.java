@@ -1,7 +1,7 @@
 package io.slotkeeper.core.declare;
 
-import io.slotkeeper.core.protocol.NodeLocalConfig;
 import io.slotkeeper.core.protocol.Declared;
+import io.slotkeeper.core.protocol.NodeLocalConfig;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.SortedMap;
@@ -56,7 +56,10 @@ public record CommonNodeConfig(SortedMap<String, String> identical, SortedSet<St
      * to report.
      */
     public String text() {
-        return sentence(" Identical on all nodes, and from now on managed for all current and future nodes: ", identical.keySet()) + sentence(" Left unmanaged (different between nodes, or not manageable): ", unmanaged);
+        return sentence(
+                        " Identical on all nodes, and from now on managed for all current and future nodes: ",
+                        identical.keySet())
+                + sentence(" Left unmanaged (different between nodes, or not manageable): ", unmanaged);
     }
 
     private static String sentence(String prefix, Collection<String> names) {
@@ -64,7 +67,7 @@ public record CommonNodeConfig(SortedMap<String, String> identical, SortedSet<St
             return "";
         }
         String more = names.size() > MAX_NAMES ? " and " + (names.size() - MAX_NAMES) + " more" : "";
-        return prefix + names.stream().limit(MAX_NAMES).map(Declared::label).collect(Collectors.joining(", "))
-                + more + ".";
+        return prefix + names.stream().limit(MAX_NAMES).map(Declared::label).collect(Collectors.joining(", ")) + more
+                + ".";
     }
 }

@@ -4,8 +4,8 @@ import io.slotkeeper.core.context.Effect;
 import io.slotkeeper.core.context.LoopContext;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.NodeId;
-import io.slotkeeper.core.protocol.Declared;
 import io.slotkeeper.core.protocol.AgentCommand;
+import io.slotkeeper.core.protocol.Declared;
 import io.slotkeeper.core.record.DeclarationChanged;
 import io.slotkeeper.core.record.RecordType;
 import io.slotkeeper.core.request.MaintenanceRequest;
@@ -43,8 +43,7 @@ final class DeclarationRequests {
 
     void onRequest(long id, MaintenanceRequest.Declare request) {
         Optional<Result.Refused> refusal = clusterRefusal()
-                .or(() -> DeclarationRules.nameError(request.name(), declared())
-                        .map(DeclarationRequests::refused));
+                .or(() -> DeclarationRules.nameError(request.name(), declared()).map(DeclarationRequests::refused));
         if (refusal.isPresent()) {
             refuse(id, refusal.get());
             return;
@@ -62,13 +61,15 @@ final class DeclarationRequests {
                 .ifPresentOrElse(
                         reason -> refuse(id, reason),
                         () -> NodeInventory.collect(context, up, answers -> clusterRefusal()
-                                .ifPresentOrElse(reason -> refuse(id, reason), () -> decide(id, request, up, answers))));
+                                .ifPresentOrElse(
+                                        reason -> refuse(id, reason), () -> decide(id, request, up, answers))));
     }
 
     private Optional<Result.Refused> clusterRefusal() {
         if (!context.isManaging()) {
-            return Optional.of(
-                    new Result.Refused(RefusalCode.NOT_IN_CHARGE, "Slotkeeper only observes this cluster; adopt it first with `slotkeeper adopt`"));
+            return Optional.of(new Result.Refused(
+                    RefusalCode.NOT_IN_CHARGE,
+                    "Slotkeeper only observes this cluster; adopt it first with `slotkeeper adopt`"));
         }
         return context.isReadable(RecordType.DECLARATION_CHANGED)
                 ? Optional.empty()
@@ -87,7 +88,9 @@ final class DeclarationRequests {
                 .findFirst()
                 .map(node -> new Result.Refused(
                         RefusalCode.WRONG_STATE,
-                        "agent " + node.agent() + " runs an earlier release that cannot apply this change, or has just started;" + " upgrade the agent, or try again in a moment"));
+                        "agent " + node.agent()
+                                + " runs an earlier release that cannot apply this change, or has just started;"
+                                + " upgrade the agent, or try again in a moment"));
     }
 
     private static boolean setsUser(MaintenanceRequest.Declare request) {
@@ -143,13 +146,15 @@ final class DeclarationRequests {
                 .orElse(""));
     }
 
-    private Optional<String> validationError(MaintenanceRequest.Declare request, String current, Optional<String> value) {
+    private Optional<String> validationError(
+            MaintenanceRequest.Declare request, String current, Optional<String> value) {
         if (request.value().isEmpty() && !request.name().startsWith(Declared.SETTING)) {
             return Optional.empty();
         }
         if (setsUser(request) && request.keepPasswords() && UserRules.endsNopass(current, value.orElseThrow())) {
             return Optional.of(
-                    Declared.label(request.name()) + " accepts any password (nopass), which cannot stay valid" + " together with a new password; give the applications the password first, then set it without --overlap");
+                    Declared.label(request.name()) + " accepts any password (nopass), which cannot stay valid"
+                            + " together with a new password; give the applications the password first, then set it without --overlap");
         }
         return DeclarationRules.valueError(request.name(), value.orElse(""), declared());
     }
@@ -248,7 +253,8 @@ final class DeclarationRequests {
 
     private static String resultPrefix(String name, Optional<String> value) {
         if (value.isEmpty()) {
-            return capitalizedLabel(name) + " is no longer managed. Each node keeps its current value until it restarts. Notified ";
+            return capitalizedLabel(name)
+                    + " is no longer managed. Each node keeps its current value until it restarts. Notified ";
         }
         boolean removed = Declared.isRemoved(name, value.get());
         return capitalizedLabel(name) + (removed ? " is removed from " : " is applied on ");

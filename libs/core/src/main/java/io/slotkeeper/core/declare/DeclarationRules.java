@@ -21,9 +21,12 @@ public final class DeclarationRules {
         boolean user = qualifiedName.startsWith(Declared.USER);
         boolean function = qualifiedName.startsWith(Declared.FUNCTION);
         if (!name.matches(function ? "\\w{1,64}" : user ? USER_NAME : "[a-z0-9-]{1,64}")) {
-            return Optional.of("'" + name + "' is not a valid " + (function ? "library name: use letters, digits and _" : user ? "user name" : "setting name") + (function ? "" : ": use letters, digits and -"));
+            return Optional.of("'" + name + "' is not a valid "
+                    + (function ? "library name: use letters, digits and _" : user ? "user name" : "setting name")
+                    + (function ? "" : ": use letters, digits and -"));
         }
-        if (declared.values().size() >= MAX_DECLARATIONS && declared.value(qualifiedName).isEmpty()) {
+        if (declared.values().size() >= MAX_DECLARATIONS
+                && declared.value(qualifiedName).isEmpty()) {
             return Optional.of(
                     "the limit of " + MAX_DECLARATIONS + " managed users, settings and libraries is reached");
         }

@@ -27,17 +27,19 @@ final class FunctionRules {
             return Optional.of("the first line of the library must declare its name: #!lua name=" + name);
         }
         if (name.equals(RESERVED_NAME)) {
-            return Optional.of("the library name '" + RESERVED_NAME + "' is reserved for the agents; choose another name");
+            return Optional.of(
+                    "the library name '" + RESERVED_NAME + "' is reserved for the agents; choose another name");
         }
         if (code.length() > MAX_LENGTH) {
             return Optional.of("the library has " + code.length() + " characters; the limit is " + MAX_LENGTH);
         }
-        int totalLength = current.with(Declared.FUNCTION + name, Optional.of(code)).of(Declared.FUNCTION).values().stream()
-                .mapToInt(String::length)
-                .sum();
+        int totalLength =
+                current.with(Declared.FUNCTION + name, Optional.of(code)).of(Declared.FUNCTION).values().stream()
+                        .mapToInt(String::length)
+                        .sum();
         return totalLength > MAX_TOTAL_LENGTH
-                ? Optional.of(
-                        "all libraries together would have " + totalLength + " characters; the limit is " + MAX_TOTAL_LENGTH)
+                ? Optional.of("all libraries together would have " + totalLength + " characters; the limit is "
+                        + MAX_TOTAL_LENGTH)
                 : Optional.empty();
     }
 }

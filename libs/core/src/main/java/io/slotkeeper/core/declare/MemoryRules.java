@@ -127,7 +127,8 @@ public final class MemoryRules {
     }
 
     private static String unknown(String node, String setting) {
-        return "the memory use of " + node + " is unknown, because it does not respond or its agent runs an earlier" + " release; " + setting + " might make it evict keys or refuse writes";
+        return "the memory use of " + node + " is unknown, because it does not respond or its agent runs an earlier"
+                + " release; " + setting + " might make it evict keys or refuse writes";
     }
 
     private static String family(String policy) {

@@ -19,7 +19,8 @@ final class SettingRules {
             Map.entry("min-replicas-max-lag", FENCE),
             Map.entry("min-slaves-max-lag", FENCE),
             Map.entry("repl-diskless-sync-delay", GUARD),
-            Map.entry("slave-ignore-maxmemory", "a replica that evicts keys by itself would lack them after a failover"),
+            Map.entry(
+                    "slave-ignore-maxmemory", "a replica that evicts keys by itself would lack them after a failover"),
             Map.entry("masterauth", LOGIN),
             Map.entry("masteruser", LOGIN),
             Map.entry("primaryauth", LOGIN),
@@ -51,12 +52,14 @@ final class SettingRules {
     /** Returns why the setting cannot be managed; empty if it can. */
     static Optional<String> refusalReason(String name) {
         if (NodeConfig.REQUIRED.containsKey(name)) {
-            return Optional.of("Slotkeeper requires the value " + NodeConfig.REQUIRED.get(name) + "; otherwise the servers could override the coordinators' decisions or lose data");
+            return Optional.of("Slotkeeper requires the value " + NodeConfig.REQUIRED.get(name)
+                    + "; otherwise the servers could override the coordinators' decisions or lose data");
         }
         if (REASONS.containsKey(name)) {
             return Optional.of(REASONS.get(name));
         }
-        boolean perNode = PER_NODE_NAMES.contains(name) || PER_NODE_PREFIXES.stream().anyMatch(name::startsWith);
+        boolean perNode =
+                PER_NODE_NAMES.contains(name) || PER_NODE_PREFIXES.stream().anyMatch(name::startsWith);
         return perNode ? Optional.of(PER_NODE) : Optional.empty();
     }
 }

@@ -30,7 +30,8 @@ record UndeclaredUser(MaintenanceRequest.Declare request, List<Node> nodes, Map<
         if (!replaces && request.name().equals(DEFAULT)) {
             return refused(
                     RefusalCode.DECLARATION_REFUSED,
-                    "the user 'default' cannot be managed if the agents log in with it; if they do not, " + FULL_DEFINITION_ADVICE);
+                    "the user 'default' cannot be managed if the agents log in with it; if they do not, "
+                            + FULL_DEFINITION_ADVICE);
         }
         for (Node node : nodes) {
             NodeInventory answer = answers.get(node.id());
@@ -52,7 +53,9 @@ record UndeclaredUser(MaintenanceRequest.Declare request, List<Node> nodes, Map<
                 .findFirst()
                 .flatMap(other -> refused(
                         RefusalCode.DECLARATION_REFUSED,
-                        "the nodes disagree about " + label + ", which is not managed yet: " + difference(first, other) + ". To replace it on all nodes, " + FULL_DEFINITION_ADVICE + ", and start the rules with on or off"));
+                        "the nodes disagree about " + label + ", which is not managed yet: " + difference(first, other)
+                                + ". To replace it on all nodes, " + FULL_DEFINITION_ADVICE
+                                + ", and start the rules with on or off"));
     }
 
     /** Returns the rules that the request is merged into; empty for a new user. Valid only if there is no refusal. */

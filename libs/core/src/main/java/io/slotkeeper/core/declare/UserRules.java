@@ -116,15 +116,16 @@ final class UserRules {
     static Optional<String> validationError(String rules) {
         if (rules.length() > MAX_LENGTH || rules.chars().anyMatch(Character::isISOControl)) {
             return Optional.of(
-                    "the rules have " + rules.length() + " characters; they must be a single line of at most " + MAX_LENGTH + " characters, without control characters");
+                    "the rules have " + rules.length() + " characters; they must be a single line of at most "
+                            + MAX_LENGTH + " characters, without control characters");
         }
         // The first word of a selector starts with its parenthesis.
         List<String> words = words(rules).stream()
                 .map(word -> word.replaceFirst("^\\(+", ""))
                 .toList();
         if (words.stream().anyMatch(word -> word.startsWith(">") || word.startsWith("<"))) {
-            return Optional.of(
-                    "the rules contain a cleartext password; give its SHA-256 hash as #…, or use `slotkeeper" + " users set --password-file`");
+            return Optional.of("the rules contain a cleartext password; give its SHA-256 hash as #…, or use `slotkeeper"
+                    + " users set --password-file`");
         }
         if (words.stream().anyMatch(word -> word.startsWith(ADD_HASH) && !word.matches("#[0-9a-f]{64}"))) {
             return Optional.of("a password hash must be a SHA-256 hash of 64 lowercase hexadecimal digits");

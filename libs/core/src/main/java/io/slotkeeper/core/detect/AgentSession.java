@@ -16,7 +16,11 @@ import java.util.Optional;
  *     reset since
  */
 public record AgentSession(
-        AgentReport report, long receivedNanos, long processSinceNanos, boolean departed, Optional<ReportedNodeState> previousState) {
+        AgentReport report,
+        long receivedNanos,
+        long processSinceNanos,
+        boolean departed,
+        Optional<ReportedNodeState> previousState) {
     /** Creates a session for a node with no known earlier process or role. */
     public AgentSession(AgentReport report, long receivedNanos, long processSinceNanos, boolean departed) {
         this(report, receivedNanos, processSinceNanos, departed, Optional.empty());
@@ -32,16 +36,25 @@ public record AgentSession(
      */
     AgentSession asContested() {
         return new AgentSession(
-                report.with(report.guardStatus().withoutLeaseEnforcement()), receivedNanos, processSinceNanos, departed, previousState);
+                report.with(report.guardStatus().withoutLeaseEnforcement()),
+                receivedNanos,
+                processSinceNanos,
+                departed,
+                previousState);
     }
 
     /** Returns this session updated with a newer report. */
     AgentSession withReport(AgentReport newer, long nanos) {
         boolean sameProcess = runId(newer).equals(runId(report));
         boolean sameProcessAndRole = sameProcess && role(newer).equals(role(report));
-        Optional<ReportedNodeState> before = sameProcessAndRole || report.nodeState().isEmpty() ? previousState : report.nodeState();
+        Optional<ReportedNodeState> before =
+                sameProcessAndRole || report.nodeState().isEmpty() ? previousState : report.nodeState();
         return new AgentSession(
-                newer, nanos, sameProcess ? processSinceNanos : nanos, false, before.filter(view -> !isReset(newer, view)));
+                newer,
+                nanos,
+                sameProcess ? processSinceNanos : nanos,
+                false,
+                before.filter(view -> !isReset(newer, view)));
     }
 
     /**

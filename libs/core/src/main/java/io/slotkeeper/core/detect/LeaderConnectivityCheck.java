@@ -36,8 +36,8 @@ public final class LeaderConnectivityCheck {
      */
     public Optional<String> onRound(Map<String, Integer> others, int agents) {
         goodRounds.keySet().retainAll(others.keySet());
-        others.forEach((id, connectedAgents) ->
-                goodRounds.compute(id, (same, rounds) -> 2 * connectedAgents <= agents ? 0 : rounds == null ? 1 : rounds + 1));
+        others.forEach((id, connectedAgents) -> goodRounds.compute(
+                id, (same, rounds) -> 2 * connectedAgents <= agents ? 0 : rounds == null ? 1 : rounds + 1));
         Optional<String> successor = others.entrySet().stream()
                 .filter(other -> goodRounds.get(other.getKey()) >= ROUNDS)
                 .max(Map.Entry.<String, Integer>comparingByValue().thenComparing(Map.Entry.comparingByKey()))

@@ -8,9 +8,9 @@ import io.slotkeeper.core.failover.Promotions;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.overview.OverviewBuilder;
+import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.DrillFault;
 import io.slotkeeper.core.protocol.ReportedNodeState;
-import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.record.DecisionRecorded;
 import io.slotkeeper.core.record.ElectionKind;
 import io.slotkeeper.core.record.SlotMapRecord;
@@ -54,7 +54,8 @@ public final class Drills {
      * @param runId the run ID of that node; empty for other targets
      * @param event the history event for the drill
      */
-    private record Pending(long requestId, DrillRequest request, Optional<Node> node, String runId, DecisionRecorded event) {}
+    private record Pending(
+            long requestId, DrillRequest request, Optional<Node> node, String runId, DecisionRecorded event) {}
 
     public Drills(LoopContext context, Promotions promotions, OverviewBuilder overviews) {
         this.context = context;
@@ -124,7 +125,10 @@ public final class Drills {
         String shard = node.flatMap(n -> context.state().map().shardOf(n.id()))
                 .map(Shard::id)
                 .orElse(request.target());
-        String runId = node.map(n -> context.observed(n).reportedState().map(ReportedNodeState::runId).orElse(""))
+        String runId = node.map(n -> context.observed(n)
+                        .reportedState()
+                        .map(ReportedNodeState::runId)
+                        .orElse(""))
                 .orElse("");
         String text = "A drill was requested: " + describe(request, node, shard) + ".";
         return new Pending(
@@ -162,7 +166,10 @@ public final class Drills {
         if (pending.request().dryRun()) {
             answerStarted(pending);
         } else if (!context.propose(pending.event())) {
-            answerRefused(pending, RefusalCode.OPERATION_IN_PROGRESS, "the same drill is already being recorded in the history; try again");
+            answerRefused(
+                    pending,
+                    RefusalCode.OPERATION_IN_PROGRESS,
+                    "the same drill is already being recorded in the history; try again");
         }
     }
 
@@ -241,7 +248,8 @@ public final class Drills {
                 .ifPresent(pending -> answerRefused(
                         pending,
                         RefusalCode.NOT_LEADER,
-                        "the drill was not started, because it could not be recorded in the history (" + reason + "); try again"));
+                        "the drill was not started, because it could not be recorded in the history (" + reason
+                                + "); try again"));
     }
 
     private static Optional<Result.Refused> refused(RefusalCode code, String text) {

@@ -4,8 +4,8 @@ import io.slotkeeper.core.analysis.ObservedNode;
 import io.slotkeeper.core.analysis.ShardView;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.Shard;
-import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.slotkeeper.core.protocol.AgentCommand;
+import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.slotkeeper.core.record.Election;
 import java.util.Optional;
 

@@ -14,7 +14,8 @@ public enum AbortCode {
             RefusalCode.TIMED_OUT),
     /** The only outcome of a switchover that may lose acknowledged writes. */
     CANDIDATE_CUT_OFF(
-            "The replica crashed or became unreachable during its promotion, so the old primary keeps its role. Writes that the replica" + " accepted as a primary, if any, are lost",
+            "The replica crashed or became unreachable during its promotion, so the old primary keeps its role. Writes that the replica"
+                    + " accepted as a primary, if any, are lost",
             RefusalCode.TIMED_OUT);
 
     private final String text;

@@ -1,8 +1,8 @@
 package io.slotkeeper.core.failover;
 
-import io.slotkeeper.core.analysis.ShardConditions;
 import io.slotkeeper.core.analysis.Finding;
 import io.slotkeeper.core.analysis.ObservedNode;
+import io.slotkeeper.core.analysis.ShardConditions;
 import io.slotkeeper.core.analysis.ShardView;
 import io.slotkeeper.core.context.ClusterModel;
 import io.slotkeeper.core.context.Effect;
@@ -63,7 +63,8 @@ final class BlockedReplicas {
 
     private boolean isDue(NodeId replica) {
         Long ended = endedNanos.get(replica);
-        return !pending.contains(replica) && (ended == null || context.now().millisSince(ended) >= RETRY_INTERVAL_MILLIS);
+        return !pending.contains(replica)
+                && (ended == null || context.now().millisSince(ended) >= RETRY_INTERVAL_MILLIS);
     }
 
     private void stopScript(String shard, Node replica) {
@@ -76,7 +77,8 @@ final class BlockedReplicas {
                         Effect.ReportEvent.Level.WARNING,
                         shard,
                         "SCRIPT_KILLED",
-                        "Killed a read-only script that blocked replica " + replica.label() + ", because shard " + shard + " needs that replica.");
+                        "Killed a read-only script that blocked replica " + replica.label() + ", because shard " + shard
+                                + " needs that replica.");
             }
         });
     }

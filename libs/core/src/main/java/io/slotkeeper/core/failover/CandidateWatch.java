@@ -91,7 +91,8 @@ final class CandidateWatch {
                 && (emptied
                         || hasOldPrimaryRestarted()
                         || (context.observed(oldPrimary).isDown()
-                                && context.view(shard).lagBytes(observed) > Math.max(0, election.estimatedLossBytes())));
+                                && context.view(shard).lagBytes(observed)
+                                        > Math.max(0, election.estimatedLossBytes())));
     }
 
     /**

@@ -24,7 +24,10 @@ final class EmptyPromotionCheck {
      * before a recent restart.
      */
     static void recordLossIfEmpty(LoopContext context, String shard, Node candidate, Node oldPrimary) {
-        if (context.observed(candidate).reportedState().filter(view -> view.keys() == 0).isEmpty()) {
+        if (context.observed(candidate)
+                .reportedState()
+                .filter(view -> view.keys() == 0)
+                .isEmpty()) {
             return;
         }
         String restartedRunId = context.observed(oldPrimary).runId();
@@ -39,6 +42,9 @@ final class EmptyPromotionCheck {
                         Effect.ReportEvent.Level.WARNING,
                         shard,
                         "PRIMARY_RESTARTED",
-                        oldPrimary.label() + " has restarted, and " + candidate.label() + " was promoted with no keys. The " + keys + " keys of shard " + shard + " are lost, unless clients deleted them. To keep replicas from syncing from a restarted primary," + " start the servers with " + BootGuard.arguments(0) + "."));
+                        oldPrimary.label() + " has restarted, and " + candidate.label()
+                                + " was promoted with no keys. The " + keys + " keys of shard " + shard
+                                + " are lost, unless clients deleted them. To keep replicas from syncing from a restarted primary,"
+                                + " start the servers with " + BootGuard.arguments(0) + "."));
     }
 }

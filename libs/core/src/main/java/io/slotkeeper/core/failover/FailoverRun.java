@@ -9,11 +9,11 @@ import io.slotkeeper.core.context.LoopContext;
 import io.slotkeeper.core.detect.AgentSession;
 import io.slotkeeper.core.detect.Moment;
 import io.slotkeeper.core.lease.Leases;
+import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.AgentReport;
 import io.slotkeeper.core.protocol.NodeRole;
-import io.slotkeeper.core.protocol.ReportedNodeState;
-import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.ProcessState;
+import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.slotkeeper.core.record.Election;
 import java.util.Optional;
 
@@ -113,14 +113,17 @@ final class FailoverRun extends PromotionRun {
     void resume() {
         promoteMayBeInFlight = true;
         mayBePromoted = true;
-        long deposedLeaderMillis = Math.max(COMMAND_TIMEOUT_MILLIS, context.options().leases().leaseMillis());
+        long deposedLeaderMillis =
+                Math.max(COMMAND_TIMEOUT_MILLIS, context.options().leases().leaseMillis());
         promoteDeadlineNanos = context.now().nanosAfter(deposedLeaderMillis + COMMAND_TIMEOUT_MILLIS);
         advance();
     }
 
     @Override
     void reconcile() {
-        if (isEnding() || (promoteMayBeInFlight && tryEndForSilentCandidate(promoteDeadlineNanos)) || abortCheckPending) {
+        if (isEnding()
+                || (promoteMayBeInFlight && tryEndForSilentCandidate(promoteDeadlineNanos))
+                || abortCheckPending) {
             return;
         }
         if (candidateIsPrimary() || candidateDiedAsPrimary()) {
@@ -132,7 +135,9 @@ final class FailoverRun extends PromotionRun {
         } else if (watch.hasRestarted()) {
             giveUp(AbortCode.CANDIDATE_GONE, candidate.address() + " has restarted and may have older data");
         } else if (watch.isBlocked()) {
-            giveUp(AbortCode.PROMOTION_FAILED, candidate.address() + " does not answer, and another replica is available");
+            giveUp(
+                    AbortCode.PROMOTION_FAILED,
+                    candidate.address() + " does not answer, and another replica is available");
         } else if (!commandPending && context.now().millisSince(lastAttemptNanos) >= RETRY_AFTER_MILLIS) {
             advance();
         }
@@ -153,7 +158,12 @@ final class FailoverRun extends PromotionRun {
         if (RequestChecks.canBeFenced(old) && !isFenced(old)) {
             sendCommand(oldPrimary, driver.fence(), Long.MAX_VALUE, COMMAND_TIMEOUT_MILLIS, this::onFenceOutcome);
         } else if (mustBeKilled(old) && !isFenced(old)) {
-            sendCommand(oldPrimary, new AgentCommand.KillNode(old.runId()), Long.MAX_VALUE, COMMAND_TIMEOUT_MILLIS, this::onFenceOutcome);
+            sendCommand(
+                    oldPrimary,
+                    new AgentCommand.KillNode(old.runId()),
+                    Long.MAX_VALUE,
+                    COMMAND_TIMEOUT_MILLIS,
+                    this::onFenceOutcome);
         } else if (acceptsNoWrites(old)) {
             writableClaimant().ifPresentOrElse(this::fence, this::promote);
         } else if (old.agentLost() && !(mayRelyOnLeaseExpiry() && isUnreachable())) {
@@ -175,8 +185,9 @@ final class FailoverRun extends PromotionRun {
     private Optional<ObservedNode> writableClaimant() {
         return context.view(shard).replicas().stream()
                 .filter(node -> !node.id().equals(candidate.id()) && node.isUpAs(NodeRole.PRIMARY))
-                .filter(node ->
-                        node.reportedState().filter(v -> driver.acceptsWrites(shard, v)).isPresent())
+                .filter(node -> node.reportedState()
+                        .filter(v -> driver.acceptsWrites(shard, v))
+                        .isPresent())
                 .findFirst();
     }
 
@@ -186,7 +197,9 @@ final class FailoverRun extends PromotionRun {
             if (!isEnding() && outcome.done()) {
                 advance();
             } else if (!isEnding()) {
-                giveUpAfter(FENCE_WITHIN_MILLIS, writableClaimant.name() + " still claims the shard's slots: " + outcome.text());
+                giveUpAfter(
+                        FENCE_WITHIN_MILLIS,
+                        writableClaimant.name() + " still claims the shard's slots: " + outcome.text());
             }
         });
     }
@@ -327,12 +340,19 @@ final class FailoverRun extends PromotionRun {
         promoteSent = Optional.of(context.now());
         promoteMayBeInFlight = true;
         long commandDeadline = context.now().nanosAfter(COMMAND_TIMEOUT_MILLIS);
-        long notAfter = isLeaseExpired(context.observed(oldPrimary)) ? commandDeadline : Math.min(commandDeadline, evidenceExpiresNanos());
+        long notAfter = isLeaseExpired(context.observed(oldPrimary))
+                ? commandDeadline
+                : Math.min(commandDeadline, evidenceExpiresNanos());
         promoteDeadlineNanos = promoteDeadlineNanos - commandDeadline > 0 ? promoteDeadlineNanos : commandDeadline;
-        sendCommand(candidate, promoteCommand(0, candidateRunId, harmlessRunId), notAfter, COMMAND_TIMEOUT_MILLIS, outcome -> {
-            commandPending = false;
-            onPromoteOutcome(outcome);
-        });
+        sendCommand(
+                candidate,
+                promoteCommand(0, candidateRunId, harmlessRunId),
+                notAfter,
+                COMMAND_TIMEOUT_MILLIS,
+                outcome -> {
+                    commandPending = false;
+                    onPromoteOutcome(outcome);
+                });
     }
 
     /**

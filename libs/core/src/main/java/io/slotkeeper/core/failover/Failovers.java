@@ -2,14 +2,14 @@ package io.slotkeeper.core.failover;
 
 import io.slotkeeper.core.analysis.AnalysisCode;
 import io.slotkeeper.core.analysis.DataComparison;
-import io.slotkeeper.core.analysis.ShardConditions;
 import io.slotkeeper.core.analysis.Finding;
 import io.slotkeeper.core.analysis.ObservedNode;
 import io.slotkeeper.core.analysis.ShardAnalyzer;
+import io.slotkeeper.core.analysis.ShardConditions;
 import io.slotkeeper.core.analysis.ShardView;
 import io.slotkeeper.core.analysis.VersionSkew;
-import io.slotkeeper.core.context.LoopContext;
 import io.slotkeeper.core.context.EventDeduplicator;
+import io.slotkeeper.core.context.LoopContext;
 import io.slotkeeper.core.decide.Decision;
 import io.slotkeeper.core.decide.Exclusion;
 import io.slotkeeper.core.decide.FailoverPlanner;
@@ -106,7 +106,8 @@ public final class Failovers {
                 promote(view, promote);
             }
         } else if (decision instanceof Decision.Skip skip && skip.reason() == SkipReason.NO_ELIGIBLE_REPLICA) {
-            if (!freshReports.requestAndCheckPending(shard.id(), FreshReports.Reason.NO_CANDIDATE, () -> reportingReplicas(view))) {
+            if (!freshReports.requestAndCheckPending(
+                    shard.id(), FreshReports.Reason.NO_CANDIDATE, () -> reportingReplicas(view))) {
                 events.onDecision(shard.id(), decision);
             }
         } else {
@@ -138,14 +139,19 @@ public final class Failovers {
             acceptSuccessor(view, successor);
             return;
         }
-        DataComparison comparison = successor.reportedState().filter(ReportedNodeState::isUnverified).isPresent()
+        DataComparison comparison = successor
+                        .reportedState()
+                        .filter(ReportedNodeState::isUnverified)
+                        .isPresent()
                 ? DataComparison.of(successor, view.primary())
                 : DataComparison.ofWinner(successor, view.primary());
-        if (comparison == DataComparison.LESS || (comparison == DataComparison.ALL && DataComparison.isAtLeastAsCurrent(view.primary(), successor))) {
+        if (comparison == DataComparison.LESS
+                || (comparison == DataComparison.ALL && DataComparison.isAtLeastAsCurrent(view.primary(), successor))) {
             elect(
                     view,
                     view.primary(),
-                    view.primary().name() + " was demoted to a replica of " + successor.name() + ", which may lack some of its data. The demoted primary is promoted again.");
+                    view.primary().name() + " was demoted to a replica of " + successor.name()
+                            + ", which may lack some of its data. The demoted primary is promoted again.");
         } else if (comparison != DataComparison.AWAITED) {
             acceptSuccessor(view, successor);
         }
@@ -173,14 +179,18 @@ public final class Failovers {
         String shard = view.shard().id();
         String problem = "Shard " + shard + " has no primary, and " + candidate.name()
                 + " cannot be promoted because it is a replica of no node.";
-        String remedy = " `slotkeeper failover " + shard + "` promotes another node; writes that the promoted node has not received are lost.";
+        String remedy = " `slotkeeper failover " + shard
+                + "` promotes another node; writes that the promoted node has not received are lost.";
         Finding finding = new Finding(AnalysisCode.WRONG_PRIMARY, problem);
         events.onDecision(shard, new Decision.Skip(finding, SkipReason.NO_ELIGIBLE_REPLICA, problem + remedy));
     }
 
     private void reinstate(ShardView view, ObservedNode candidate) {
         String shard = view.shard().id();
-        String text = view.primary().name() + " was demoted, and shard " + shard + " has no primary. " + (candidate.equals(view.primary()) ? "The demoted primary is promoted again." : candidate.name() + " still has data and is promoted.");
+        String text = view.primary().name() + " was demoted, and shard " + shard + " has no primary. "
+                + (candidate.equals(view.primary())
+                        ? "The demoted primary is promoted again."
+                        : candidate.name() + " still has data and is promoted.");
         elect(view, candidate, text);
     }
 
@@ -192,7 +202,8 @@ public final class Failovers {
         return view.replicas().stream()
                 .filter(replica -> replica.isUpAs(NodeRole.REPLICA) && keysOf(replica) > 0)
                 .filter(replica -> keysOf(view.primary()) == 0
-                        || (view.isPrimaryUnverified() && DataComparison.of(view.primary(), replica) == DataComparison.LESS))
+                        || (view.isPrimaryUnverified()
+                                && DataComparison.of(view.primary(), replica) == DataComparison.LESS))
                 .max(Comparator.comparingLong(Failovers::keysOf))
                 .orElse(view.primary());
     }
@@ -242,7 +253,10 @@ public final class Failovers {
                 + " without an election, and " + view.primary().name()
                 + " " + drivers.of(view.shard()).describeReplacedPrimary(view)
                 + (view.primary().isUp()
-                                && successor.reportedState().filter(ReportedNodeState::isUnverified).isPresent()
+                                && successor
+                                        .reportedState()
+                                        .filter(ReportedNodeState::isUnverified)
+                                        .isPresent()
                         ? " The new primary started from the data on its disk, so writes that only the old primary holds may be lost."
                         : "");
         PromotionTimes times = PromotionTimes.now(context.now(), successor);

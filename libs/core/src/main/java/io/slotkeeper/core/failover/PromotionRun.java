@@ -6,9 +6,9 @@ import io.slotkeeper.core.context.LoopContext;
 import io.slotkeeper.core.driver.ShardDriver;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.Shard;
+import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.protocol.ReportedNodeState;
-import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.record.Election;
 import io.slotkeeper.core.record.ElectionAborted;
 import io.slotkeeper.core.record.PrimaryActivated;
@@ -116,8 +116,7 @@ abstract class PromotionRun {
      */
     private void abandonCandidate() {
         ObservedNode old = context.observed(oldPrimary);
-        String reason =
-                candidate.address() + " is unreachable; writes that it accepted as a primary, if any, are lost";
+        String reason = candidate.address() + " is unreachable; writes that it accepted as a primary, if any, are lost";
         if (!old.isUpAs(NodeRole.PRIMARY)) {
             abort(AbortCode.CANDIDATE_GONE, reason);
         } else if (old.reportedState().filter(ReportedNodeState::isUnverified).isPresent()) {
@@ -145,7 +144,12 @@ abstract class PromotionRun {
         });
     }
 
-    void sendCommand(Node node, AgentCommand command, long notAfterNanos, long timeoutMillis, Consumer<CommandOutcome> callback) {
+    void sendCommand(
+            Node node,
+            AgentCommand command,
+            long notAfterNanos,
+            long timeoutMillis,
+            Consumer<CommandOutcome> callback) {
         long deadline = notAfterNanos == Long.MAX_VALUE ? Long.MAX_VALUE : context.onAgentClock(node, notAfterNanos);
         context.send(node, shard.id(), election.epoch(), command, deadline, timeoutMillis, callback);
     }

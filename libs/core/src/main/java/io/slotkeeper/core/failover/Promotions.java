@@ -1,8 +1,8 @@
 package io.slotkeeper.core.failover;
 
 import io.slotkeeper.core.analysis.AnalysisCode;
-import io.slotkeeper.core.analysis.ShardConditions;
 import io.slotkeeper.core.analysis.ObservedNode;
+import io.slotkeeper.core.analysis.ShardConditions;
 import io.slotkeeper.core.analysis.ShardView;
 import io.slotkeeper.core.analysis.VersionSkew;
 import io.slotkeeper.core.context.Effect;
@@ -159,7 +159,8 @@ public final class Promotions {
     /** Makes the current primary's data authoritative. Its replicas do a full sync from it, whatever data they hold. */
     private void keepPrimary(Shard shard, PromotionRequest request, Consumer<PromotionResult> answer) {
         Node primary = shard.primary();
-        String lossText = "The replicas do a full sync from " + primary.label() + ", so writes that only they hold are lost.";
+        String lossText =
+                "The replicas do a full sync from " + primary.label() + ", so writes that only they hold are lost.";
         long version = context.state().map().version();
         if (request.dryRun()) {
             answer.accept(new PromotionResult.Planned(version, primary, lossText));
@@ -277,8 +278,7 @@ public final class Promotions {
         if (run == null) {
             return;
         }
-        context.emit(
-                new Effect.Promoted(shardId, run.election.epoch(), run.election.cause(), "promoted", run.stats()));
+        context.emit(new Effect.Promoted(shardId, run.election.epoch(), run.election.cause(), "promoted", run.stats()));
         run.driver.followNewPrimary(shardId);
         if (mustDelayAnswer(run)) {
             rejoining.put(shardId, run);
@@ -339,7 +339,8 @@ public final class Promotions {
                     elected.election(),
                     new Result.Refused(
                             RefusalCode.OUTCOME_UNKNOWN,
-                            "the election may or may not have been committed (" + reason + "); check `slotkeeper status` before you repeat the request"));
+                            "the election may or may not have been committed (" + reason
+                                    + "); check `slotkeeper status` before you repeat the request"));
         } else if (record instanceof PrimaryActivated activated && runs.containsKey(activated.shard())) {
             runs.get(activated.shard()).onEndProposalFailed();
         } else if (record instanceof ElectionAborted aborted && runs.containsKey(aborted.shard())) {

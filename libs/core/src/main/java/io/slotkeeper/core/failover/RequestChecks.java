@@ -1,9 +1,9 @@
 package io.slotkeeper.core.failover;
 
 import io.slotkeeper.core.analysis.AnalysisCode;
-import io.slotkeeper.core.analysis.ShardConditions;
 import io.slotkeeper.core.analysis.ObservedNode;
 import io.slotkeeper.core.analysis.ShardAnalyzer;
+import io.slotkeeper.core.analysis.ShardConditions;
 import io.slotkeeper.core.analysis.ShardView;
 import io.slotkeeper.core.context.LoopContext;
 import io.slotkeeper.core.context.NodeNames;
@@ -54,7 +54,9 @@ final class RequestChecks {
         if (!context.isManaging()) {
             return Checked.refused(
                     RefusalCode.NOT_IN_CHARGE,
-                    "Slotkeeper does not manage this cluster (mode: " + context.management().mode().label() + ") and cannot promote a replica; adopt the cluster first, or use CLUSTER FAILOVER");
+                    "Slotkeeper does not manage this cluster (mode: "
+                            + context.management().mode().label()
+                            + ") and cannot promote a replica; adopt the cluster first, or use CLUSTER FAILOVER");
         }
         if (shard.state() == ShardState.FORMING) {
             return Checked.refused(
@@ -69,7 +71,8 @@ final class RequestChecks {
         if (request.kind() == ElectionKind.SWITCHOVER && context.isInCutover(shard.id())) {
             return Checked.refused(
                     RefusalCode.OPERATION_IN_PROGRESS,
-                    "writes to shard " + shard.id() + " are paused for the cutover of a slot migration; try again in a second");
+                    "writes to shard " + shard.id()
+                            + " are paused for the cutover of a slot migration; try again in a second");
         }
         if (context.state().operations().shardsInAtomicMigration().contains(shard.id())) {
             return Checked.refused(
@@ -127,7 +130,8 @@ final class RequestChecks {
         if (request.kind() == ElectionKind.SWITCHOVER && !primary.isUpAs(NodeRole.PRIMARY)) {
             return Optional.of(Checked.refused(
                     RefusalCode.PRIMARY_DOWN,
-                    "primary " + primary.name() + " does not answer, and a switchover needs a running primary; use failover"));
+                    "primary " + primary.name()
+                            + " does not answer, and a switchover needs a running primary; use failover"));
         }
         return request.kind() == ElectionKind.FAILOVER
                 ? fenceObstacle(view).map(reason -> Checked.refused(RefusalCode.PRIMARY_NOT_FENCED, reason))
@@ -151,23 +155,29 @@ final class RequestChecks {
             return Optional.empty();
         }
         if (primary.isUnusable()) {
-            return Optional.of(prefix + "its agent cannot manage it, because " + primary.report().orElseThrow().problem().text() + "; or stop the node, so that a replica takes over");
+            return Optional.of(prefix + "its agent cannot manage it, because "
+                    + primary.report().orElseThrow().problem().text()
+                    + "; or stop the node, so that a replica takes over");
         }
         if (primary.agentAlive()) {
-            return Optional.of(prefix + "it does not answer its agent, and the agent cannot kill it; stop its process or" + " container, so that a replica takes over");
+            return Optional.of(
+                    prefix + "it does not answer its agent, and the agent cannot kill it; stop its process or"
+                            + " container, so that a replica takes over");
         }
         if (!primary.agentLost()) {
-            return Optional.of(
-                    prefix + "the current leader has not received a heartbeat from its agent yet; try again in a few seconds");
+            return Optional.of(prefix
+                    + "the current leader has not received a heartbeat from its agent yet; try again in a few seconds");
         }
         if (!primary.isGuarded() && ShardConditions.replicaSeesPrimary(view)) {
-            return Optional.of(prefix
-                    + "no agent enforces its lease, and its replicas can still reach it; stop the node, so that a replica takes over");
+            return Optional.of(
+                    prefix
+                            + "no agent enforces its lease, and its replicas can still reach it; stop the node, so that a replica takes over");
         }
         return primary.reachable().filter(reached -> !reached).isPresent()
                 ? Optional.empty()
-                : Optional.of(
-                        prefix + "its agent has stopped sending heartbeats, but the node still answers; restart the agent, or stop the node so that a" + " replica takes over");
+                : Optional.of(prefix
+                        + "its agent has stopped sending heartbeats, but the node still answers; restart the agent, or stop the node so that a"
+                        + " replica takes over");
     }
 
     /**
@@ -196,7 +206,8 @@ final class RequestChecks {
         if (named.isEmpty()) {
             return Optional.of(Checked.refused(
                     RefusalCode.UNKNOWN_NODE,
-                    "there is no node or agent '" + to + "'; the replicas of " + shard.id() + " are " + replicas(shard)));
+                    "there is no node or agent '" + to + "'; the replicas of " + shard.id() + " are "
+                            + replicas(shard)));
         }
         if (shard.primary().id().equals(named.get().id())) {
             return Optional.of(Checked.refused(
@@ -262,7 +273,8 @@ final class RequestChecks {
         return inSync
                 ? replica.obstacle()
                         .filter(obstacle -> !isEquallyFull(view, obstacle))
-                        .map(obstacle -> "it would reject clients, because " + obstacle.text() + "; " + obstacle.remedy())
+                        .map(obstacle ->
+                                "it would reject clients, because " + obstacle.text() + "; " + obstacle.remedy())
                 : Optional.of("its replication link to the primary is not up; wait until it is in sync");
     }
 

@@ -65,11 +65,13 @@ final class SilentCandidate {
             return Verdict.PROMOTED;
         }
         probe();
-        long leaseExpiredNanos = promoteDeadlineNanos + context.leaseOf(shard.id()).fencedAfterNanos();
+        long leaseExpiredNanos =
+                promoteDeadlineNanos + context.leaseOf(shard.id()).fencedAfterNanos();
         if (observed.reachable().orElse(true) || context.now().nanos() - leaseExpiredNanos < 0) {
             return Verdict.OPEN;
         }
-        return view.anyNode(SilentCandidate::canServeShard) || context.now().millisSince(leaseExpiredNanos) > WAIT_FOR_DATA_MILLIS
+        return view.anyNode(SilentCandidate::canServeShard)
+                        || context.now().millisSince(leaseExpiredNanos) > WAIT_FOR_DATA_MILLIS
                 ? Verdict.LOST
                 : Verdict.OPEN;
     }

@@ -6,10 +6,10 @@ import io.slotkeeper.core.context.LoopContext;
 import io.slotkeeper.core.driver.ShardDriver;
 import io.slotkeeper.core.lease.Leases;
 import io.slotkeeper.core.map.Shard;
+import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.AgentReport;
 import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.protocol.ReportedNodeState;
-import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.record.Election;
 import java.util.Optional;
 
@@ -134,7 +134,12 @@ final class SwitchoverRun extends PromotionRun {
 
     private void pause() {
         pauseSentNanos = context.now().nanos();
-        sendCommand(oldPrimary, new AgentCommand.PauseWrites(timeoutMillis), Long.MAX_VALUE, timeoutMillis, this::onPauseOutcome);
+        sendCommand(
+                oldPrimary,
+                new AgentCommand.PauseWrites(timeoutMillis),
+                Long.MAX_VALUE,
+                timeoutMillis,
+                this::onPauseOutcome);
     }
 
     @Override
@@ -152,7 +157,8 @@ final class SwitchoverRun extends PromotionRun {
             prepare(preparingSinceNanos);
         } else if (checking && context.now().millisSince(lastAttemptNanos) >= CHECK_RETRY_MILLIS) {
             check();
-        } else if (refusedPromote.isPresent() && context.now().millisSince(lastAttemptNanos) >= PEER_LEASE_RETRY_MILLIS) {
+        } else if (refusedPromote.isPresent()
+                && context.now().millisSince(lastAttemptNanos) >= PEER_LEASE_RETRY_MILLIS) {
             promote(refusedPromote.get());
         }
     }
@@ -163,7 +169,8 @@ final class SwitchoverRun extends PromotionRun {
             return;
         }
         Optional<String> history = replicationIdOf(outcome);
-        if (history.isEmpty() || !history.equals(context.observed(candidate).reportedState().map(ReportedNodeState::replicationId))) {
+        if (history.isEmpty()
+                || !history.equals(context.observed(candidate).reportedState().map(ReportedNodeState::replicationId))) {
             rollBack(AbortCode.HISTORY_CHANGED, "wait until the replica has synced, then try again");
             return;
         }
@@ -175,9 +182,11 @@ final class SwitchoverRun extends PromotionRun {
             rollBack(AbortCode.SWITCHOVER_TIMED_OUT, "the replica's agent has just started; try again");
             return;
         }
-        String expectedId =
-                outcome.offset() > 0 ? history.get() : context.observed(candidate).runId();
-        promote(promoteCommand(outcome.offset(), expectedId, context.observed(oldPrimary).runId()));
+        String expectedId = outcome.offset() > 0
+                ? history.get()
+                : context.observed(candidate).runId();
+        promote(promoteCommand(
+                outcome.offset(), expectedId, context.observed(oldPrimary).runId()));
     }
 
     private void promote(AgentCommand promotion) {
@@ -260,7 +269,13 @@ final class SwitchoverRun extends PromotionRun {
         lastAttemptNanos = context.now().nanos();
         long nextEpoch = election.epoch() + 1;
         context.send(
-                candidate, shard.id(), nextEpoch, new AgentCommand.Report(), Long.MAX_VALUE, timeoutMillis, this::onCheckOutcome);
+                candidate,
+                shard.id(),
+                nextEpoch,
+                new AgentCommand.Report(),
+                Long.MAX_VALUE,
+                timeoutMillis,
+                this::onCheckOutcome);
     }
 
     private void onCheckOutcome(CommandOutcome outcome) {
@@ -277,7 +292,8 @@ final class SwitchoverRun extends PromotionRun {
             resumeWrites();
         } else if (stillServes(context.observed(oldPrimary))) {
             returnToOldPrimary();
-        } else if (!context.observed(oldPrimary).isUpAs(NodeRole.PRIMARY) || hasLostItsData(context.observed(oldPrimary))) {
+        } else if (!context.observed(oldPrimary).isUpAs(NodeRole.PRIMARY)
+                || hasLostItsData(context.observed(oldPrimary))) {
             tryEndForSilentCandidate(promoteDeadlineNanos());
         }
     }
@@ -291,7 +307,12 @@ final class SwitchoverRun extends PromotionRun {
     @Override
     void onAborted() {
         if (!resumed) {
-            sendCommand(oldPrimary, new AgentCommand.ResumeWrites(false), Long.MAX_VALUE, RESUME_TIMEOUT_MILLIS, outcome -> {});
+            sendCommand(
+                    oldPrimary,
+                    new AgentCommand.ResumeWrites(false),
+                    Long.MAX_VALUE,
+                    RESUME_TIMEOUT_MILLIS,
+                    outcome -> {});
         }
     }
 
@@ -318,17 +339,23 @@ final class SwitchoverRun extends PromotionRun {
 
     /** Returns whether the old primary has restarted empty, while the candidate still has keys. */
     private boolean hasLostItsData(ObservedNode old) {
-        return old.reportedState().filter(v -> v.fullSyncBlocked() && v.keys() == 0).isPresent()
-                && context.observed(candidate).reportedState().filter(v -> v.keys() > 0).isPresent();
+        return old.reportedState()
+                        .filter(v -> v.fullSyncBlocked() && v.keys() == 0)
+                        .isPresent()
+                && context.observed(candidate)
+                        .reportedState()
+                        .filter(v -> v.keys() > 0)
+                        .isPresent();
     }
 
     private void rollBack(AbortCode code, String reason) {
         commandPending = true;
         resumed = true;
-        sendCommand(oldPrimary, new AgentCommand.ResumeWrites(false), Long.MAX_VALUE, RESUME_TIMEOUT_MILLIS, outcome -> {
-            checking = true;
-            commandPending = false;
-            abort(code, reason);
-        });
+        sendCommand(
+                oldPrimary, new AgentCommand.ResumeWrites(false), Long.MAX_VALUE, RESUME_TIMEOUT_MILLIS, outcome -> {
+                    checking = true;
+                    commandPending = false;
+                    abort(code, reason);
+                });
     }
 }

@@ -107,7 +107,8 @@ public final class WriteFailureSwitchover {
                     Effect.ReportEvent.Level.WARNING,
                     shard,
                     refused.code().name(),
-                    "The primary of shard " + shard + " rejects clients, but the automatic switchover failed: " + refused.text() + ".");
+                    "The primary of shard " + shard + " rejects clients, but the automatic switchover failed: "
+                            + refused.text() + ".");
         }
     }
 }

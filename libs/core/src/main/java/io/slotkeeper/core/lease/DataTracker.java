@@ -1,12 +1,12 @@
 package io.slotkeeper.core.lease;
 
+import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.DataReport;
+import io.slotkeeper.core.protocol.FencingToken;
+import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.protocol.PeerLeaseRequest;
 import io.slotkeeper.core.protocol.ReplicationHistory;
-import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.protocol.ReportedNodeState;
-import io.slotkeeper.core.protocol.AgentCommand;
-import io.slotkeeper.core.protocol.FencingToken;
 import java.util.Optional;
 
 /**
@@ -144,7 +144,8 @@ public final class DataTracker {
      * history that the agent has not read yet is sent as empty, and covers nothing.
      */
     public Optional<PeerLeaseRequest.Restart> restart() {
-        return lastView.filter(view -> untouched && view.resumePoint().replicationId().isEmpty())
+        return lastView.filter(
+                        view -> untouched && view.resumePoint().replicationId().isEmpty())
                 .map(view -> new PeerLeaseRequest.Restart(
                         view.replicationId(),
                         newest.filter(report -> report.runId().equals(view.runId()))
@@ -219,7 +220,9 @@ public final class DataTracker {
 
     /** Returns the latest election that the data itself records. */
     public long recordedElection() {
-        return newest.flatMap(DataReport::history).map(ReplicationHistory::newestElection).orElse(0L);
+        return newest.flatMap(DataReport::history)
+                .map(ReplicationHistory::newestElection)
+                .orElse(0L);
     }
 
     /** Returns the latest data report. */
@@ -234,7 +237,8 @@ public final class DataTracker {
      * @param runId the run ID of the process
      */
     public boolean mayHaveLostData(String runId) {
-        if (startedFromOlderRdb && lastView.filter(view -> view.runId().equals(runId)).isPresent()) {
+        if (startedFromOlderRdb
+                && lastView.filter(view -> view.runId().equals(runId)).isPresent()) {
             return true;
         }
         if (newest.isEmpty()) {
@@ -269,7 +273,8 @@ public final class DataTracker {
      */
     public ReplicationHistory nextHistory(String replicationId, long offset) {
         String runId = newest.map(DataReport::runId).orElse("");
-        ReplicationHistory nextHistory = lastMarker.filter(note ->
+        ReplicationHistory nextHistory = lastMarker
+                .filter(note ->
                         note.runId().equals(runId) && note.replicationId().equals(replicationId))
                 .map(Marker::history)
                 .or(() -> newest.flatMap(DataReport::history))

@@ -111,7 +111,8 @@ final class Fencing {
             return false;
         }
         long cpuWaitSinceStart = Math.max(0, cpuWaitNanos - cpuWaitAtStart.getAsLong());
-        killed = isOverdue(timeoutNanos, stalledNanos, now) && activeNanos(stalledNanos, now) - cpuWaitSinceStart >= timeoutNanos;
+        killed = isOverdue(timeoutNanos, stalledNanos, now)
+                && activeNanos(stalledNanos, now) - cpuWaitSinceStart >= timeoutNanos;
         return killed;
     }
 

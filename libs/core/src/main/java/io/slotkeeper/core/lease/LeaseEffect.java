@@ -1,10 +1,10 @@
 package io.slotkeeper.core.lease;
 
 import io.slotkeeper.core.map.NodeId;
-import io.slotkeeper.core.protocol.PeerLeaseRequest;
-import io.slotkeeper.core.protocol.LeasePeer;
 import io.slotkeeper.core.protocol.KillReason;
+import io.slotkeeper.core.protocol.LeasePeer;
 import io.slotkeeper.core.protocol.LeaseTiming;
+import io.slotkeeper.core.protocol.PeerLeaseRequest;
 import java.util.List;
 import java.util.Optional;
 

@@ -1,11 +1,11 @@
 package io.slotkeeper.core.lease;
 
 import io.slotkeeper.core.map.NodeId;
+import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.Guard;
 import io.slotkeeper.core.protocol.KillReason;
 import io.slotkeeper.core.protocol.LeaseGrant;
 import io.slotkeeper.core.protocol.LeaseTiming;
-import io.slotkeeper.core.protocol.AgentCommand;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -448,7 +448,8 @@ public final class LeaseKeeper {
     private void fence(long now) {
         if (fencing.isNone()) {
             effects.addAll(fencing.begin(runId, stalls.stalledNanos(), now));
-        } else if (!pause.hasGrace(now) && fencing.pollMeasurementDue(fenceTimeoutNanos(), stalls.stalledNanos(), now)) {
+        } else if (!pause.hasGrace(now)
+                && fencing.pollMeasurementDue(fenceTimeoutNanos(), stalls.stalledNanos(), now)) {
             effects.add(new LeaseEffect.MeasureCpuWait(runId));
         }
         wakeExactlyAt(now + timing.fenceWithinNanos() / 2);
@@ -457,7 +458,8 @@ public final class LeaseKeeper {
     private void onCpuWaitMeasured(LeaseEvent.CpuWaitMeasured measurement, long now) {
         if (measurement.runId().equals(runId)
                 && fencing.isPending()
-                && fencing.onCpuWaitMeasured(measurement.waitedNanos(), fenceTimeoutNanos(), stalls.stalledNanos(), now)) {
+                && fencing.onCpuWaitMeasured(
+                        measurement.waitedNanos(), fenceTimeoutNanos(), stalls.stalledNanos(), now)) {
             effects.add(new LeaseEffect.Kill(runId, pause.isActive() ? KillReason.PAUSE_OVER : KillReason.LEASE_OVER));
         }
     }

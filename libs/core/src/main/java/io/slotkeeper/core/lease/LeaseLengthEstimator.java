@@ -1,8 +1,8 @@
 package io.slotkeeper.core.lease;
 
 import io.slotkeeper.core.detect.AgentSession;
-import io.slotkeeper.core.detect.Moment;
 import io.slotkeeper.core.detect.HeartbeatPacer;
+import io.slotkeeper.core.detect.Moment;
 
 /**
  * Computes the desired lease length of one primary from the delay of its renewals. This is in-memory state of one

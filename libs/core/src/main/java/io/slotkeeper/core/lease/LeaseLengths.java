@@ -119,19 +119,25 @@ final class LeaseLengths {
     private LeaseTiming desired(Shard shard, AgentSession session, LeaseTiming current) {
         LeaseTiming configured = context.options().leases();
         LeaseLengthEstimator estimator = renewals.computeIfAbsent(
-                shard.id(), id -> new LeaseLengthEstimator(configured.leaseMillis(), current.leaseMillis(), elected, context.now()));
+                shard.id(),
+                id -> new LeaseLengthEstimator(
+                        configured.leaseMillis(), current.leaseMillis(), elected, context.now()));
         estimator.onRenewal(session, context.lagMillis(), context.now());
         return configured.atLeast(Math.max(estimator.desiredMillis(), neededMillis(shard)));
     }
 
     /** Returns the lease length that the CPU limit of the primary's agent requires, even before any renewal is late. */
     private long neededMillis(Shard shard) {
-        return context.heartbeats().noteOf(shard.primary()).map(this::neededMillis).orElse(0L);
+        return context.heartbeats()
+                .noteOf(shard.primary())
+                .map(this::neededMillis)
+                .orElse(0L);
     }
 
     long neededMillis(AgentLeaseStatus note) {
         long limit = note.cpuLimitMillis();
-        long longest = LeaseLengthEstimator.MAX_FACTOR * context.options().leases().leaseMillis();
+        long longest =
+                LeaseLengthEstimator.MAX_FACTOR * context.options().leases().leaseMillis();
         return limit <= 0 ? 0 : Math.min(longest, CPU_MILLIS_PER_LEASE * 1000 / limit);
     }
 
@@ -152,12 +158,15 @@ final class LeaseLengths {
 
     /** Records that a lease or peer lease of the longest allowed length may be in use. */
     private void recordLongLease(String shard) {
-        longLeaseExpiryNanos.put(shard, context.now().nanos() + context.leaseOf(shard).fencedAfterNanos());
+        longLeaseExpiryNanos.put(
+                shard, context.now().nanos() + context.leaseOf(shard).fencedAfterNanos());
     }
 
     private void proposeChange(Shard shard, LeaseTiming desired, String code, String reason) {
         boolean configured = desired.leaseMillis() == context.options().leases().leaseMillis();
-        String text = "The lease of shard " + shard.id() + " is now " + desired.leaseMillis() + " ms, because " + reason + ". A primary whose host becomes unreachable is replaced after " + desired.fencedAfterNanos() / 1_000_000 + " ms.";
+        String text = "The lease of shard " + shard.id() + " is now " + desired.leaseMillis() + " ms, because " + reason
+                + ". A primary whose host becomes unreachable is replaced after "
+                + desired.fencedAfterNanos() / 1_000_000 + " ms.";
         context.propose(new LeaseChanged(
                 shard.id(),
                 shard.epoch(),

@@ -2,9 +2,9 @@ package io.slotkeeper.core.lease;
 
 import io.slotkeeper.core.analysis.AnalysisCode;
 import io.slotkeeper.core.analysis.DataComparison;
-import io.slotkeeper.core.analysis.ShardConditions;
 import io.slotkeeper.core.analysis.ObservedNode;
 import io.slotkeeper.core.analysis.ShardAnalyzer;
+import io.slotkeeper.core.analysis.ShardConditions;
 import io.slotkeeper.core.analysis.ShardView;
 import io.slotkeeper.core.context.Effect;
 import io.slotkeeper.core.context.LoopContext;
@@ -16,15 +16,15 @@ import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.map.ShardState;
 import io.slotkeeper.core.protocol.AgentLeaseStatus;
 import io.slotkeeper.core.protocol.AgentReport;
-import io.slotkeeper.core.protocol.LeasePeer;
 import io.slotkeeper.core.protocol.GuardStatus;
 import io.slotkeeper.core.protocol.LeaseGrant;
+import io.slotkeeper.core.protocol.LeasePeer;
 import io.slotkeeper.core.protocol.LeaseTiming;
 import io.slotkeeper.core.protocol.NodeRole;
-import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.slotkeeper.core.protocol.ProcessState;
-import io.slotkeeper.core.record.ManagementMode;
+import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.slotkeeper.core.record.LeaseChanged;
+import io.slotkeeper.core.record.ManagementMode;
 import io.slotkeeper.core.record.PrimaryActivated;
 import io.slotkeeper.core.record.ProposalSubject;
 import io.slotkeeper.core.record.SlotMapRecord;
@@ -178,7 +178,10 @@ public final class Leases {
      * about to take over, and until then no client must write to the primary.
      */
     private boolean hasLostItsData(Shard shard, AgentSession session) {
-        return session.report().nodeState().filter(ReportedNodeState::fullSyncBlocked).isPresent()
+        return session.report()
+                        .nodeState()
+                        .filter(ReportedNodeState::fullSyncBlocked)
+                        .isPresent()
                 && (isDataUnknown(shard, session)
                         || ShardAnalyzer.analyze(context.view(shard)).stream()
                                 .anyMatch(finding -> finding.code() == AnalysisCode.PRIMARY_RESTARTED_EMPTY));
@@ -190,7 +193,10 @@ public final class Leases {
      * sent a heartbeat or read its node's state yet.
      */
     private boolean isDataUnknown(Shard shard, AgentSession session) {
-        return session.report().nodeState().filter(ReportedNodeState::isUnverified).isPresent()
+        return session.report()
+                        .nodeState()
+                        .filter(ReportedNodeState::isUnverified)
+                        .isPresent()
                 && (context.heartbeats().isDataAwaited(session) || isReplicaDataAwaited(context.view(shard)))
                 && context.now().millisSince(session.processSinceNanos()) < LoopContext.DATA_REPORT_TIMEOUT_MILLIS;
     }
@@ -302,7 +308,8 @@ public final class Leases {
     private void sendPeers(Shard shard) {
         LeaseTiming length = context.leaseOf(shard.id());
         Optional<AgentSession> session = context.sessionOf(shard.primary());
-        Optional<ReportedNodeState> promoted = session.flatMap(latest -> latest.report().nodeState())
+        Optional<ReportedNodeState> promoted = session.flatMap(
+                        latest -> latest.report().nodeState())
                 .filter(view -> view.role() == NodeRole.PRIMARY && !view.isUnverified());
         if (promoted.isPresent()
                 && context.isManaging()

@@ -1,11 +1,11 @@
 package io.slotkeeper.core.lease;
 
 import io.slotkeeper.core.map.NodeId;
+import io.slotkeeper.core.protocol.AgentCommand;
+import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.protocol.PeerLeaseReply;
 import io.slotkeeper.core.protocol.PeerLeaseRequest;
-import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.protocol.ReportedNodeState;
-import io.slotkeeper.core.protocol.AgentCommand;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -51,7 +51,8 @@ public final class PeerLeaseGranter {
      * @param view the node's last reported state
      * @param data what the agent knows about the node's data
      */
-    public PeerLeaseReply answer(PeerLeaseRequest request, Optional<ReportedNodeState> view, DataTracker data, long now) {
+    public PeerLeaseReply answer(
+            PeerLeaseRequest request, Optional<ReportedNodeState> view, DataTracker data, long now) {
         String refusalReason = refusalReason(request, view, data, now);
         if (refusalReason.isEmpty()) {
             expiryByRunId.values().removeIf(until -> now - until >= 0);
@@ -60,8 +61,11 @@ public final class PeerLeaseGranter {
         return new PeerLeaseReply(request.round(), request.node(), refusalReason.isEmpty(), refusalReason);
     }
 
-    private String refusalReason(PeerLeaseRequest request, Optional<ReportedNodeState> view, DataTracker data, long now) {
-        if (request.election().filter(requesterElection -> requesterElection < data.recordedElection()).isPresent()
+    private String refusalReason(
+            PeerLeaseRequest request, Optional<ReportedNodeState> view, DataTracker data, long now) {
+        if (request.election()
+                        .filter(requesterElection -> requesterElection < data.recordedElection())
+                        .isPresent()
                 && view.filter(ReportedNodeState::linkUp).isEmpty()) {
             return "the node has data from a later primary";
         }
@@ -86,8 +90,9 @@ public final class PeerLeaseGranter {
         refuses = true;
         refusesUntilNanos = now + durationNanos;
         if (command.minOffset() <= 0 && now - startedNanos < durationNanos) {
-            return Optional.of("the agent has just started and may have granted a peer lease before its restart; retry in "
-                    + (durationNanos - (now - startedNanos)) / 1_000_000 + " ms");
+            return Optional.of(
+                    "the agent has just started and may have granted a peer lease before its restart; retry in "
+                            + (durationNanos - (now - startedNanos)) / 1_000_000 + " ms");
         }
         return expiryByRunId.entrySet().stream()
                 .filter(peerLease -> !peerLease.getKey().equals(command.fencedRunId()))

@@ -7,8 +7,8 @@ import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.map.ShardState;
 import io.slotkeeper.core.options.WriteSafety;
 import io.slotkeeper.core.protocol.NodeRole;
-import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.slotkeeper.core.protocol.ProcessState;
+import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.slotkeeper.core.record.ReplicasRequired;
 import java.util.HashMap;
 import java.util.Map;
@@ -75,14 +75,16 @@ public final class StrictWrites {
                         view.shard(),
                         0,
                         "WRITES_NEED_NO_REPLICA",
-                        "Primary " + primary.name() + " has no replica in sync. It accepts writes without a replica until one has caught up.");
+                        "Primary " + primary.name()
+                                + " has no replica in sync. It accepts writes without a replica until one has caught up.");
             }
         } else if (current.isEmpty() || (current.getAsLong() == 0 && checkSteady(view.shard()))) {
             decide(
                     view.shard(),
                     1,
                     "WRITES_NEED_A_REPLICA",
-                    "Primary " + primary.name() + " has a replica in sync. From now on it accepts writes only while a replica is in sync.");
+                    "Primary " + primary.name()
+                            + " has a replica in sync. From now on it accepts writes only while a replica is in sync.");
         }
     }
 
@@ -96,8 +98,10 @@ public final class StrictWrites {
      * so the replicas' agents are consulted too.
      */
     private static boolean hasReplicaInSync(ShardView view) {
-        boolean counted =
-                view.primary().reportedState().filter(v -> v.replicaRequirement().goodReplicas() > 0).isPresent();
+        boolean counted = view.primary()
+                .reportedState()
+                .filter(v -> v.replicaRequirement().goodReplicas() > 0)
+                .isPresent();
         return counted
                 && !view.replicas().stream().allMatch(replica -> replica.isIn(ProcessState.GONE, ProcessState.HUNG));
     }
@@ -108,7 +112,8 @@ public final class StrictWrites {
                     view.shard(),
                     0,
                     "WRITES_NEED_NO_REPLICA",
-                    "The write-safety setting is now lease, so writes to shard " + view.shard().id() + " no longer require a replica.");
+                    "The write-safety setting is now lease, so writes to shard "
+                            + view.shard().id() + " no longer require a replica.");
         } else if (view.nodes().filter(ObservedNode::isUp).noneMatch(StrictWrites::needsReplica)) {
             decide(
                     view.shard(),

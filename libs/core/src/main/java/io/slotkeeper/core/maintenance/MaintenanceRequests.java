@@ -100,7 +100,8 @@ public final class MaintenanceRequests {
                                 request.shard(),
                                 Optional.empty(),
                                 0,
-                                "The " + slots + ". Those keys are lost. `slotkeeper remove-shard " + request.shard() + "` removes the empty shard. To restore the number of shards, run `slotkeeper add-shard` with new nodes after that."));
+                                "The " + slots + ". Those keys are lost. `slotkeeper remove-shard " + request.shard()
+                                        + "` removes the empty shard. To restore the number of shards, run `slotkeeper add-shard` with new nodes after that."));
             }
         } catch (RefusedException e) {
             context.refuse(id, e.code(), e.getMessage());
@@ -126,15 +127,17 @@ public final class MaintenanceRequests {
             return;
         }
         if (!context.state().maintenance().pauses().containsKey(shard)) {
-            String other =
-                    context.state().maintenance().isPaused(shard) ? " alone; the cluster-wide pause is still in effect" : "";
+            String other = context.state().maintenance().isPaused(shard)
+                    ? " alone; the cluster-wide pause is still in effect"
+                    : "";
             answerDone(id, shard, Optional.empty(), 0, "There was no pause of " + name(shard) + other + ".");
             return;
         }
         commit(
                 id,
                 new MaintenanceEnded(shard, "RESUMED", context.now().epochMillis()),
-                () -> answerDone(id, shard, Optional.empty(), 0, "The maintenance pause of " + name(shard) + " has ended."));
+                () -> answerDone(
+                        id, shard, Optional.empty(), 0, "The maintenance pause of " + name(shard) + " has ended."));
     }
 
     private boolean checkShardExists(long id, String shard) {
@@ -218,7 +221,8 @@ public final class MaintenanceRequests {
                     || shard.primary().id().equals(replica.id())
                     || context.isProposing(ProposalSubject.shard(shard.id()))) {
                 return Optional.of(new RefusedException(
-                        RefusalCode.OPERATION_IN_PROGRESS, "a change to shard " + shard.id() + " is in progress; try again"));
+                        RefusalCode.OPERATION_IN_PROGRESS,
+                        "a change to shard " + shard.id() + " is in progress; try again"));
             }
             boolean answers = view.primary().isUpAs(NodeRole.PRIMARY);
             if (answers
@@ -263,19 +267,23 @@ public final class MaintenanceRequests {
                     shard.id(),
                     Optional.of(node),
                     0,
-                    name(promoted.primary()) + " is now the primary of " + shard.id() + "; writes were blocked for " + promoted.blockedMicros() / 1000 + " ms. " + name(node) + " is safe to stop.");
+                    name(promoted.primary()) + " is now the primary of " + shard.id() + "; writes were blocked for "
+                            + promoted.blockedMicros() / 1000 + " ms. " + name(node) + " is safe to stop.");
             return;
         }
         Result.Refused refused = (Result.Refused) result;
         if (refused.code() != RefusalCode.OUTCOME_UNKNOWN) {
-            undo(node, "The drain was cancelled, because the switchover of shard " + shard.id() + " failed: " + refused.text());
+            undo(
+                    node,
+                    "The drain was cancelled, because the switchover of shard " + shard.id() + " failed: "
+                            + refused.text());
         }
         context.refuse(id, refused.code(), name(node) + " is not safe to stop: " + refused.text());
     }
 
     private void undo(Node drained, String reason) {
-        context.propose(
-                new DrainEnded(drained.id(), "DRAIN_FAILED", reason, context.now().epochMillis()));
+        context.propose(new DrainEnded(
+                drained.id(), "DRAIN_FAILED", reason, context.now().epochMillis()));
     }
 
     private void undrain(long id, Node node) {
@@ -297,7 +305,8 @@ public final class MaintenanceRequests {
 
     private void commit(long id, SlotMapRecord record, Runnable callback) {
         context.proposeFor(id, record, outcome -> outcome.rejection()
-                .ifPresentOrElse(reason -> context.refuse(id, RefusalCode.OPERATION_IN_PROGRESS, reason.text()), callback));
+                .ifPresentOrElse(
+                        reason -> context.refuse(id, RefusalCode.OPERATION_IN_PROGRESS, reason.text()), callback));
     }
 
     private void answerDone(long id, String shard, Optional<Node> node, long leftMillis, String text) {

@@ -34,7 +34,8 @@ public final class Pauses {
     private void count(String shard, long leftMillis) {
         countdowns.put(
                 shard,
-                new Countdown(context.now().nanosAfter(leftMillis), context.now().nanos()));
+                new Countdown(
+                        context.now().nanosAfter(leftMillis), context.now().nanos()));
     }
 
     public void onApplied(SlotMapRecord record) {
@@ -51,7 +52,8 @@ public final class Pauses {
                         new MaintenanceEnded(shard, "PAUSE_OVER", context.now().epochMillis()));
             } else if (context.now().millisSince(count.committedNanos) >= COMMIT_INTERVAL_MILLIS
                     && context.propose(new PauseTimeUpdated(shard, leftMillis(shard)))) {
-                countdowns.put(shard, new Countdown(count.endNanos, context.now().nanos()));
+                countdowns.put(
+                        shard, new Countdown(count.endNanos, context.now().nanos()));
             }
         });
     }

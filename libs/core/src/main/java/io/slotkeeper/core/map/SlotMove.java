@@ -15,7 +15,8 @@ public record SlotMove(SlotSet slots, String from, String to) {
         Objects.requireNonNull(from);
         Objects.requireNonNull(to);
         if (slots.isEmpty() || from.equals(to)) {
-            throw new IllegalArgumentException("a slot migration needs at least one slot and two different shards: '" + slots + "' from " + from + " to " + to);
+            throw new IllegalArgumentException("a slot migration needs at least one slot and two different shards: '"
+                    + slots + "' from " + from + " to " + to);
         }
     }
 }

@@ -55,8 +55,8 @@ public final class Formation {
         }
         ClusterSettings settings = context.state().settings().orElseThrow();
         if (!settings.equals(context.options().desiredSize()) && context.isReadable(RecordType.SIZE_CHANGED)) {
-            context.propose(
-                    new SizeChanged(context.options().desiredSize(), context.now().epochMillis()));
+            context.propose(new SizeChanged(
+                    context.options().desiredSize(), context.now().epochMillis()));
             return;
         }
         context.options().policies().grouping().plan(settings, usableNodes()).ifPresent(shards -> {
@@ -138,6 +138,8 @@ public final class Formation {
                 && view.primary().isUpAs(NodeRole.PRIMARY)
                 && view.replicas().stream()
                         .allMatch(r -> r.follows(view.primary().id())
-                                && r.reportedState().map(ReportedNodeState::synced).orElse(false));
+                                && r.reportedState()
+                                        .map(ReportedNodeState::synced)
+                                        .orElse(false));
     }
 }

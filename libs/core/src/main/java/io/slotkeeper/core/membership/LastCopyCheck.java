@@ -1,7 +1,7 @@
 package io.slotkeeper.core.membership;
 
-import io.slotkeeper.core.analysis.ShardConditions;
 import io.slotkeeper.core.analysis.ObservedNode;
+import io.slotkeeper.core.analysis.ShardConditions;
 import io.slotkeeper.core.analysis.ShardView;
 import io.slotkeeper.core.context.ClusterModel;
 import io.slotkeeper.core.map.Node;
@@ -28,12 +28,16 @@ public final class LastCopyCheck {
     }
 
     private static boolean mayHoldKeys(ObservedNode node) {
-        return node.isUpAs(NodeRole.REPLICA) ? node.reportedState().orElseThrow().keys() > 0 : node.isRunningButUnavailable();
+        return node.isUpAs(NodeRole.REPLICA)
+                ? node.reportedState().orElseThrow().keys() > 0
+                : node.isRunningButUnavailable();
     }
 
     private static boolean isAtRisk(ShardView view, ObservedNode leaving) {
         return !view.shard().slots().isEmpty()
-                && (isPrimaryUnavailable(view) || ShardConditions.restartedEmpty(view) || ShardConditions.mayOverwrite(view, leaving));
+                && (isPrimaryUnavailable(view)
+                        || ShardConditions.restartedEmpty(view)
+                        || ShardConditions.mayOverwrite(view, leaving));
     }
 
     /**
@@ -45,10 +49,13 @@ public final class LastCopyCheck {
         return primary.isPresumedDead()
                 || primary.awaitsFirstHeartbeat()
                 || primary.isIn(ProcessState.HUNG, ProcessState.LOADING)
-                || (!primary.isUpWithState() && !view.anyReplica(replica -> replica.isUp() && replica.follows(primary.id())));
+                || (!primary.isUpWithState()
+                        && !view.anyReplica(replica -> replica.isUp() && replica.follows(primary.id())));
     }
 
     private static String refusalText(Node node, String shard) {
-        return "the primary of shard " + shard + " is down or may have lost keys, and removing node '" + node.agent() + "' would delete what may be their last copy; wait until the shard serves again, run `slotkeeper failover " + shard + "`, or stop the node first if its data is not needed";
+        return "the primary of shard " + shard + " is down or may have lost keys, and removing node '" + node.agent()
+                + "' would delete what may be their last copy; wait until the shard serves again, run `slotkeeper failover "
+                + shard + "`, or stop the node first if its data is not needed";
     }
 }

@@ -56,14 +56,17 @@ public final class MembershipProgress {
         return operation.plan().nodes().stream()
                 .filter(context::isBlacklisted)
                 .findFirst()
-                .map(node -> "the other nodes ignore " + node.agent() + " for a minute after its removal (CLUSTER FORGET blacklist)");
+                .map(node -> "the other nodes ignore " + node.agent()
+                        + " for a minute after its removal (CLUSTER FORGET blacklist)");
     }
 
     private boolean hasJoined(Node node) {
         Optional<Shard> shard = context.state().map().shardOf(node.id());
         ObservedNode observed = context.observed(node);
         boolean synced = shard.filter(s -> observed.follows(s.primary().id())
-                                && observed.reportedState().filter(ReportedNodeState::synced).isPresent())
+                                && observed.reportedState()
+                                        .filter(ReportedNodeState::synced)
+                                        .isPresent())
                         .isPresent()
                 && !context.state().maintenance().membership().joining().contains(node.id());
         boolean elsewhere = shard.isEmpty() || shard.get().primary().id().equals(node.id());
@@ -78,7 +81,8 @@ public final class MembershipProgress {
                         .filter(node -> context.state().nodes().containsKey(node.id()));
         return nodes.filter(node -> context.state().map().shardOf(node.id()).isEmpty())
                 .map(context::observed)
-                .filter(observed -> observed.isUp() && !Formation.isFresh(observed) && !RetiredNodes.keepsItsKeys(observed))
+                .filter(observed ->
+                        observed.isUp() && !Formation.isFresh(observed) && !RetiredNodes.keepsItsKeys(observed))
                 .findFirst()
                 .map(observed -> observed.node().agent() + " has not left the cluster yet");
     }
@@ -90,7 +94,10 @@ public final class MembershipProgress {
     private Optional<String> outdatedMemberList() {
         List<Node> members =
                 context.state().map().shards().stream().flatMap(Shard::nodes).toList();
-        long up = members.stream().map(context::observed).filter(ObservedNode::isUp).count();
+        long up = members.stream()
+                .map(context::observed)
+                .filter(ObservedNode::isUp)
+                .count();
         return members.stream()
                 .map(context::observed)
                 .filter(observed -> observed.isUp()

@@ -8,16 +8,16 @@ import io.slotkeeper.core.map.Address;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.plan.ClusterSettings;
+import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.AgentIdentity;
 import io.slotkeeper.core.protocol.AgentReport;
+import io.slotkeeper.core.protocol.ExternalAddressReport;
 import io.slotkeeper.core.protocol.Guard;
 import io.slotkeeper.core.protocol.GuardedCommand;
 import io.slotkeeper.core.protocol.NodeProblem;
-import io.slotkeeper.core.protocol.AgentCommand;
-import io.slotkeeper.core.protocol.ExternalAddressReport;
 import io.slotkeeper.core.protocol.ProcessState;
-import io.slotkeeper.core.record.NodeRegistered;
 import io.slotkeeper.core.record.ExternalAddressChanged;
+import io.slotkeeper.core.record.NodeRegistered;
 import io.slotkeeper.core.record.RecordType;
 import java.util.HashMap;
 import java.util.List;
@@ -55,7 +55,9 @@ public final class Registration {
                     "",
                     "SETTINGS_IGNORED",
                     "This cluster was initialised with " + inLog.shards() + " shards and " + inLog.replicas()
-                            + " replicas per shard. The configured " + configured.shards() + " shards and " + configured.replicas() + " replicas are ignored. To create a new cluster, use a different data-dir."));
+                            + " replicas per shard. The configured " + configured.shards() + " shards and "
+                            + configured.replicas()
+                            + " replicas are ignored. To create a new cluster, use a different data-dir."));
         }
     }
 
@@ -65,7 +67,9 @@ public final class Registration {
             dismiss(
                     self,
                     "AGENT_NAME_TAKEN",
-                    "Another agent named '" + self.name() + "' is already running in this cluster, and agent names must be unique. " + "Start this agent with a different --name, or stop the other agent first.");
+                    "Another agent named '" + self.name()
+                            + "' is already running in this cluster, and agent names must be unique. "
+                            + "Start this agent with a different --name, or stop the other agent first.");
         }
     }
 
@@ -105,7 +109,12 @@ public final class Registration {
     private void register(AgentReport report) {
         AgentIdentity self = report.identity();
         Node node = new Node(
-                report.nodeState().orElseThrow().id(), self.host(), self.port(), self.busPort(), self.zone(), self.name());
+                report.nodeState().orElseThrow().id(),
+                self.host(),
+                self.port(),
+                self.busPort(),
+                self.zone(),
+                self.name());
         Node known = context.state().nodes().get(node.id());
         if (node.equals(known)) {
             return;
@@ -119,7 +128,10 @@ public final class Registration {
             dismiss(
                     self,
                     "NODE_ALREADY_GUARDED",
-                    "Node " + node.id().abbreviated() + " at " + node.address() + " is already managed by agent '" + known.agent() + "', and a node can have only one agent. Point this agent's --redis at another " + "node, or stop the other agent first.");
+                    "Node " + node.id().abbreviated() + " at " + node.address() + " is already managed by agent '"
+                            + known.agent()
+                            + "', and a node can have only one agent. Point this agent's --redis at another "
+                            + "node, or stop the other agent first.");
             return;
         }
         if (known == null && mayBeForeign(report)) {
@@ -151,22 +163,29 @@ public final class Registration {
         }
         surveyedNanos.put(agent, context.now().nanos());
         List<NodeId> members = List.copyOf(context.state().nodes().keySet());
-        context.send(node, "", 0, new AgentCommand.CheckMembers(members), Long.MAX_VALUE, DISMISS_TIMEOUT_MILLIS, outcome -> {
-            if (outcome.report().isEmpty()) {
-                return;
-            }
-            boolean foreign = outcome.stats().getOrDefault(AgentCommand.CheckMembers.KNOWN, 1L) == 0;
-            if (!foreign) {
-                context.propose(new NodeRegistered(node, context.now().epochMillis()));
-            } else if (context.markForeign(agent, node.id())) {
-                context.recordEvent(
-                        Level.ERROR,
-                        "",
-                        "NODE_" + NodeProblem.FOREIGN_CLUSTER.name(),
-                        "The server " + node.address() + " of agent " + agent + " cannot be used: "
-                                + NodeProblem.FOREIGN_CLUSTER.text() + ".");
-            }
-        });
+        context.send(
+                node,
+                "",
+                0,
+                new AgentCommand.CheckMembers(members),
+                Long.MAX_VALUE,
+                DISMISS_TIMEOUT_MILLIS,
+                outcome -> {
+                    if (outcome.report().isEmpty()) {
+                        return;
+                    }
+                    boolean foreign = outcome.stats().getOrDefault(AgentCommand.CheckMembers.KNOWN, 1L) == 0;
+                    if (!foreign) {
+                        context.propose(new NodeRegistered(node, context.now().epochMillis()));
+                    } else if (context.markForeign(agent, node.id())) {
+                        context.recordEvent(
+                                Level.ERROR,
+                                "",
+                                "NODE_" + NodeProblem.FOREIGN_CLUSTER.name(),
+                                "The server " + node.address() + " of agent " + agent + " cannot be used: "
+                                        + NodeProblem.FOREIGN_CLUSTER.text() + ".");
+                    }
+                });
     }
 
     private void recordProblem(AgentReport report) {

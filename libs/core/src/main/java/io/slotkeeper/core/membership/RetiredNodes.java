@@ -7,9 +7,9 @@ import io.slotkeeper.core.lease.Leases;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.map.Shard;
+import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.protocol.ReportedNodeState;
-import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.record.NodeDropped;
 import io.slotkeeper.core.slot.SlotSet;
 import java.util.HashMap;
@@ -86,7 +86,8 @@ public final class RetiredNodes {
         boolean wins = false;
         for (Shard shard : context.state().map().shards()) {
             SlotSet contested = shard.slots().intersect(retired.slots());
-            Optional<ReportedNodeState> owner = context.observed(shard.primary()).reportedState();
+            Optional<ReportedNodeState> owner =
+                    context.observed(shard.primary()).reportedState();
             if (!contested.isEmpty() && owner.isPresent()) {
                 if (!owner.get().slots().containsAll(contested)) {
                     return false;

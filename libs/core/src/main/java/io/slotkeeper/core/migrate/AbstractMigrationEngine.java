@@ -6,10 +6,10 @@ import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.map.ShardState;
 import io.slotkeeper.core.map.SlotMove;
 import io.slotkeeper.core.operation.SlotBatch;
-import io.slotkeeper.core.protocol.MoveStats;
 import io.slotkeeper.core.protocol.AgentCommand;
-import io.slotkeeper.core.protocol.SlotStateChange;
+import io.slotkeeper.core.protocol.MoveStats;
 import io.slotkeeper.core.protocol.SlotCommand;
+import io.slotkeeper.core.protocol.SlotStateChange;
 import io.slotkeeper.core.record.BatchDirectionChanged;
 import io.slotkeeper.core.slot.SlotSet;
 import java.util.List;
@@ -51,7 +51,13 @@ abstract class AbstractMigrationEngine<S extends Enum<S>> implements MigrationEn
     Optional<MigrationFailure> failure = Optional.empty();
     private final OwnerAnnouncement announcement = new OwnerAnnouncement(this);
 
-    AbstractMigrationEngine(MigrationPort port, MigrationLimiter limiter, MigrationRates rates, long operation, SlotBatch batch, S firstStep) {
+    AbstractMigrationEngine(
+            MigrationPort port,
+            MigrationLimiter limiter,
+            MigrationRates rates,
+            long operation,
+            SlotBatch batch,
+            S firstStep) {
         this.port = port;
         this.limiter = limiter;
         this.rates = rates;
@@ -104,7 +110,8 @@ abstract class AbstractMigrationEngine<S extends Enum<S>> implements MigrationEn
     final boolean waitIfUnverified(Shard shard) {
         boolean unverified = port.isUnverified(shard);
         if (unverified) {
-            retrySoon("primary " + shard.primary().address() + " of shard " + shard.id() + " has just started, and its data is still being compared with that of its replicas");
+            retrySoon("primary " + shard.primary().address() + " of shard " + shard.id()
+                    + " has just started, and its data is still being compared with that of its replicas");
         }
         return unverified;
     }
@@ -118,7 +125,12 @@ abstract class AbstractMigrationEngine<S extends Enum<S>> implements MigrationEn
         long sourceEpoch = port.configEpoch(from.primary());
         boolean above = port.configEpoch(to.primary()) > sourceEpoch;
         if (!above && !port.isChangingPrimary(to.id()) && checkServing(to)) {
-            sendCommand(to.primary(), to.id(), new AgentCommand.BumpEpoch(sourceEpoch), EPOCH_BUMP_TIMEOUT_MILLIS, raised -> {});
+            sendCommand(
+                    to.primary(),
+                    to.id(),
+                    new AgentCommand.BumpEpoch(sourceEpoch),
+                    EPOCH_BUMP_TIMEOUT_MILLIS,
+                    raised -> {});
         }
         return above;
     }
@@ -303,12 +315,14 @@ abstract class AbstractMigrationEngine<S extends Enum<S>> implements MigrationEn
     }
 
     /** Sets the state of all slots of the batch on the shard's primary. */
-    final void sendSlotState(Shard shard, SlotStateChange.Kind kind, NodeId other, Consumer<MigrationPort.Result> callback) {
+    final void sendSlotState(
+            Shard shard, SlotStateChange.Kind kind, NodeId other, Consumer<MigrationPort.Result> callback) {
         sendSlotState(shard, new SlotStateChange(kind, batch.move().slots(), other), COMMAND_TIMEOUT_MILLIS, callback);
     }
 
     /** Sets the state of some slots on the shard's primary. */
-    final void sendSlotState(Shard shard, SlotStateChange change, long millis, Consumer<MigrationPort.Result> callback) {
+    final void sendSlotState(
+            Shard shard, SlotStateChange change, long millis, Consumer<MigrationPort.Result> callback) {
         if (port.isChangingPrimary(shard.id())) {
             waitReason = "shard " + shard.id() + " is " + shard.state().label();
             return;
@@ -332,7 +346,8 @@ abstract class AbstractMigrationEngine<S extends Enum<S>> implements MigrationEn
      *
      * @param callback receives the result, unless the batch's state or a primary has changed meanwhile
      */
-    final void sendCommand(Node node, String shard, AgentCommand command, long millis, Consumer<MigrationPort.Result> callback) {
+    final void sendCommand(
+            Node node, String shard, AgentCommand command, long millis, Consumer<MigrationPort.Result> callback) {
         commandPending = true;
         NodeId from = source;
         NodeId to = target;
@@ -376,7 +391,10 @@ abstract class AbstractMigrationEngine<S extends Enum<S>> implements MigrationEn
 
     /** Returns whether both primaries can receive commands, and schedules a retry if one is not serving. */
     final boolean checkBothServing(Shard from, Shard to) {
-        return !port.isChangingPrimary(from.id()) && !port.isChangingPrimary(to.id()) && checkServing(from) && checkServing(to);
+        return !port.isChangingPrimary(from.id())
+                && !port.isChangingPrimary(to.id())
+                && checkServing(from)
+                && checkServing(to);
     }
 
     /** Returns the next election epochs of both shards. The result changes with an election in either shard. */

@@ -8,8 +8,8 @@ import io.slotkeeper.core.operation.Operation;
 import io.slotkeeper.core.operation.OperationState;
 import io.slotkeeper.core.options.MigrationOptions;
 import io.slotkeeper.core.protocol.MoveProblem;
-import io.slotkeeper.core.record.SlotsSkipped;
 import io.slotkeeper.core.record.BatchesOpened;
+import io.slotkeeper.core.record.SlotsSkipped;
 import io.slotkeeper.core.slot.SlotSet;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -31,7 +31,8 @@ final class BatchOpener {
     /** When the operation last had any work other than waiting for a manual migration. */
     private long blockedSinceNanos;
 
-    BatchOpener(MigrationPort port, MigrationOptions options, SlotSizeEstimator estimator, OperationLifecycle lifecycle) {
+    BatchOpener(
+            MigrationPort port, MigrationOptions options, SlotSizeEstimator estimator, OperationLifecycle lifecycle) {
         this.port = port;
         this.options = options;
         this.estimator = estimator;
@@ -84,7 +85,9 @@ final class BatchOpener {
             port.warn(
                     shard,
                     "TARGET_WITHOUT_REPLICA",
-                    "Slots are being migrated to shard " + shard + ", but none of its replicas is keeping up. Until one catches up, migrated keys exist only on " + target.primary().address() + ".");
+                    "Slots are being migrated to shard " + shard
+                            + ", but none of its replicas is keeping up. Until one catches up, migrated keys exist only on "
+                            + target.primary().address() + ".");
         }
     }
 
@@ -132,8 +135,8 @@ final class BatchOpener {
         boolean onlyManualLeft = moved.isPresent()
                 && waiting.stream().allMatch(move -> hasServingPrimary(move.from()))
                 && operation.journal().batches().isEmpty()
-                && waiting.stream()
-                        .allMatch(move -> ManualMigrations.toThirdShard(port, move).equals(move.slots()));
+                && waiting.stream().allMatch(move -> ManualMigrations.toThirdShard(port, move)
+                        .equals(move.slots()));
         if (!onlyManualLeft) {
             blockedSinceNanos = port.now().nanos();
         } else if (port.now().millisSince(blockedSinceNanos) >= MANUAL_MIGRATION_TIMEOUT_MILLIS) {
@@ -169,7 +172,9 @@ final class BatchOpener {
                             operation,
                             OperationState.ABORTING,
                             "BIG_KEY",
-                            "slots " + big + " of shard " + waiting.from() + " hold keys of up to " + estimator.biggestBytes() + " bytes; raise --big-key-bytes, or use --big-keys last or --big-keys skip.");
+                            "slots " + big + " of shard " + waiting.from() + " hold keys of up to "
+                                    + estimator.biggestBytes()
+                                    + " bytes; raise --big-key-bytes, or use --big-keys last or --big-keys skip.");
                 case LAST -> {
                     SlotMove one = new SlotMove(SlotSizeEstimator.first(big, 1), waiting.from(), waiting.to());
                     if (onlyBigOnesLeft
@@ -180,7 +185,9 @@ final class BatchOpener {
                         port.warn(
                                 one.from(),
                                 "BIG_KEY",
-                                "Migrating slot " + one.slots() + " to shard " + one.to() + ". It holds a big key of up to " + estimator.biggestBytes() + " bytes, which blocks the source and the target while they read or write it.");
+                                "Migrating slot " + one.slots() + " to shard " + one.to()
+                                        + ". It holds a big key of up to " + estimator.biggestBytes()
+                                        + " bytes, which blocks the source and the target while they read or write it.");
                     }
                 }
             }

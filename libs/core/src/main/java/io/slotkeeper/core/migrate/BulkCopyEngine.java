@@ -2,19 +2,19 @@ package io.slotkeeper.core.migrate;
 
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.operation.SlotBatch;
+import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.CopyStep;
 import io.slotkeeper.core.protocol.Endpoint;
-import io.slotkeeper.core.protocol.ReplicationPosition;
-import io.slotkeeper.core.protocol.MoveStats;
 import io.slotkeeper.core.protocol.MoveLimits;
 import io.slotkeeper.core.protocol.MoveProblem;
-import io.slotkeeper.core.protocol.AgentCommand;
-import io.slotkeeper.core.protocol.SlotStateChange;
+import io.slotkeeper.core.protocol.MoveStats;
+import io.slotkeeper.core.protocol.ReplicationPosition;
 import io.slotkeeper.core.protocol.SlotCommand;
-import io.slotkeeper.core.record.RecordType;
+import io.slotkeeper.core.protocol.SlotStateChange;
 import io.slotkeeper.core.record.BatchCopyStarted;
-import io.slotkeeper.core.record.BatchHandedOver;
 import io.slotkeeper.core.record.BatchCutOver;
+import io.slotkeeper.core.record.BatchHandedOver;
+import io.slotkeeper.core.record.RecordType;
 import io.slotkeeper.core.slot.SlotSet;
 import java.util.List;
 import java.util.Optional;
@@ -145,15 +145,26 @@ final class BulkCopyEngine extends AbstractMigrationEngine<BulkCopyEngine.Step> 
         // Clear IMPORTING states that name a former source first: that node may not withdraw its claim while they
         // exist.
         boolean clearing = (step == Step.STOPPING || step == Step.CLEARING) && importsFromAnother(to);
-        if (rollBackIfShardLost() || !checkBothServing(from, to) || rollBackIfMovedExternally(from) || (!clearing && waitIfContested(from, to))) {
+        if (rollBackIfShardLost()
+                || !checkBothServing(from, to)
+                || rollBackIfMovedExternally(from)
+                || (!clearing && waitIfContested(from, to))) {
             return;
         }
         switch (step) {
-            case STOPPING -> send(from, to, CopyStep.STOP, limits(COMMAND_TIMEOUT_MILLIS), result -> step = Step.CLEARING);
+            case STOPPING ->
+                send(from, to, CopyStep.STOP, limits(COMMAND_TIMEOUT_MILLIS), result -> step = Step.CLEARING);
             case CLEARING -> purge(to, batch().move().slots(), source, Step.MARKING);
             case MARKING -> {
-                if (!waitIfTargetIsHandingOver(to) && !waitIfSourceIsTakingOver(from) && mayMove && tryReserveImport(from, to)) {
-                    sendSlotState(to, SlotStateChange.Kind.IMPORTING, source, result -> step = result.done() ? Step.BEGINNING : step);
+                if (!waitIfTargetIsHandingOver(to)
+                        && !waitIfSourceIsTakingOver(from)
+                        && mayMove
+                        && tryReserveImport(from, to)) {
+                    sendSlotState(
+                            to,
+                            SlotStateChange.Kind.IMPORTING,
+                            source,
+                            result -> step = result.done() ? Step.BEGINNING : step);
                 }
             }
             case BEGINNING -> {
@@ -227,7 +238,8 @@ final class BulkCopyEngine extends AbstractMigrationEngine<BulkCopyEngine.Step> 
         if (checkReplicaWait(to)) {
             // Keep copying changed keys meanwhile, without pausing writes.
             step = Step.COPYING;
-            waitReason = "no replica of shard " + to.id() + " is keeping up with its primary " + to.primary().address() + ", so the keys stay on the source for now";
+            waitReason = "no replica of shard " + to.id() + " is keeping up with its primary "
+                    + to.primary().address() + ", so the keys stay on the source for now";
             retryAfter(PROBLEM_RETRY_MILLIS);
             return;
         }
@@ -255,14 +267,17 @@ final class BulkCopyEngine extends AbstractMigrationEngine<BulkCopyEngine.Step> 
         MoveProblem problem = MoveProblem.KEYS_CHANGE_TOO_FAST;
         return new MigrationFailure(
                 problem,
-                problem.message("keys in slots " + batch().move().slots() + " of shard " + from.id() + " change too fast: the copy could not catch up even with writes paused for " + MAX_FINISH_MILLIS + " ms"));
+                problem.message("keys in slots " + batch().move().slots() + " of shard " + from.id()
+                        + " change too fast: the copy could not catch up even with writes paused for "
+                        + MAX_FINISH_MILLIS + " ms"));
     }
 
     private static MoveLimits limits(long millis) {
         return new MoveLimits(0, millis, 1, 0);
     }
 
-    private void send(Shard from, Shard to, CopyStep copyStep, MoveLimits limits, Consumer<MigrationPort.Result> callback) {
+    private void send(
+            Shard from, Shard to, CopyStep copyStep, MoveLimits limits, Consumer<MigrationPort.Result> callback) {
         AgentCommand command = copyCommand(to, copyStep, limits);
         sendCommand(from.primary(), from.id(), command, limits.maxMillis() + COMMAND_TIMEOUT_MILLIS, result -> {
             if (result.done()) {

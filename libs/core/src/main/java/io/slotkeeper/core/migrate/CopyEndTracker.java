@@ -3,11 +3,11 @@ package io.slotkeeper.core.migrate;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.operation.CopyEnd;
 import io.slotkeeper.core.operation.SlotBatch;
+import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.DataReport;
 import io.slotkeeper.core.protocol.HistoryFork;
-import io.slotkeeper.core.protocol.ReplicationPosition;
 import io.slotkeeper.core.protocol.OpenSlotGroup;
-import io.slotkeeper.core.protocol.AgentCommand;
+import io.slotkeeper.core.protocol.ReplicationPosition;
 import io.slotkeeper.core.protocol.SlotCommand;
 import io.slotkeeper.core.record.CopyEndChanged;
 import io.slotkeeper.core.slot.SlotSet;
@@ -129,17 +129,20 @@ final class CopyEndTracker {
         pendingQueries++;
         String queriedRunId = port.runId(target.primary());
         AgentCommand query = new SlotCommand.CountKeys(SlotSet.empty());
-        port.sendCommand(target.primary(), target.id(), query, AbstractMigrationEngine.COMMAND_TIMEOUT_MILLIS, result -> {
-            pendingQueries--;
-            HistoryFork.of(result.stats()).flatMap(this::carryOver).ifPresent(position -> {
-                positions.push(position);
-                confirmedRunId = Optional.of(queriedRunId).filter(process -> epoch == target.epoch());
-            });
-        });
+        port.sendCommand(
+                target.primary(), target.id(), query, AbstractMigrationEngine.COMMAND_TIMEOUT_MILLIS, result -> {
+                    pendingQueries--;
+                    HistoryFork.of(result.stats()).flatMap(this::carryOver).ifPresent(position -> {
+                        positions.push(position);
+                        confirmedRunId = Optional.of(queriedRunId).filter(process -> epoch == target.epoch());
+                    });
+                });
     }
 
     private Optional<ReplicationPosition> carryOver(HistoryFork fork) {
-        return positions.stream().flatMap(position -> fork.translate(position).stream()).findFirst();
+        return positions.stream()
+                .flatMap(position -> fork.translate(position).stream())
+                .findFirst();
     }
 
     /**

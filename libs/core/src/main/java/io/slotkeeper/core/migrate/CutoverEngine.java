@@ -3,11 +3,11 @@ package io.slotkeeper.core.migrate;
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.operation.SlotBatch;
+import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.Endpoint;
 import io.slotkeeper.core.protocol.ReplicationPosition;
-import io.slotkeeper.core.protocol.AgentCommand;
-import io.slotkeeper.core.protocol.SlotStateChange;
 import io.slotkeeper.core.protocol.SlotCommand;
+import io.slotkeeper.core.protocol.SlotStateChange;
 import io.slotkeeper.core.slot.SlotSet;
 import java.util.List;
 import java.util.Optional;
@@ -153,7 +153,10 @@ final class CutoverEngine extends AbstractMigrationEngine<CutoverEngine.Step> {
             case ANNOUNCING -> announceOwner(to, Step.PURGING);
             case PURGING -> {
                 // Wait for elections: the keys that an outgoing primary lacks say nothing about its successor.
-                if (!port.isChangingPrimary(from.id()) && !port.isChangingPrimary(to.id()) && !waitIfUnverified(to) && checkTargetOwnsSlots(to)) {
+                if (!port.isChangingPrimary(from.id())
+                        && !port.isChangingPrimary(to.id())
+                        && !waitIfUnverified(to)
+                        && checkTargetOwnsSlots(to)) {
                     if (completeAtEpochs.equals(epochs(from, to))) {
                         purge(from, batch().move().slots(), target, Step.SETTLED);
                     } else if (!copyEnd.hasPendingQuery()) {
@@ -193,7 +196,8 @@ final class CutoverEngine extends AbstractMigrationEngine<CutoverEngine.Step> {
             }
         } else if (checkBothServing(from, to) && limiter.tryBeginCutover(batch().number(), target)) {
             limiter.forceReserve(batch().number(), source, target);
-            AgentCommand command = new SlotCommand.CutOverSlots(batch().move().slots(), Endpoint.of(to.primary()), false);
+            AgentCommand command =
+                    new SlotCommand.CutOverSlots(batch().move().slots(), Endpoint.of(to.primary()), false);
             sendCommand(from.primary(), from.id(), command, CUTOVER_TIMEOUT_MILLIS, result -> {
                 cutoverFailed = !result.done();
                 limiter.endCutover(batch().number());
@@ -247,13 +251,18 @@ final class CutoverEngine extends AbstractMigrationEngine<CutoverEngine.Step> {
             return;
         }
         completeAtEpochs = List.of();
-        sendSlotState(to, new SlotStateChange(SlotStateChange.Kind.NODE, slots, target), CUTOVER_TIMEOUT_MILLIS, result -> assignedOnTarget = result.done());
+        sendSlotState(
+                to,
+                new SlotStateChange(SlotStateChange.Kind.NODE, slots, target),
+                CUTOVER_TIMEOUT_MILLIS,
+                result -> assignedOnTarget = result.done());
     }
 
     /** Returns whether the source's write pause outlasts a command that is sent to the target now. */
     private boolean isSourcePaused() {
         return pausedNanos.isPresent()
-                && port.now().millisSince(pausedNanos.getAsLong()) < SlotCommand.CopySlots.PAUSE_MILLIS - CUTOVER_TIMEOUT_MILLIS;
+                && port.now().millisSince(pausedNanos.getAsLong())
+                        < SlotCommand.CopySlots.PAUSE_MILLIS - CUTOVER_TIMEOUT_MILLIS;
     }
 
     /**
@@ -279,7 +288,12 @@ final class CutoverEngine extends AbstractMigrationEngine<CutoverEngine.Step> {
 
     private void handOverOnSourceOnly(Shard from, Shard to, SlotSet slots) {
         AgentCommand command = new SlotCommand.CutOverSlots(slots, Endpoint.of(to.primary()), true);
-        sendCommand(from.primary(), from.id(), command, COMMAND_TIMEOUT_MILLIS, result -> handedOverOnSource = result.done());
+        sendCommand(
+                from.primary(),
+                from.id(),
+                command,
+                COMMAND_TIMEOUT_MILLIS,
+                result -> handedOverOnSource = result.done());
     }
 
     /**
@@ -298,8 +312,9 @@ final class CutoverEngine extends AbstractMigrationEngine<CutoverEngine.Step> {
             return false;
         }
         markKeysLost();
-        String lost =
-                "shard " + to.id() + " no longer owns slots " + slots + ", which were migrated to it; their keys are kept on the source, node " + source.abbreviated() + " of shard " + batch().move().from();
+        String lost = "shard " + to.id() + " no longer owns slots " + slots
+                + ", which were migrated to it; their keys are kept on the source, node " + source.abbreviated()
+                + " of shard " + batch().move().from();
         if (!warned) {
             warned = true;
             port.warn(to.id(), "SLOTS_GIVEN_UP", "S" + lost.substring(1) + ".");

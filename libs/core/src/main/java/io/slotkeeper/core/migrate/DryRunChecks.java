@@ -49,7 +49,8 @@ final class DryRunChecks {
                 // A request that only estimates slot sizes has no target.
                 .filter(i -> !moves.get(i).to().isEmpty())
                 .boxed()
-                .flatMap(i -> Stream.of(pauses(moves.get(i)), bigKeys(moves.get(i), slotStats.get(i)), manualMigrations(moves.get(i))))
+                .flatMap(i -> Stream.of(
+                        pauses(moves.get(i)), bigKeys(moves.get(i), slotStats.get(i)), manualMigrations(moves.get(i))))
                 .flatMap(Function.identity())
                 .distinct()
                 .toList();
@@ -64,7 +65,8 @@ final class DryRunChecks {
                 && MoveChecks.supportsServerSide(reports.get(move.to()));
         Stream<MoveObstacle> copyObstacles = atomic
                 ? Stream.empty()
-                : Stream.concat(MoveChecks.commandObstacles(move, source, target), MoveChecks.copyObstacles(move, source));
+                : Stream.concat(
+                        MoveChecks.commandObstacles(move, source, target), MoveChecks.copyObstacles(move, source));
         return Stream.concat(MoveChecks.indexObstacles(move, source, target), copyObstacles)
                 .map(found -> prediction("pause", found.code(), found.shard(), found.text()));
     }
@@ -84,8 +86,8 @@ final class DryRunChecks {
         SlotSet open = ManualMigrations.toThirdShard(port, move);
         return open.isEmpty()
                 ? Stream.empty()
-                : Stream.of(
-                        prediction("wait", MoveProblem.MOVED_BY_HAND.name(), move.from(), ManualMigrations.reason(move, open)));
+                : Stream.of(prediction(
+                        "wait", MoveProblem.MOVED_BY_HAND.name(), move.from(), ManualMigrations.reason(move, open)));
     }
 
     private static MoveObstacle prediction(String verb, String code, String shard, String cause) {

@@ -3,17 +3,17 @@ package io.slotkeeper.core.migrate;
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.operation.SlotBatch;
-import io.slotkeeper.core.protocol.KeysLeft;
-import io.slotkeeper.core.protocol.MoveStats;
-import io.slotkeeper.core.protocol.MoveLimits;
-import io.slotkeeper.core.protocol.OpenSlotGroup;
 import io.slotkeeper.core.protocol.AgentCommand;
-import io.slotkeeper.core.protocol.SlotStateChange;
+import io.slotkeeper.core.protocol.KeysLeft;
+import io.slotkeeper.core.protocol.MoveLimits;
+import io.slotkeeper.core.protocol.MoveStats;
+import io.slotkeeper.core.protocol.OpenSlotGroup;
 import io.slotkeeper.core.protocol.SlotCommand;
-import io.slotkeeper.core.record.BatchCopyStarted;
+import io.slotkeeper.core.protocol.SlotStateChange;
 import io.slotkeeper.core.record.AtomicMigrationStarted;
-import io.slotkeeper.core.record.BatchHandedOver;
+import io.slotkeeper.core.record.BatchCopyStarted;
 import io.slotkeeper.core.record.BatchDirectionChanged;
+import io.slotkeeper.core.record.BatchHandedOver;
 import io.slotkeeper.core.slot.SlotSet;
 import java.util.Optional;
 
@@ -156,7 +156,8 @@ final class KeyByKeyEngine extends AbstractMigrationEngine<KeyByKeyEngine.Step> 
             case OPEN -> open(from, to, mayMove);
             case HANDED_OVER -> close(from, to);
             case TAKING_BACK -> rollBack(from, to);
-            case COPYING, SWITCHED, DISCARDING, ATOMIC -> throw new IllegalStateException("the batch belongs to another engine: " + batch());
+            case COPYING, SWITCHED, DISCARDING, ATOMIC ->
+                throw new IllegalStateException("the batch belongs to another engine: " + batch());
         }
     }
 
@@ -239,7 +240,10 @@ final class KeyByKeyEngine extends AbstractMigrationEngine<KeyByKeyEngine.Step> 
             if (empty && !mayHaveBegun(from) && !preflight.isPassed()) {
                 step = Step.LOOKING;
             } else if (empty && !mayHaveBegun(from)) {
-                if (MoveChecks.supportsServerSide(result) && backoff.mayTry() && !limiter.isThrottled() && hasCurrentReplicaOrNone(to)) {
+                if (MoveChecks.supportsServerSide(result)
+                        && backoff.mayTry()
+                        && !limiter.isThrottled()
+                        && hasCurrentReplicaOrNone(to)) {
                     step = Step.ENTRUSTING;
                 } else {
                     port.propose(new BatchCopyStarted(operation(), batch().number()));
@@ -306,7 +310,8 @@ final class KeyByKeyEngine extends AbstractMigrationEngine<KeyByKeyEngine.Step> 
             step = Step.SETTLED;
             return;
         }
-        SlotStateChange stable = new SlotStateChange(SlotStateChange.Kind.STABLE, batch().move().slots(), source);
+        SlotStateChange stable =
+                new SlotStateChange(SlotStateChange.Kind.STABLE, batch().move().slots(), source);
         sendSlotState(from, stable, COMMAND_TIMEOUT_MILLIS, closed -> step = closed.done() ? Step.SETTLED : step);
     }
 
@@ -377,7 +382,8 @@ final class KeyByKeyEngine extends AbstractMigrationEngine<KeyByKeyEngine.Step> 
         NodeId sourceAtSend = source;
         NodeId targetAtSend = target;
         long begun = port.now().nanos();
-        AgentCommand command = new SlotCommand.MoveKeys(batch().move().slots(), port.importEndpoint(to.primary()), limits.get());
+        AgentCommand command =
+                new SlotCommand.MoveKeys(batch().move().slots(), port.importEndpoint(to.primary()), limits.get());
         port.sendCommand(from.primary(), from.id(), command, limits.get().maxMillis() + timeoutMillis(), result -> {
             commandPending = false;
             MoveStats stats = MoveStats.of(result.stats());

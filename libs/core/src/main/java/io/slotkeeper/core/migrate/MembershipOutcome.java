@@ -95,7 +95,8 @@ final class MembershipOutcome {
         List<String> notEmptied = removals.notEmptied(removed);
         List<String> sentences = new ArrayList<>(notEmptied);
         waiting.filter(clause -> notEmptied.isEmpty())
-                .ifPresent(clause -> sentences.add("the slot map has changed, but " + clause + "; check the cluster bus, and that the node accepts CLUSTER MEET and CLUSTER FORGET."));
+                .ifPresent(clause -> sentences.add("the slot map has changed, but " + clause
+                        + "; check the cluster bus, and that the node accepts CLUSTER MEET and CLUSTER FORGET."));
         sentences.addAll(removals.unreachable(removed));
         Shortfall shortfall = !notEmptied.isEmpty()
                 ? Shortfall.NODE_NOT_RETIRED
@@ -150,7 +151,9 @@ final class MembershipOutcome {
         ObservedNode observed = cluster.observed(node);
         return shard.primary().id().equals(node.id())
                 || (observed.follows(shard.primary().id())
-                        && observed.reportedState().filter(ReportedNodeState::synced).isPresent()
+                        && observed.reportedState()
+                                .filter(ReportedNodeState::synced)
+                                .isPresent()
                         && !cluster.state().maintenance().membership().joining().contains(node.id()));
     }
 

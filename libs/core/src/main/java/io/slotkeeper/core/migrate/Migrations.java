@@ -13,15 +13,15 @@ import io.slotkeeper.core.map.SlotMove;
 import io.slotkeeper.core.membership.LastCopyCheck;
 import io.slotkeeper.core.operation.Operation;
 import io.slotkeeper.core.operation.OperationStatus;
+import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.AgentReport;
 import io.slotkeeper.core.protocol.Capability;
 import io.slotkeeper.core.protocol.DataReport;
 import io.slotkeeper.core.protocol.Endpoint;
 import io.slotkeeper.core.protocol.NodeRole;
-import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.slotkeeper.core.protocol.OpenSlotGroup;
-import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.ProcessState;
+import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.slotkeeper.core.record.ClusterState;
 import io.slotkeeper.core.record.ProposalSubject;
 import io.slotkeeper.core.record.RecordType;
@@ -85,7 +85,10 @@ public final class Migrations implements MigrationPort {
 
     @Override
     public SlotSet ownedSlots(Node node) {
-        return context.observed(node).reportedState().map(ReportedNodeState::slots).orElse(SlotSet.empty());
+        return context.observed(node)
+                .reportedState()
+                .map(ReportedNodeState::slots)
+                .orElse(SlotSet.empty());
     }
 
     @Override
@@ -193,7 +196,8 @@ public final class Migrations implements MigrationPort {
      * not change the owner of a slot that has moved on since.
      */
     @Override
-    public void sendCommand(Node node, String shard, AgentCommand command, long timeoutMillis, Consumer<Result> callback) {
+    public void sendCommand(
+            Node node, String shard, AgentCommand command, long timeoutMillis, Consumer<Result> callback) {
         if (!leases.maySendCommand(node)) {
             callback.accept(new Result(false, "its agent has just started", Map.of()));
             return;

@@ -2,9 +2,9 @@ package io.slotkeeper.core.migrate;
 
 import io.slotkeeper.core.context.ActiveMigrations;
 import io.slotkeeper.core.map.SlotMove;
-import io.slotkeeper.core.operation.SlotBatch;
 import io.slotkeeper.core.operation.Operation;
 import io.slotkeeper.core.operation.OperationState;
+import io.slotkeeper.core.operation.SlotBatch;
 import io.slotkeeper.core.options.MigrationOptions;
 import io.slotkeeper.core.protocol.MoveProblem;
 import io.slotkeeper.core.record.BatchDirectionChanged;
@@ -164,7 +164,8 @@ public final class Migrator implements ActiveMigrations {
      * batch number, and a command for the old batch could delete the new batch's keys.
      */
     private boolean hasPendingCommandFor(SlotSet slots) {
-        return endedEngines.stream().anyMatch(engine -> engine.batch().move().slots().intersects(slots));
+        return endedEngines.stream()
+                .anyMatch(engine -> engine.batch().move().slots().intersects(slots));
     }
 
     private MigrationEngine newEngine(Operation operation, SlotBatch batch, boolean inherited) {
@@ -218,8 +219,8 @@ public final class Migrator implements ActiveMigrations {
                         operation,
                         OperationState.PAUSED,
                         problem.name(),
-                        problem.withRemedy(
-                                failure.get().text() + " (" + routeText(engine.batch().move()) + ")"));
+                        problem.withRemedy(failure.get().text() + " ("
+                                + routeText(engine.batch().move()) + ")"));
                 return;
             }
         }
@@ -312,6 +313,7 @@ public final class Migrator implements ActiveMigrations {
                                 && !port.ownedSlots(from.primary()).containsAll(move.slots()))
                         .isPresent())
                 .findFirst()
-                .map(move -> "shard " + move.from() + " no longer owns all of slots " + move.slots() + ": some were moved outside Slotkeeper");
+                .map(move -> "shard " + move.from() + " no longer owns all of slots " + move.slots()
+                        + ": some were moved outside Slotkeeper");
     }
 }

@@ -115,7 +115,10 @@ final class OperationLifecycle {
         return aborted.plan()
                 .added()
                 .flatMap(added -> port.state().map().shard(added.id()))
-                .map(shard -> " Shard " + shard.id() + " remains in the cluster with " + shard.slots().size() + " slots. Run `slotkeeper rebalance` to give it its share, or `slotkeeper remove-shard " + shard.id() + "` to remove it.")
+                .map(shard -> " Shard " + shard.id() + " remains in the cluster with "
+                        + shard.slots().size()
+                        + " slots. Run `slotkeeper rebalance` to give it its share, or `slotkeeper remove-shard "
+                        + shard.id() + "` to remove it.")
                 .orElse("");
     }
 
@@ -166,7 +169,9 @@ final class OperationLifecycle {
                     operation,
                     OperationState.ABORTING,
                     "SLOTS_SKIPPED",
-                    "shard " + operation.plan().shard() + " was not removed, because " + skipped + (skipped == 1 ? " slot with big keys was" : " slots with big keys were") + " skipped; repeat the removal with --big-keys last.");
+                    "shard " + operation.plan().shard() + " was not removed, because " + skipped
+                            + (skipped == 1 ? " slot with big keys was" : " slots with big keys were")
+                            + " skipped; repeat the removal with --big-keys last.");
         }
     }
 

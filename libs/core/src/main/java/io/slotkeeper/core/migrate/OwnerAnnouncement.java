@@ -5,8 +5,8 @@ import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.map.ShardState;
 import io.slotkeeper.core.protocol.AgentCommand;
-import io.slotkeeper.core.protocol.SlotStateChange;
 import io.slotkeeper.core.protocol.SlotCommand;
+import io.slotkeeper.core.protocol.SlotStateChange;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -57,7 +57,8 @@ final class OwnerAnnouncement {
                 continue;
             }
             for (Node node : other.nodes().toList()) {
-                boolean sourceOrTarget = node.id().equals(engine.source) || node.id().equals(engine.target);
+                boolean sourceOrTarget =
+                        node.id().equals(engine.source) || node.id().equals(engine.target);
                 if (!sourceOrTarget && !notified.contains(node.id()) && port.isUp(node)) {
                     if (!port.isChangingPrimary(other.id())) {
                         notifyNode(node, other.id());
@@ -70,12 +71,18 @@ final class OwnerAnnouncement {
     }
 
     private void notifyNode(Node node, String shard) {
-        SlotStateChange mark = new SlotStateChange(SlotStateChange.Kind.NODE, engine.batch().move().slots(), engine.target);
-        engine.sendCommand(node, shard, new SlotCommand.SetSlots(List.of(mark)), AbstractMigrationEngine.COMMAND_TIMEOUT_MILLIS, result -> {
-            if (result.done()) {
-                notified.add(node.id());
-            }
-            lastRejected = !result.done();
-        });
+        SlotStateChange mark = new SlotStateChange(
+                SlotStateChange.Kind.NODE, engine.batch().move().slots(), engine.target);
+        engine.sendCommand(
+                node,
+                shard,
+                new SlotCommand.SetSlots(List.of(mark)),
+                AbstractMigrationEngine.COMMAND_TIMEOUT_MILLIS,
+                result -> {
+                    if (result.done()) {
+                        notified.add(node.id());
+                    }
+                    lastRejected = !result.done();
+                });
     }
 }

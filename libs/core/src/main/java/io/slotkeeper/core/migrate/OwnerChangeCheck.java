@@ -1,7 +1,7 @@
 package io.slotkeeper.core.migrate;
 
-import io.slotkeeper.core.analysis.ShardConditions;
 import io.slotkeeper.core.analysis.ObservedNode;
+import io.slotkeeper.core.analysis.ShardConditions;
 import io.slotkeeper.core.analysis.ShardView;
 import io.slotkeeper.core.context.LoopContext;
 import io.slotkeeper.core.map.Node;
@@ -9,8 +9,8 @@ import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.map.SlotMove;
 import io.slotkeeper.core.protocol.Capability;
 import io.slotkeeper.core.protocol.NodeRole;
-import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.slotkeeper.core.protocol.OpenSlotGroup;
+import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.slotkeeper.core.slot.SlotSet;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -46,18 +46,22 @@ final class OwnerChangeCheck {
     Optional<String> obstacle(SlotMove move, Shard from, Shard to) {
         if (context.leftoverKeysAt(move.to()).intersects(move.slots())) {
             return Optional.of(
-                    "shard " + to.id() + " must first delete its leftover keys of these slots, which it does not do during a maintenance pause");
+                    "shard " + to.id()
+                            + " must first delete its leftover keys of these slots, which it does not do during a maintenance pause");
         }
         return context.state().map().shards().stream()
                 .filter(shard -> !shard.slots().isEmpty() || shard.id().equals(to.id()))
                 .map(Shard::primary)
                 .filter(context::isBlacklisted)
                 .findFirst()
-                .map(primary -> "primary " + primary.label() + " is on the CLUSTER FORGET blacklist of the other nodes, which expires within a minute")
+                .map(primary -> "primary " + primary.label()
+                        + " is on the CLUSTER FORGET blacklist of the other nodes, which expires within a minute")
                 .or(() -> unboundedClaimant(context.view(from))
                         .map(node -> waitText(node, "may still claim the slots and could win them back")))
                 .or(() -> formerImporter(move)
-                        .map(node -> waitText(node, "may still have slots in the IMPORTING state, which Valkey would take over by itself")))
+                        .map(node -> waitText(
+                                node,
+                                "may still have slots in the IMPORTING state, which Valkey would take over by itself")))
                 .or(() -> Stream.of(from, to)
                         .filter(shard -> context.claims()
                                 .epochToExceed(context.view(shard))
@@ -75,7 +79,8 @@ final class OwnerChangeCheck {
         return view.replicas().stream()
                 .filter(replica -> replica.report().isEmpty()
                         ? mayHaveFormerPrimary
-                        : ShardConditions.claims(view, replica) || context.claims().sharesEpoch(view, replica))
+                        : ShardConditions.claims(view, replica)
+                                || context.claims().sharesEpoch(view, replica))
                 .map(ObservedNode::node)
                 .findFirst();
     }
@@ -105,7 +110,9 @@ final class OwnerChangeCheck {
         ObservedNode observed = context.observed(replica);
         boolean ofTarget = shard.id().equals(move.to());
         if (observed.reportedState().isEmpty()) {
-            return ofTarget && !observed.isReplacedAtAddress() && context.heartbeats().hasCapability(shard.primary(), Capability.VALKEY_CLUSTER);
+            return ofTarget
+                    && !observed.isReplacedAtAddress()
+                    && context.heartbeats().hasCapability(shard.primary(), Capability.VALKEY_CLUSTER);
         }
         ReportedNodeState last = observed.reportedState().get();
         SlotSet atStake = shard.id().equals(move.from()) ? SlotSet.all() : move.slots();
@@ -125,10 +132,13 @@ final class OwnerChangeCheck {
      * this operation.
      */
     private static String waitText(Node former, String reason) {
-        return former.label() + " " + reason + "; start the node and its agent. If the node is lost for good, abort this operation and" + " run `slotkeeper remove-replica " + former.agent() + "`";
+        return former.label() + " " + reason
+                + "; start the node and its agent. If the node is lost for good, abort this operation and"
+                + " run `slotkeeper remove-replica " + former.agent() + "`";
     }
 
     private static String contestedText(Shard shard) {
-        return "a node that is down or was replaced still claims slots of shard " + shard.id() + ", and the shard's primary must first take a higher config epoch than that claim";
+        return "a node that is down or was replaced still claims slots of shard " + shard.id()
+                + ", and the shard's primary must first take a higher config epoch than that claim";
     }
 }

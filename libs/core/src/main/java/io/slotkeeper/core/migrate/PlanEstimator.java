@@ -97,9 +97,10 @@ public final class PlanEstimator {
                 .map(Shard::primary)
                 .filter(port::isUp)
                 .ifPresentOrElse(
-                        primary ->
-                                port.sendCommand(primary, id, new SlotCommand.CountKeys(SlotSet.empty()), TIMEOUT_MILLIS, callback),
-                        () -> callback.accept(new MigrationPort.Result(false, "it has no primary that responds", Map.of())));
+                        primary -> port.sendCommand(
+                                primary, id, new SlotCommand.CountKeys(SlotSet.empty()), TIMEOUT_MILLIS, callback),
+                        () -> callback.accept(
+                                new MigrationPort.Result(false, "it has no primary that responds", Map.of())));
     }
 
     /** Returns the free memory in a node's reply to {@link SlotCommand.CountKeys}. */

@@ -4,9 +4,9 @@ import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.map.SlotMove;
 import io.slotkeeper.core.operation.MoveObstacle;
 import io.slotkeeper.core.operation.OperationState;
+import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.MigrationTraits;
 import io.slotkeeper.core.protocol.MoveProblem;
-import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.SlotCommand;
 import io.slotkeeper.core.slot.SlotSet;
 import java.util.List;
@@ -56,7 +56,9 @@ final class Preflight {
         check(
                 from,
                 to,
-                (source, target) -> !(mayBeAtomic && MoveChecks.supportsServerSide(source) && MoveChecks.supportsServerSide(target)));
+                (source, target) -> !(mayBeAtomic
+                        && MoveChecks.supportsServerSide(source)
+                        && MoveChecks.supportsServerSide(target)));
     }
 
     /** Queries both primaries before a key-by-key migration. */
@@ -74,7 +76,8 @@ final class Preflight {
             return true;
         }
         MoveProblem problem = MoveProblem.TARGET_OUT_OF_MEMORY;
-        String text = "the next " + engine.batch().move().slots().size() + " slots need about " + expectedBytes + " bytes, but shard " + to.id() + " has only " + left.getAsLong() + " bytes free";
+        String text = "the next " + engine.batch().move().slots().size() + " slots need about " + expectedBytes
+                + " bytes, but shard " + to.id() + " has only " + left.getAsLong() + " bytes free";
         engine.failure = Optional.of(new MigrationFailure(problem, problem.message(text)));
         engine.retryAfter(AbstractMigrationEngine.PROBLEM_RETRY_MILLIS);
         return false;
@@ -98,11 +101,12 @@ final class Preflight {
 
     private void query(Shard shard, Consumer<MigrationPort.Result> callback) {
         if (engine.checkServing(shard)) {
-            engine.sendCommand(shard.primary(), shard.id(), QUERY, AbstractMigrationEngine.COMMAND_TIMEOUT_MILLIS, result -> {
-                if (result.done()) {
-                    callback.accept(result);
-                }
-            });
+            engine.sendCommand(
+                    shard.primary(), shard.id(), QUERY, AbstractMigrationEngine.COMMAND_TIMEOUT_MILLIS, result -> {
+                        if (result.done()) {
+                            callback.accept(result);
+                        }
+                    });
         }
     }
 

@@ -6,8 +6,8 @@ import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.membership.Formation;
 import io.slotkeeper.core.membership.RetiredNodes;
-import io.slotkeeper.core.protocol.CommandRefusal;
 import io.slotkeeper.core.protocol.AgentCommand;
+import io.slotkeeper.core.protocol.CommandRefusal;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -94,7 +94,10 @@ final class RemovalCheck {
     List<String> notEmptied(List<Node> removed) {
         return removed.stream()
                 .filter(node -> hasFailed(node) || isPending(node))
-                .map(node -> node.label() + " has left its shard but was not emptied: " + verdicts.getOrDefault(node.id(), lastFailures.getOrDefault(node.id(), "the command was not sent yet")) + ".")
+                .map(node -> node.label() + " has left its shard but was not emptied: "
+                        + verdicts.getOrDefault(
+                                node.id(), lastFailures.getOrDefault(node.id(), "the command was not sent yet"))
+                        + ".")
                 .toList();
     }
 

@@ -3,11 +3,11 @@ package io.slotkeeper.core.migrate;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.map.Shard;
-import io.slotkeeper.core.operation.SlotBatch;
 import io.slotkeeper.core.operation.OperationState;
+import io.slotkeeper.core.operation.SlotBatch;
+import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.Endpoint;
 import io.slotkeeper.core.protocol.MoveStats;
-import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.SlotCommand;
 import io.slotkeeper.core.record.BatchCopyStarted;
 import io.slotkeeper.core.record.BatchHandedOver;
@@ -56,7 +56,13 @@ final class ServerSideEngine extends AbstractMigrationEngine<ServerSideEngine.St
     private long commandCount;
     private long pendingCommands;
 
-    ServerSideEngine(MigrationPort port, MigrationLimiter budget, MigrationRates pace, ServerSideBackoff backoff, long operation, SlotBatch batch) {
+    ServerSideEngine(
+            MigrationPort port,
+            MigrationLimiter budget,
+            MigrationRates pace,
+            ServerSideBackoff backoff,
+            long operation,
+            SlotBatch batch) {
         super(port, budget, pace, operation, batch, Step.MOVING_BY_SOURCE);
         this.backoff = backoff;
         this.startedNanos = port.now().nanos();
@@ -104,7 +110,8 @@ final class ServerSideEngine extends AbstractMigrationEngine<ServerSideEngine.St
     }
 
     private void move(Shard from, Shard to, Shard initiator) {
-        AgentCommand command = new SlotCommand.MigrateSlots(batch().move().slots(), Endpoint.of(to.primary()), SLICE_MILLIS);
+        AgentCommand command =
+                new SlotCommand.MigrateSlots(batch().move().slots(), Endpoint.of(to.primary()), SLICE_MILLIS);
         sendSuperseding(initiator.primary(), initiator, command, result -> {
             boolean byTarget = result.stats().getOrDefault(SlotCommand.MigrateSlots.BY_TARGET, 0L) == 1;
             if (byTarget && step == Step.MOVING_BY_SOURCE) {
@@ -143,13 +150,18 @@ final class ServerSideEngine extends AbstractMigrationEngine<ServerSideEngine.St
                 .findFirst();
         if (next.isPresent()) {
             Node replica = next.get();
-            settle(replica, to.node(replica.id()).isPresent() ? to : from, () -> replicasWithoutNewOwner.add(replica.id()));
+            settle(
+                    replica,
+                    to.node(replica.id()).isPresent() ? to : from,
+                    () -> replicasWithoutNewOwner.add(replica.id()));
         } else if (!replicasWithoutNewOwner.isEmpty() && (areDead(from, to) || isAborted())) {
             fallBackToCopy();
         } else {
             replicasWithoutNewOwner.clear();
             retrySoon(
-                    "neither the source nor the target primary of slots " + batch().move().slots() + " responds, and no replica knows whether the slots have moved; start one of the two primaries, or abort the operation if both are lost");
+                    "neither the source nor the target primary of slots "
+                            + batch().move().slots()
+                            + " responds, and no replica knows whether the slots have moved; start one of the two primaries, or abort the operation if both are lost");
         }
     }
 
@@ -166,7 +178,8 @@ final class ServerSideEngine extends AbstractMigrationEngine<ServerSideEngine.St
     }
 
     private void settle(Node node, Shard shard, Runnable onNotTaken) {
-        AgentCommand command = new SlotCommand.SettleSlots(batch().move().slots(), source, target, step == Step.REFUSED);
+        AgentCommand command =
+                new SlotCommand.SettleSlots(batch().move().slots(), source, target, step == Step.REFUSED);
         sendSuperseding(node, shard, command, result -> {
             if (result.done()) {
                 boolean taken = result.stats().getOrDefault(SlotCommand.SettleSlots.TAKEN, 0L) == 1;
@@ -192,7 +205,8 @@ final class ServerSideEngine extends AbstractMigrationEngine<ServerSideEngine.St
      * <p>The batch does not fall back to bulk transfer until every command has been answered or has expired. Otherwise
      * a late command could restart the server-side migration on the source.
      */
-    private void sendSuperseding(Node node, Shard shard, AgentCommand command, Consumer<MigrationPort.Result> callback) {
+    private void sendSuperseding(
+            Node node, Shard shard, AgentCommand command, Consumer<MigrationPort.Result> callback) {
         long commandNumber = ++commandCount;
         awaitedNode = Optional.of(node);
         pendingCommands++;

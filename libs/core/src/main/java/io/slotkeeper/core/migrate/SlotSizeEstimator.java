@@ -119,21 +119,22 @@ final class SlotSizeEstimator {
             return;
         }
         long startedNanos = port.now().nanos();
-        port.sendCommand(node.get(), source.id(), new SlotCommand.ScanSlots(slots, bigKeyBytes), SCAN_TIMEOUT_MILLIS, result -> {
-            if (!result.done()) {
-                boolean timedOut = port.now().nanos() - startedNanos >= SCAN_TIMEOUT_MILLIS * 1_000_000;
-                slotsPerScan = timedOut ? Math.max(1, slots.size() / 2) : slotsPerScan;
-                retry(pair, slots);
-                return;
-            }
-            slotsPerScan = Math.min(options.batchSlots(), 2 * slotsPerScan);
-            ScanStats stats = ScanStats.of(result.stats());
-            big = big.union(stats.bigSlots());
-            biggestBytes = Math.max(biggestBytes, stats.biggestBytes());
-            double keysPerSlot = (double) stats.keys() / slots.size();
-            double bytesPerSlot = (double) stats.bytes() / slots.size();
-            scans.put(pair, new Scan(slots.minus(stats.bigSlots()), true, keysPerSlot, bytesPerSlot, 0));
-        });
+        port.sendCommand(
+                node.get(), source.id(), new SlotCommand.ScanSlots(slots, bigKeyBytes), SCAN_TIMEOUT_MILLIS, result -> {
+                    if (!result.done()) {
+                        boolean timedOut = port.now().nanos() - startedNanos >= SCAN_TIMEOUT_MILLIS * 1_000_000;
+                        slotsPerScan = timedOut ? Math.max(1, slots.size() / 2) : slotsPerScan;
+                        retry(pair, slots);
+                        return;
+                    }
+                    slotsPerScan = Math.min(options.batchSlots(), 2 * slotsPerScan);
+                    ScanStats stats = ScanStats.of(result.stats());
+                    big = big.union(stats.bigSlots());
+                    biggestBytes = Math.max(biggestBytes, stats.biggestBytes());
+                    double keysPerSlot = (double) stats.keys() / slots.size();
+                    double bytesPerSlot = (double) stats.bytes() / slots.size();
+                    scans.put(pair, new Scan(slots.minus(stats.bigSlots()), true, keysPerSlot, bytesPerSlot, 0));
+                });
     }
 
     private int batchSize(String source, double keysPerSlot, MoveSettings settings) {

@@ -116,9 +116,7 @@ public record MoveJournal(List<SlotMove> pending, List<SlotBatch> batches, int n
         return replace(
                 number,
                 w -> w.withState(
-                        w.state() == SlotBatch.State.OPEN
-                                ? SlotBatch.State.TAKING_BACK
-                                : SlotBatch.State.DISCARDING));
+                        w.state() == SlotBatch.State.OPEN ? SlotBatch.State.TAKING_BACK : SlotBatch.State.DISCARDING));
     }
 
     /**

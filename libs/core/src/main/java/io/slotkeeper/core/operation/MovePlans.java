@@ -53,7 +53,8 @@ public final class MovePlans {
                 : SlotPlanner.drain(map, shard, spread.placement(), spread.weights());
         String text = all
                 ? "rebalance by moving " + slots(plan) + "."
-                : "move the " + slots(plan) + " of shard " + shard + " to the other shards" + (kind == OperationKind.REMOVE_SHARD ? " and remove it." : ".");
+                : "move the " + slots(plan) + " of shard " + shard + " to the other shards"
+                        + (kind == OperationKind.REMOVE_SHARD ? " and remove it." : ".");
         return OperationPlan.spreading(kind, shard, text, plan.moves(), spread);
     }
 
@@ -81,7 +82,8 @@ public final class MovePlans {
     public static OperationPlan add(SlotMap map, Shard added, Spread spread) {
         if (map.shard(added.id()).filter(s -> s.state() == ShardState.LOST).isPresent()) {
             throw new PlanRefusedException(
-                    PlanRefusal.SHARD_LOST, "shard " + added.id() + " was lost before it received its share of the slots");
+                    PlanRefusal.SHARD_LOST,
+                    "shard " + added.id() + " was lost before it received its share of the slots");
         }
         MovePlan moves = SlotPlanner.rebalance(withActive(map, added), spread.placement(), spread.weights());
         String text = "form shard " + added.id() + " from "

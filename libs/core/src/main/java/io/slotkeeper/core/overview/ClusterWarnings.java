@@ -62,7 +62,9 @@ public final class ClusterWarnings {
         for (ShardStatus.Finding found : current) {
             TrackedWarning before = tracked.get(found.code());
             if (before == null || !before.text.equals(found.text())) {
-                tracked.put(found.code(), new TrackedWarning(found.text(), context.now().nanos(), false));
+                tracked.put(
+                        found.code(),
+                        new TrackedWarning(found.text(), context.now().nanos(), false));
             } else if (!before.recorded && context.now().millisSince(before.sinceNanos) >= MIN_DURATION_MILLIS) {
                 tracked.put(found.code(), new TrackedWarning(found.text(), before.sinceNanos, true));
                 context.recordEvent(Effect.ReportEvent.Level.WARNING, "", found.code(), found.text());
@@ -90,9 +92,12 @@ public final class ClusterWarnings {
                         context.state().nodes().values().stream(),
                         allReportRules ? NodeCondition::userRules : NodeCondition::users,
                         true)
-                .map(names -> new ShardStatus.Finding(
-                        "USERS_DIFFER",
-                        "ACL users differ between nodes: " + names + ". Clients of these users may be rejected after a failover, switchover or slot migration." + " Set them on all nodes with `slotkeeper users set`, or use the same aclfile everywhere."));
+                .map(
+                        names -> new ShardStatus.Finding(
+                                "USERS_DIFFER",
+                                "ACL users differ between nodes: " + names
+                                        + ". Clients of these users may be rejected after a failover, switchover or slot migration."
+                                        + " Set them on all nodes with `slotkeeper users set`, or use the same aclfile everywhere."));
     }
 
     /**
@@ -108,7 +113,9 @@ public final class ClusterWarnings {
                         false)
                 .map(names -> new ShardStatus.Finding(
                         "FUNCTIONS_DIFFER",
-                        "Shards have different versions of a function library: " + names + ". A new shard could get either version." + " Load the correct one on all shards with `slotkeeper functions set`."));
+                        "Shards have different versions of a function library: " + names
+                                + ". A new shard could get either version."
+                                + " Load the correct one on all shards with `slotkeeper functions set`."));
     }
 
     private Optional<ShardStatus.Finding> refused() {
@@ -125,9 +132,11 @@ public final class ClusterWarnings {
                 .collect(Collectors.joining("; "));
         return texts.isEmpty()
                 ? Optional.empty()
-                : Optional.of(new ShardStatus.Finding(
-                        "DECLARATION_NOT_TAKEN",
-                        "Some nodes reject managed users, settings or functions: " + texts + ". Use values that all servers accept, or run the same server version on all nodes."));
+                : Optional.of(
+                        new ShardStatus.Finding(
+                                "DECLARATION_NOT_TAKEN",
+                                "Some nodes reject managed users, settings or functions: " + texts
+                                        + ". Use values that all servers accept, or run the same server version on all nodes."));
     }
 
     private Optional<String> compare(
@@ -136,9 +145,11 @@ public final class ClusterWarnings {
             boolean reportMissing) {
         List<Map.Entry<Node, SortedMap<String, String>>> reported = nodes.map(context::observed)
                 .filter(ObservedNode::isUp)
-                .flatMap(observed -> observed.condition().flatMap(kind).map(entries -> Map.entry(observed.node(), entries)).stream())
+                .flatMap(observed ->
+                        observed.condition().flatMap(kind).map(entries -> Map.entry(observed.node(), entries)).stream())
                 .toList();
-        if (reported.stream().allMatch(node -> node.getValue().equals(reported.get(0).getValue()))) {
+        if (reported.stream()
+                .allMatch(node -> node.getValue().equals(reported.get(0).getValue()))) {
             return Optional.empty();
         }
         Map<Node, SortedMap<String, String>> known =

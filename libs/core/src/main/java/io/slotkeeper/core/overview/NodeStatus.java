@@ -2,8 +2,8 @@ package io.slotkeeper.core.overview;
 
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.protocol.NodeProblem;
-import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.slotkeeper.core.protocol.ProcessState;
+import io.slotkeeper.core.protocol.ReportedNodeState;
 import java.util.Optional;
 
 /**
@@ -43,7 +43,8 @@ public record NodeStatus(
         return agentAlive
                 && process == ProcessState.UP
                 && problem == NodeProblem.NONE
-                && reportedState.filter(state -> !role.equals("replica") || (state.synced() && state.linkUp()))
+                && reportedState
+                        .filter(state -> !role.equals("replica") || (state.synced() && state.linkUp()))
                         .isPresent();
     }
 }

@@ -6,10 +6,10 @@ import io.slotkeeper.core.map.SlotMove;
 import io.slotkeeper.core.membership.MembershipProgress;
 import io.slotkeeper.core.migrate.Migrations;
 import io.slotkeeper.core.operation.MoveJournal;
-import io.slotkeeper.core.operation.SlotBatch;
 import io.slotkeeper.core.operation.Operation;
 import io.slotkeeper.core.operation.OperationState;
 import io.slotkeeper.core.operation.Progress;
+import io.slotkeeper.core.operation.SlotBatch;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Optional;
@@ -79,8 +79,10 @@ public final class OperationProgressTracker {
         Sample now = sample(operation);
         long total = journal.progress().keys() + keysLeft(journal);
         long left = Math.max(0, total - now.keys);
-        String waitingFor =
-                (journal.isFinished() ? awaited.waitingFor(operation) : migrations.flatMap(Migrations::waitReason)).orElse("");
+        String waitingFor = (journal.isFinished()
+                        ? awaited.waitingFor(operation)
+                        : migrations.flatMap(Migrations::waitReason))
+                .orElse("");
         if (samples.size() < 2) {
             return new LiveProgress(operation.id(), now.keys, now.bytes, total, 0, 0, -1, waitingFor);
         }

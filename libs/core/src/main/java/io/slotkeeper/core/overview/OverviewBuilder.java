@@ -20,8 +20,8 @@ import io.slotkeeper.core.protocol.AgentReport;
 import io.slotkeeper.core.protocol.LeaseTiming;
 import io.slotkeeper.core.protocol.MoveProblem;
 import io.slotkeeper.core.protocol.NodeProblem;
-import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.slotkeeper.core.protocol.ProcessState;
+import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.slotkeeper.core.record.ManagementMode;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -44,7 +44,8 @@ public final class OverviewBuilder {
     private final OperationProgressTracker operation;
     private final ClusterWarnings clusterWarnings;
 
-    public OverviewBuilder(ClusterModel context, Pauses pauses, OperationProgressTracker operation, ClusterWarnings clusterWarnings) {
+    public OverviewBuilder(
+            ClusterModel context, Pauses pauses, OperationProgressTracker operation, ClusterWarnings clusterWarnings) {
         this.context = context;
         this.pauses = pauses;
         this.operation = operation;
@@ -92,7 +93,12 @@ public final class OverviewBuilder {
         if (!context.isManaging()) {
             ManagementMode mode = context.management().mode();
             return overview(
-                    serving, mode.label(), "Slotkeeper is " + mode.displayName() + ". " + text, nodes, shards, warnings);
+                    serving,
+                    mode.label(),
+                    "Slotkeeper is " + mode.displayName() + ". " + text,
+                    nodes,
+                    shards,
+                    warnings);
         }
         return overview(serving, problems.isEmpty() ? "active" : "degraded", text, nodes, shards, warnings);
     }
@@ -111,14 +117,17 @@ public final class OverviewBuilder {
             return List.of(id + ": " + lost.get());
         }
         if (status.shard().state() == ShardState.LOST && status.shard().slots().isEmpty()) {
-            return List.of(id + ": The shard is lost, and its slots were reassigned without their keys. Remove it with `slotkeeper remove-shard " + id + "`.");
+            return List.of(id
+                    + ": The shard is lost, and its slots were reassigned without their keys. Remove it with `slotkeeper remove-shard "
+                    + id + "`.");
         }
         Optional<String> blockedReason =
                 status.shard().state() == ShardState.ACTIVE ? context.failoverBlocker(id) : Optional.empty();
         List<String> texts = new ArrayList<>(blockedReason.stream().toList());
         status.findings().stream()
                 .map(ShardStatus.Finding::text)
-                .filter(text -> blockedReason.filter(reason -> reason.startsWith(text)).isEmpty())
+                .filter(text ->
+                        blockedReason.filter(reason -> reason.startsWith(text)).isEmpty())
                 .forEach(texts::add);
         boolean explained = blockedReason.isPresent()
                 || status.findings().stream().anyMatch(finding -> finding.code().startsWith("PRIMARY_"));
@@ -151,7 +160,9 @@ public final class OverviewBuilder {
     }
 
     private static String withoutSlots(Shard shard) {
-        return "Shard " + shard.id() + " has no slots. Give it some with `slotkeeper rebalance`, or remove it with `slotkeeper" + " remove-shard " + shard.id() + "`.";
+        return "Shard " + shard.id()
+                + " has no slots. Give it some with `slotkeeper rebalance`, or remove it with `slotkeeper"
+                + " remove-shard " + shard.id() + "`.";
     }
 
     private Stream<String> withoutReplica(Shard shard) {
@@ -160,9 +171,12 @@ public final class OverviewBuilder {
             return Stream.empty();
         }
         boolean spare = context.state().nodes().values().stream()
-                .anyMatch(node ->
-                        context.state().map().shardOf(node.id()).isEmpty() && Formation.isFresh(context.observed(node)));
-        return Stream.of("Shard " + shard.id() + " has no replica, so it becomes unavailable if " + shard.primary().label() + " fails. " + (spare ? "Add one" : "Start a new node and its agent, then add it") + " with `slotkeeper add-replica " + shard.id() + "`.");
+                .anyMatch(node -> context.state().map().shardOf(node.id()).isEmpty()
+                        && Formation.isFresh(context.observed(node)));
+        return Stream.of("Shard " + shard.id() + " has no replica, so it becomes unavailable if "
+                + shard.primary().label() + " fails. "
+                + (spare ? "Add one" : "Start a new node and its agent, then add it") + " with `slotkeeper add-replica "
+                + shard.id() + "`.");
     }
 
     private ClusterOverview overview(
@@ -180,14 +194,22 @@ public final class OverviewBuilder {
                 .toList();
         String pauseNotice = paused.isEmpty() ? "" : " Automatic failovers and repairs are paused for maintenance.";
         return new ClusterOverview(
-                ready, phase, text + extendedLeaseNotice(shards) + pauseNotice, nodes, shards, paused, operation.progress(), warnings);
+                ready,
+                phase,
+                text + extendedLeaseNotice(shards) + pauseNotice,
+                nodes,
+                shards,
+                paused,
+                operation.progress(),
+                warnings);
     }
 
     /** Describes the shards whose leases, and therefore failover times, have grown beyond the configured duration. */
     private String extendedLeaseNotice(List<ShardStatus> shards) {
         long configuredMillis = context.options().leases().leaseMillis();
-        List<ShardStatus> extended =
-                shards.stream().filter(shard -> shard.leaseMillis() > configuredMillis).toList();
+        List<ShardStatus> extended = shards.stream()
+                .filter(shard -> shard.leaseMillis() > configuredMillis)
+                .toList();
         return extended.isEmpty()
                 ? ""
                 : " Leases were extended because renewals arrive late, so a primary on an unreachable host is replaced after up to "
@@ -237,7 +259,9 @@ public final class OverviewBuilder {
     }
 
     private String waitingText(List<NodeStatus> nodes) {
-        return "Agents are running on " + nodes.size() + " nodes" + (Formation.hasExistingCluster(context) ? ", which already form a cluster with data" : "") + ". Run `slotkeeper adopt` to manage the cluster, or" + " `slotkeeper observe` to only monitor it.";
+        return "Agents are running on " + nodes.size() + " nodes"
+                + (Formation.hasExistingCluster(context) ? ", which already form a cluster with data" : "")
+                + ". Run `slotkeeper adopt` to manage the cluster, or" + " `slotkeeper observe` to only monitor it.";
     }
 
     private String gatheringText(List<NodeStatus> nodes) {
@@ -331,7 +355,9 @@ public final class OverviewBuilder {
                 && !context.options().adopt()
                 && !Formation.hasExistingCluster(context)
                 && observed.isUp()
-                && observed.reportedState().filter(view -> view.knownNodes() > 1).isPresent();
+                && observed.reportedState()
+                        .filter(view -> view.knownNodes() > 1)
+                        .isPresent();
     }
 
     private NodeStatus unregistered(AgentSession session) {
@@ -358,15 +384,18 @@ public final class OverviewBuilder {
             return problem.text();
         }
         if (!observed.agentAlive()) {
-            boolean unreachable = observed.reachable().filter(reached -> !reached).isPresent();
+            boolean unreachable =
+                    observed.reachable().filter(reached -> !reached).isPresent();
             return !observed.agentLost()
                     ? "no heartbeat yet"
                     : unreachable ? "unreachable, and no heartbeats from its agent" : "no heartbeats from its agent";
         }
         return switch (process) {
-            case UP -> context.state().maintenance().drained().containsKey(observed.id()) ? "drained for a restart" : "";
+            case UP ->
+                context.state().maintenance().drained().containsKey(observed.id()) ? "drained for a restart" : "";
             case LOADING -> "loading its data set";
-            case GONE -> observed.isReplacedAtAddress() ? "down; a different node answers at its address" : "process is down";
+            case GONE ->
+                observed.isReplacedAtAddress() ? "down; a different node answers at its address" : "process is down";
             case SILENT -> "does not answer";
             case BUSY -> "busy and does not answer";
             case HUNG -> "process is hung";

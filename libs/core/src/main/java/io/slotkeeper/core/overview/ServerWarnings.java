@@ -54,7 +54,9 @@ final class ServerWarnings {
         }
         return Optional.of(new ShardStatus.Finding(
                 "BOOT_GUARD_MISSING",
-                names(unguarded) + " started without the boot guard. A primary that restarts while its agent is down can" + " accept writes on stale data or overwrite its replicas. Add `"
+                names(unguarded)
+                        + " started without the boot guard. A primary that restarts while its agent is down can"
+                        + " accept writes on stale data or overwrite its replicas. Add `"
                         + BootGuard.arguments(ownRequiredReplicas(unguarded.get(0)))
                         + "` to the server's command line; it takes effect at the next restart."));
     }
@@ -74,7 +76,9 @@ final class ServerWarnings {
                 .isPresent();
         return setByLeader
                 ? 0
-                : node.reportedState().map(view -> view.replicaRequirement().required()).orElse(0);
+                : node.reportedState()
+                        .map(view -> view.replicaRequirement().required())
+                        .orElse(0);
     }
 
     private Optional<ShardStatus.Finding> versions(List<ObservedNode> nodes) {

@@ -34,7 +34,8 @@ final class BalancedPlacement {
         SortedMap<String, Integer> counts = new TreeMap<>(ShardIdOrder.INSTANCE);
         current.shards().keySet().forEach(shard -> counts.put(shard, 0));
         shares.forEach((shard, share) -> counts.put(shard, share.whole()));
-        int remaining = slots - counts.values().stream().mapToInt(Integer::intValue).sum();
+        int remaining =
+                slots - counts.values().stream().mapToInt(Integer::intValue).sum();
         Comparator<Map.Entry<String, Share>> order = Comparator.comparing(
                 e -> current.slots(e.getKey()).size() <= e.getValue().whole());
         List<String> next = shares.entrySet().stream()

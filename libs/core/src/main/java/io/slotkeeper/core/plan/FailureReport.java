@@ -110,8 +110,8 @@ public record FailureReport(List<Loss> losses) {
                         domain,
                         name,
                         map.shards().stream()
-                                .map(shard -> impact(
-                                        shard, inSync, node -> domainOf.apply(node).equals(name)))
+                                .map(shard -> impact(shard, inSync, node -> domainOf.apply(node)
+                                        .equals(name)))
                                 .toList()))
                 .toList();
     }

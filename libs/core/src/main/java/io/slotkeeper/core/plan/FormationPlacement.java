@@ -72,7 +72,8 @@ public final class FormationPlacement {
 
     private static List<List<Node>> placed(ClusterSettings settings, List<Node> nodes, List<Node> otherPrimaries) {
         if (nodes.size() < settings.nodes()) {
-            throw new IllegalArgumentException(settings.nodes() + " nodes are needed, but only " + nodes.size() + " are available");
+            throw new IllegalArgumentException(
+                    settings.nodes() + " nodes are needed, but only " + nodes.size() + " are available");
         }
         List<Node> unused = new ArrayList<>(nodes);
         List<Node> primaries = new SpreadingPicker(otherPrimaries, Integer.MAX_VALUE).take(settings.shards(), unused);

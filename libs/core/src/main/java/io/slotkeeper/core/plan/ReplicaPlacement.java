@@ -26,7 +26,8 @@ public final class ReplicaPlacement {
 
     private static long costOfBestSpare(Shard shard, Collection<Node> spares) {
         return bestSpare(shard, spares)
-                .map(node -> FormationPlacement.colocationCost(node, shard.nodes().toList()))
+                .map(node ->
+                        FormationPlacement.colocationCost(node, shard.nodes().toList()))
                 .orElse(0L);
     }
 

@@ -100,7 +100,9 @@ final class RingPlacement {
         if (weight > MAX_WEIGHT) {
             throw new PlanRefusedException(
                     PlanRefusal.BAD_WEIGHT,
-                    "the weight of shard " + shard + " is " + weight + "; with ring placement the normal weight is 1 and the maximum is " + (int) MAX_WEIGHT + "; divide all weights by the same number");
+                    "the weight of shard " + shard + " is " + weight
+                            + "; with ring placement the normal weight is 1 and the maximum is " + (int) MAX_WEIGHT
+                            + "; divide all weights by the same number");
         }
         long points = weight == 0 ? 0 : Math.max(1, Math.round(weight * POINTS));
         for (int i = 0; i < points; i++) {

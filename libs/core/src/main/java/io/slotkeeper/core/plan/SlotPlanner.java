@@ -62,7 +62,8 @@ public final class SlotPlanner {
         if (others.values().stream().allMatch(w -> w == 0)) {
             throw new PlanRefusedException(
                     PlanRefusal.LAST_SHARD,
-                    "no other shard can take the slots of shard " + shard + "; first add a shard, or give another shard a weight above 0");
+                    "no other shard can take the slots of shard " + shard
+                            + "; first add a shard, or give another shard a weight above 0");
         }
         return MovePlan.between(current, placement.drain(current, shard, new ShardWeights(others)));
     }
@@ -90,7 +91,8 @@ public final class SlotPlanner {
     }
 
     private static Shard find(SlotMap map, String id) {
-        return map.shard(id).orElseThrow(() -> new PlanRefusedException(PlanRefusal.UNKNOWN_SHARD, map.unknownShardMessage(id)));
+        return map.shard(id)
+                .orElseThrow(() -> new PlanRefusedException(PlanRefusal.UNKNOWN_SHARD, map.unknownShardMessage(id)));
     }
 
     /** Returns whether the shard is lost and its slots were already reassigned, so that nothing is left to move. */
@@ -102,7 +104,8 @@ public final class SlotPlanner {
         if (shard.state() == ShardState.LOST) {
             throw new PlanRefusedException(
                     PlanRefusal.SHARD_LOST,
-                    "shard " + shard.id() + " is lost, so keys cannot be moved from it or to it;" + " bring one of its nodes back first");
+                    "shard " + shard.id() + " is lost, so keys cannot be moved from it or to it;"
+                            + " bring one of its nodes back first");
         }
         if (shard.state() == ShardState.FORMING) {
             throw new PlanRefusedException(
@@ -120,7 +123,8 @@ public final class SlotPlanner {
         if (!missing.isEmpty()) {
             throw new PlanRefusedException(
                     PlanRefusal.SLOTS_WITHOUT_OWNER,
-                    missing.size() + " of " + KeySlot.SLOTS + " slots have no owner (" + missing + "); assign them to a shard first");
+                    missing.size() + " of " + KeySlot.SLOTS + " slots have no owner (" + missing
+                            + "); assign them to a shard first");
         }
     }
 

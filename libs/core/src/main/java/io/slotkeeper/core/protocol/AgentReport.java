@@ -46,7 +46,8 @@ public record AgentReport(
 
     /** Returns a copy with another guard status. */
     public AgentReport with(GuardStatus other) {
-        return new AgentReport(identity, sequence, sentNanos, process, downMicros, silentMicros, problem, other, nodeState);
+        return new AgentReport(
+                identity, sequence, sentNanos, process, downMicros, silentMicros, problem, other, nodeState);
     }
 
     /**

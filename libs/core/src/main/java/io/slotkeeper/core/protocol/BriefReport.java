@@ -24,7 +24,9 @@ public record BriefReport(long sequence, long sentNanos, long silentMicros, long
                 && Objects.equals(report.guardStatus(), previous.guardStatus());
         return report.nodeState()
                 .filter(view -> unchanged
-                        && previous.nodeState().filter(view::equalsIgnoringProgress).isPresent())
+                        && previous.nodeState()
+                                .filter(view::equalsIgnoringProgress)
+                                .isPresent())
                 .map(view -> new BriefReport(
                         report.sequence(), report.sentNanos(), report.silentMicros(), view.offset(), view.keys()));
     }

@@ -65,13 +65,16 @@ public final class CommandGuard {
             return late(guard, now);
         }
         if (guard.term() < term) {
-            return stale("the command has term " + FencingToken.format(guard.term()) + ", but the agent has seen term " + FencingToken.format(term) + "; it accepts commands only from the newest leader");
+            return stale("the command has term " + FencingToken.format(guard.term()) + ", but the agent has seen term "
+                    + FencingToken.format(term) + "; it accepts commands only from the newest leader");
         }
         term = guard.term();
         if (!guard.shard().isEmpty()) {
             long epoch = epochs.getOrDefault(guard.shard(), 0L);
             if (guard.epoch() < epoch) {
-                return stale("the command has epoch " + FencingToken.format(guard.epoch()) + " for shard " + guard.shard() + ", but the agent has seen epoch " + FencingToken.format(epoch) + "; read the shard's state and decide again");
+                return stale("the command has epoch " + FencingToken.format(guard.epoch()) + " for shard "
+                        + guard.shard() + ", but the agent has seen epoch " + FencingToken.format(epoch)
+                        + "; read the shard's state and decide again");
             }
             epochs.put(guard.shard(), guard.epoch());
         }
@@ -94,8 +97,8 @@ public final class CommandGuard {
                 || guarded.command() instanceof SlotCommand.DisownSlots
                 || guarded.command() instanceof SlotCommand.SetSlots;
         return givesUpSlots && promotionEpochs.getOrDefault(guard.shard(), -1L) == guard.epoch()
-                ? stale("the node was promoted in epoch " + FencingToken.format(guard.epoch()) + " of shard " + guard.shard()
-                        + " after the command was sent; read the shard's state and decide again")
+                ? stale("the node was promoted in epoch " + FencingToken.format(guard.epoch()) + " of shard "
+                        + guard.shard() + " after the command was sent; read the shard's state and decide again")
                 : Optional.empty();
     }
 

@@ -123,7 +123,8 @@ public record DataReport(
                 && linkDownSeconds < 0
                 && earlier.linkDownSeconds < 0
                 && noWritesSinceStart == earlier.noWritesSinceStart
-                && history.map(ReplicationHistory::newestElection).equals(earlier.history.map(ReplicationHistory::newestElection));
+                && history.map(ReplicationHistory::newestElection)
+                        .equals(earlier.history.map(ReplicationHistory::newestElection));
     }
 
     /** Encodes the report as names and values, so that later releases can add fields. */

@@ -22,8 +22,8 @@ public enum DrillPermission {
         }
         boolean endsProcess = fault == DrillFault.KILL_AGENT || fault == DrillFault.KILL_LEADER;
         return this == SHARED_PROCESS && endsProcess
-                ? Optional.of(
-                        component + " shares its process with other components, as in a quickstart, and will not" + " terminate it; run this drill where each component has its own process")
+                ? Optional.of(component + " shares its process with other components, as in a quickstart, and will not"
+                        + " terminate it; run this drill where each component has its own process")
                 : Optional.empty();
     }
 }

@@ -36,6 +36,8 @@ public final class FencingToken {
 
     /** Formats a token for messages: {@code 4}, or {@code 4 (generation 1766237569)}. */
     public static String format(long token) {
-        return generation(token) == 0 ? Long.toString(token) : counter(token) + " (generation " + generation(token) + ")";
+        return generation(token) == 0
+                ? Long.toString(token)
+                : counter(token) + " (generation " + generation(token) + ")";
     }
 }

@@ -15,7 +15,8 @@ import java.util.Objects;
  * @param peersDigest the {@link ViewDigest#ofNodes} of the replicas that the agent's lease lists as peers; 0 if there
  *     are none
  */
-public record GuardStatus(boolean canKill, boolean enforcesLease, String host, int port, int importPort, long peersDigest) {
+public record GuardStatus(
+        boolean canKill, boolean enforcesLease, String host, int port, int importPort, long peersDigest) {
     /** The status of an agent that can neither fence nor kill its node. */
     public static final GuardStatus NONE = new GuardStatus(false, false, "", 0, 0, 0);
 

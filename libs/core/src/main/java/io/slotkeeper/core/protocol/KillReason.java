@@ -8,8 +8,7 @@ public enum KillReason {
     LEASE_OVER(
             "its lease and its peer leases had expired, and it did not confirm the fence although it had enough CPU time"),
     /** A write pause that the leader had requested timed out, and the node did not confirm the fence. */
-    PAUSE_OVER(
-            "its write pause had timed out, and it did not confirm the fence although it had enough CPU time"),
+    PAUSE_OVER("its write pause had timed out, and it did not confirm the fence although it had enough CPU time"),
     /** A reason that a later release has added. */
     OTHER("for a reason that this release does not know");
 

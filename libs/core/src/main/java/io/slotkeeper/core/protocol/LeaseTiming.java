@@ -31,11 +31,15 @@ public record LeaseTiming(long leaseMillis, long askBeforeMillis, long fenceWith
             throw new IllegalArgumentException("clock-drift is " + driftPermille + " thousandths; it must be 0 to 100");
         }
         if (fenceWithinMillis < 50 || fenceWithinMillis > leaseMillis) {
-            throw new IllegalArgumentException("fence-within is " + fenceWithinMillis + " ms; it must be between 50 ms and the lease duration of " + leaseMillis + " ms");
+            throw new IllegalArgumentException("fence-within is " + fenceWithinMillis
+                    + " ms; it must be between 50 ms and the lease duration of " + leaseMillis + " ms");
         }
         if (askBeforeMillis <= HEARTBEAT_MILLIS
                 || HEARTBEATS_PER_LEASE * HEARTBEAT_MILLIS > leaseMillis - askBeforeMillis) {
-            throw new IllegalArgumentException("ask-before is " + askBeforeMillis + " ms; it must exceed the heartbeat interval of " + HEARTBEAT_MILLIS + " ms, and leave room for " + HEARTBEATS_PER_LEASE + " heartbeats in the lease of " + leaseMillis + " ms; raise --lease or lower ask-before");
+            throw new IllegalArgumentException(
+                    "ask-before is " + askBeforeMillis + " ms; it must exceed the heartbeat interval of "
+                            + HEARTBEAT_MILLIS + " ms, and leave room for " + HEARTBEATS_PER_LEASE
+                            + " heartbeats in the lease of " + leaseMillis + " ms; raise --lease or lower ask-before");
         }
     }
 

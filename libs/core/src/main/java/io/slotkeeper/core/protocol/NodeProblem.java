@@ -7,10 +7,12 @@ package io.slotkeeper.core.protocol;
 public enum NodeProblem {
     NONE(""),
     NOT_REDIS(
-            "it does not respond like a Redis server; point the agent's --redis at the port of a redis-server, and add" + " --redis-tls with the right certificates if that port is a tls-port"),
+            "it does not respond like a Redis server; point the agent's --redis at the port of a redis-server, and add"
+                    + " --redis-tls with the right certificates if that port is a tls-port"),
     CLUSTER_DISABLED("cluster mode is off; start redis-server with cluster-enabled yes"),
     UNSUPPORTED_VERSION(
-            "its version or cluster protocol is not supported; use Redis 6.2.7 or later (earlier versions let scripts write to a fenced" + " node), or Valkey without cluster-protocol raft (such nodes elect their own primaries)"),
+            "its version or cluster protocol is not supported; use Redis 6.2.7 or later (earlier versions let scripts write to a fenced"
+                    + " node), or Valkey without cluster-protocol raft (such nodes elect their own primaries)"),
     WRONG_PASSWORD("it refused the user or password; correct the agent's --redis-user and --redis-password-file"),
     NO_PERMISSION(
             "the agent's user may not run an administrative command; grant that user +@all on this node, and do not hide commands with rename-command"),

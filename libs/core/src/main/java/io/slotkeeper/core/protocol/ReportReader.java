@@ -18,8 +18,8 @@ public final class ReportReader {
     public AgentReport read(byte[] message) {
         if (message.length > 0 && Byte.toUnsignedInt(message[0]) == BriefReport.FORMAT) {
             return BriefReport.decode(message)
-                    .expand(lastFull.orElseThrow(
-                            () -> new MalformedEncodingException("received a brief report without a preceding full report")));
+                    .expand(lastFull.orElseThrow(() ->
+                            new MalformedEncodingException("received a brief report without a preceding full report")));
         }
         lastFull = Optional.empty();
         AgentReport report = AgentReport.decode(message);

@@ -25,7 +25,9 @@ final class WireFormat {
         BinaryInput in = new BinaryInput(bytes);
         int actual = in.getByte();
         if (actual != format) {
-            throw new MalformedEncodingException(messageName + " has format " + actual + ", but this release reads format " + format + "; agents and coordinators must be at most one release apart");
+            throw new MalformedEncodingException(
+                    messageName + " has format " + actual + ", but this release reads format " + format
+                            + "; agents and coordinators must be at most one release apart");
         }
         return in;
     }

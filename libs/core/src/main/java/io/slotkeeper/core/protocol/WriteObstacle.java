@@ -9,9 +9,7 @@ public enum WriteObstacle {
             true),
     /** {@code MISCONF}: the AOF cannot be written. */
     LOG_FAILS(
-            "it cannot write its AOF, because its disk is full, read-only or failing",
-            "free space on its disk",
-            true),
+            "it cannot write its AOF, because its disk is full, read-only or failing", "free space on its disk", true),
     /** The server has reached {@code maxclients}, and refuses new connections. */
     CLIENTS_FULL(
             "it has reached its maxclients limit and refuses new connections",

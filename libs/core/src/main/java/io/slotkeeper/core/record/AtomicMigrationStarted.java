@@ -2,8 +2,8 @@ package io.slotkeeper.core.record;
 
 import io.slotkeeper.core.map.ShardState;
 import io.slotkeeper.core.map.SlotMove;
-import io.slotkeeper.core.operation.SlotBatch;
 import io.slotkeeper.core.operation.Operation;
+import io.slotkeeper.core.operation.SlotBatch;
 import io.slotkeeper.core.record.ApplyOutcome.RejectReason;
 import java.util.stream.Stream;
 

@@ -1,7 +1,7 @@
 package io.slotkeeper.core.record;
 
-import io.slotkeeper.core.operation.SlotBatch;
 import io.slotkeeper.core.operation.Operation;
+import io.slotkeeper.core.operation.SlotBatch;
 import io.slotkeeper.core.record.ApplyOutcome.RejectReason;
 
 /**

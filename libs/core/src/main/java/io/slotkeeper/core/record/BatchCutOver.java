@@ -1,8 +1,8 @@
 package io.slotkeeper.core.record;
 
 import io.slotkeeper.core.operation.CopyEnd;
-import io.slotkeeper.core.operation.SlotBatch;
 import io.slotkeeper.core.operation.Operation;
+import io.slotkeeper.core.operation.SlotBatch;
 import io.slotkeeper.core.protocol.ReplicationPosition;
 import io.slotkeeper.core.record.ApplyOutcome.RejectReason;
 

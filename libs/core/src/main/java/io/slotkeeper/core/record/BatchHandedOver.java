@@ -3,9 +3,9 @@ package io.slotkeeper.core.record;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.map.ShardState;
 import io.slotkeeper.core.map.SlotMove;
-import io.slotkeeper.core.operation.SlotBatch;
 import io.slotkeeper.core.operation.Operation;
 import io.slotkeeper.core.operation.Operations;
+import io.slotkeeper.core.operation.SlotBatch;
 import io.slotkeeper.core.record.ApplyOutcome.RejectReason;
 import java.util.List;
 

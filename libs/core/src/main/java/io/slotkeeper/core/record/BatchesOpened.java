@@ -40,8 +40,7 @@ public record BatchesOpened(long operation, int firstBatch, List<SlotMove> moves
                     "operation " + operation + " is not running, or has already opened batch " + firstBatch);
         }
         if (!moves.stream().allMatch(move -> isOwned(state, move))) {
-            return ApplyOutcome.rejected(
-                    state, RejectReason.SLOT_NOT_OWNED, "a slot is not owned by its source shard");
+            return ApplyOutcome.rejected(state, RejectReason.SLOT_NOT_OWNED, "a slot is not owned by its source shard");
         }
         try {
             Operations next = state.operations()

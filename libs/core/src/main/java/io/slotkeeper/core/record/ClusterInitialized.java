@@ -22,9 +22,12 @@ public record ClusterInitialized(String clusterId, ClusterSettings settings, lon
     public ApplyOutcome applyTo(ClusterState state) {
         if (state.initialized()) {
             return ApplyOutcome.rejected(
-                    state, RejectReason.ALREADY_INITIALIZED, "the cluster is already initialized as " + state.clusterId());
+                    state,
+                    RejectReason.ALREADY_INITIALIZED,
+                    "the cluster is already initialized as " + state.clusterId());
         }
-        String text = "Cluster " + clusterId + " is configured for " + settings.shards() + " shards with " + settings.replicas() + " replicas each.";
+        String text = "Cluster " + clusterId + " is configured for " + settings.shards() + " shards with "
+                + settings.replicas() + " replicas each.";
         return ApplyOutcome.unpublished(state.initializedAs(clusterId, settings)
                 .withHistory(atMillis, "", type(), "CLUSTER_INITIALIZED", text, Map.of()));
     }

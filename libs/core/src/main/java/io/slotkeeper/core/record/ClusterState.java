@@ -130,12 +130,14 @@ public record ClusterState(
                 .map(shard -> shard.state() == ShardState.LOST ? shard : shard.withState(ShardState.ACTIVE))
                 .toList();
         Maintenance next = maintenance
-                .withManagement(new ManagementState(ManagementMode.OBSERVING, maintenance.management().originalConfig()))
+                .withManagement(new ManagementState(
+                        ManagementMode.OBSERVING, maintenance.management().originalConfig()))
                 .withOperations(operations().ended());
         for (Shard shard : settled) {
             next = next.withUnclaimedSlots(shard.id(), SlotSet.empty());
         }
-        SlotMap restoredMap = SlotMap.of(map.version(), settled, List.of()).withExternalAddresses(map.externalAddresses());
+        SlotMap restoredMap =
+                SlotMap.of(map.version(), settled, List.of()).withExternalAddresses(map.externalAddresses());
         return new ClusterState(
                 clusterId, settings, restoredMap, nodes, new TreeMap<>(), electedEpochs, history, nextSequence, next);
     }

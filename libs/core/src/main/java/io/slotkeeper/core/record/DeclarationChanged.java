@@ -26,9 +26,12 @@ public record DeclarationChanged(long revision, String name, Optional<String> va
         Declared next = state.maintenance().declared().with(name, value);
         if (next.revision() != revision) {
             return ApplyOutcome.rejected(
-                    state, RejectReason.WRONG_STATE, "another managed user, setting or function library was changed at the same time; try again");
+                    state,
+                    RejectReason.WRONG_STATE,
+                    "another managed user, setting or function library was changed at the same time; try again");
         }
-        boolean removed = value.filter(given -> !Declared.isRemoved(name, given)).isEmpty();
+        boolean removed =
+                value.filter(given -> !Declared.isRemoved(name, given)).isEmpty();
         String text = removed
                 ? Declared.label(name) + " was removed from the managed configuration."
                 : Declared.label(name) + " is now managed on all nodes.";

@@ -20,6 +20,9 @@ public record GenerationStarted(long generation) implements SlotMapRecord {
     public ApplyOutcome applyTo(ClusterState state) {
         return generation > state.generation()
                 ? ApplyOutcome.unpublished(state.withGeneration(generation))
-                : ApplyOutcome.rejected(state, RejectReason.STALE_EPOCH, "coordinator generation " + state.generation() + " has already started");
+                : ApplyOutcome.rejected(
+                        state,
+                        RejectReason.STALE_EPOCH,
+                        "coordinator generation " + state.generation() + " has already started");
     }
 }

@@ -92,7 +92,8 @@ public record Maintenance(
         SortedMap<String, Long> next = required.isPresent()
                 ? SortedMaps.with(requiredReplicas, shard, required.getAsLong())
                 : SortedMaps.without(requiredReplicas, shard);
-        return new Maintenance(next, pauses, unclaimedSlots, drained, management, operations, membership, leases, declared);
+        return new Maintenance(
+                next, pauses, unclaimedSlots, drained, management, operations, membership, leases, declared);
     }
 
     /** Returns the maximum lease duration of a shard's primary in milliseconds, or 0 for the configured duration. */
@@ -153,8 +154,9 @@ public record Maintenance(
     }
 
     Maintenance withUnclaimedSlots(String shard, SlotSet slots) {
-        SortedMap<String, SlotSet> next =
-                slots.isEmpty() ? SortedMaps.without(unclaimedSlots, shard) : SortedMaps.with(unclaimedSlots, shard, slots);
+        SortedMap<String, SlotSet> next = slots.isEmpty()
+                ? SortedMaps.without(unclaimedSlots, shard)
+                : SortedMaps.with(unclaimedSlots, shard, slots);
         return new Maintenance(
                 requiredReplicas, pauses, next, drained, management, operations, membership, leases, declared);
     }
@@ -172,11 +174,13 @@ public record Maintenance(
     }
 
     Maintenance withMembership(Membership next) {
-        return new Maintenance(requiredReplicas, pauses, unclaimedSlots, drained, management, operations, next, leases, declared);
+        return new Maintenance(
+                requiredReplicas, pauses, unclaimedSlots, drained, management, operations, next, leases, declared);
     }
 
     Maintenance withOperations(Operations next) {
-        return new Maintenance(requiredReplicas, pauses, unclaimedSlots, drained, management, next, membership, leases, declared);
+        return new Maintenance(
+                requiredReplicas, pauses, unclaimedSlots, drained, management, next, membership, leases, declared);
     }
 
     Maintenance withManagement(ManagementState next) {

@@ -73,19 +73,20 @@ public record ManagementModeChanged(
         }
         if (to == ManagementMode.HANDING_BACK && state.operations().hasLive()) {
             return ApplyOutcome.rejected(
-                    state, RejectReason.WRONG_STATE, "an operation has just started; wait for it to finish, or abort it");
+                    state,
+                    RejectReason.WRONG_STATE,
+                    "an operation has just started; wait for it to finish, or abort it");
         }
         if (state.map().version() != mapVersion || !state.elections().isEmpty()) {
             return ApplyOutcome.rejected(
-                    state,
-                    RejectReason.STALE_EPOCH,
-                    "the slot map has just changed, or a primary is being elected");
+                    state, RejectReason.STALE_EPOCH, "the slot map has just changed, or a primary is being elected");
         }
         if (!shards.stream().flatMap(Shard::nodes).allMatch(n -> state.nodes().containsKey(n.id()))) {
             return ApplyOutcome.rejected(
                     state, RejectReason.UNKNOWN_NODE, "a shard contains a node that is not registered");
         }
-        ManagementState after = new ManagementState(to, to == ManagementMode.TAKING_OVER ? originalConfig : before.originalConfig());
+        ManagementState after =
+                new ManagementState(to, to == ManagementMode.TAKING_OVER ? originalConfig : before.originalConfig());
         ClusterState changed = state.withMaintenance(state.maintenance().withManagement(after));
         return shards.isEmpty()
                 ? ApplyOutcome.unpublished(withHistoryEvent(changed))

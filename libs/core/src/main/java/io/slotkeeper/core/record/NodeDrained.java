@@ -26,7 +26,8 @@ public record NodeDrained(NodeId node, String runId, long atMillis) implements S
             return ApplyOutcome.rejected(state, RejectReason.UNKNOWN_NODE, "there is no node " + node);
         }
         String shard = state.map().shardOf(node).map(s -> s.id()).orElse("");
-        String text = known.label() + " is drained for a restart: it will not be promoted until it" + " has restarted and is in sync.";
+        String text = known.label() + " is drained for a restart: it will not be promoted until it"
+                + " has restarted and is in sync.";
         return ApplyOutcome.unpublished(
                 state.withMaintenance(state.maintenance().withDrained(node, runId))
                         .withHistory(atMillis, shard, type(), "NODE_DRAINED", text, Map.of()));

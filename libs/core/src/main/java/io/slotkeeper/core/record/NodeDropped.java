@@ -27,7 +27,8 @@ public record NodeDropped(NodeId node, long atMillis) implements SlotMapRecord {
         if (state.map().shardOf(node).isPresent()) {
             return ApplyOutcome.rejected(state, RejectReason.WRONG_STATE, "node " + node + " is in a shard");
         }
-        String text = "Node " + node.abbreviated() + " of agent " + dropped.agent() + " is in no shard and is down, so it was unregistered.";
+        String text = "Node " + node.abbreviated() + " of agent " + dropped.agent()
+                + " is in no shard and is down, so it was unregistered.";
         ClusterState next = state.withoutNode(node);
         if (next.nodeOfAgent(dropped.agent()).isEmpty()) {
             next = next.withExternalAddresses(SortedMaps.without(state.map().externalAddresses(), dropped.agent()));

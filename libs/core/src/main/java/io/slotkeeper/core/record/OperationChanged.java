@@ -65,7 +65,8 @@ public record OperationChanged(long id, OperationState expected, OperationStatus
             changed = changed.withJournal(operation.journal().withoutPending());
         }
         ClusterState updated = state.withOperations(state.operations().replace(changed))
-                .withHistory(atMillis, operation.plan().shard(), type(), next.code(), historyText(next), stats(changed));
+                .withHistory(
+                        atMillis, operation.plan().shard(), type(), next.code(), historyText(next), stats(changed));
         if (begins && obstacle.isEmpty()) {
             return MembershipChange.begin(updated, operation.plan());
         }

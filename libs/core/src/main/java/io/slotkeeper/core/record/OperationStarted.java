@@ -33,13 +33,15 @@ public record OperationStarted(long id, OperationPlan plan, MoveSettings setting
             return ApplyOutcome.rejected(
                     state,
                     RejectReason.STALE_OPERATION,
-                    "another operation was started at the same time; the next id is " + state.operations().nextId());
+                    "another operation was started at the same time; the next id is "
+                            + state.operations().nextId());
         }
         if (state.maintenance().management().mode() != ManagementMode.IN_CHARGE) {
             return ApplyOutcome.rejected(
                     state,
                     RejectReason.WRONG_STATE,
-                    "Slotkeeper does not move slots while its management mode is " + state.maintenance().management().mode().label());
+                    "Slotkeeper does not move slots while its management mode is "
+                            + state.maintenance().management().mode().label());
         }
         Optional<String> unknown = plan.moves().stream()
                 .map(SlotMove::to)

@@ -27,7 +27,8 @@ public record OperationThrottled(long id, long keysPerSecond, long atMillis) imp
                     state, RejectReason.STALE_OPERATION, "there is no operation " + id + " in progress");
         }
         Operation tuned = operation.withSettings(operation.settings().withKeysPerSecond(keysPerSecond));
-        String text = "Operation " + id + " is " + (keysPerSecond == 0 ? "no longer throttled." : "throttled to " + keysPerSecond + " keys per second.");
+        String text = "Operation " + id + " is "
+                + (keysPerSecond == 0 ? "no longer throttled." : "throttled to " + keysPerSecond + " keys per second.");
         return ApplyOutcome.unpublished(state.withOperations(state.operations().replace(tuned))
                 .withHistory(
                         atMillis,

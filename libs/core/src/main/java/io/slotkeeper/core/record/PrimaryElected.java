@@ -36,7 +36,8 @@ public record PrimaryElected(Election election, long expectedEpoch, String text)
             return ApplyOutcome.rejected(
                     state,
                     RejectReason.WRONG_STATE,
-                    "the nodes have not yet reported which slots shard " + shard.id() + " owns after an atomic slot migration");
+                    "the nodes have not yet reported which slots shard " + shard.id()
+                            + " owns after an atomic slot migration");
         }
         if (shard.epoch() != expectedEpoch || election.epoch() != state.nextElectionEpoch(shard)) {
             return ApplyOutcome.rejected(

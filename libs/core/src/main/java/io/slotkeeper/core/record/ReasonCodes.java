@@ -12,15 +12,13 @@ import java.util.stream.Collectors;
  * this catalog with the sources and with {@code docs/troubleshooting.md}.
  */
 public final class ReasonCodes {
-    private static final String ROUTINE =
-            """
+    private static final String ROUTINE = """
             CLUSTER_INITIALIZED FORMATION_PLANNED SHARD_FORMED NODE_REGISTERED NODE_CHANGED NODE_MISSING UNKNOWN_NODE
             EPOCH_COLLISION BOOT_FENCE_LIFTED SYNC_HELD WRITE_SAFETY CONFIG_DRIFT LEASE_LONGER LEASE_SHORTER
             OUTSIDE_ADDRESS_CHANGED
             """;
 
-    private static final String INFO =
-            """
+    private static final String INFO = """
             RECOVERED SHARD_RECOVERED SWITCHOVER_REQUESTED WRITES_NEED_A_REPLICA SIZE_CHANGED ADDRESS_CHANGED
             NODE_DROPPED NODE_RETIRED OLD_VIEW OPEN_SLOT_CLOSED OUTDATED_COPIES_DELETED
             MAINTENANCE_PAUSE RESUMED PAUSE_OVER NODE_DRAINED DRAIN_RESTARTED DRAIN_UNDONE DRILL
@@ -30,8 +28,7 @@ public final class ReasonCodes {
             DECLARED DECLARATION_REMOVED IMPORT_RUNNING ELECTION_OPEN
             """;
 
-    private static final String WARNING =
-            """
+    private static final String WARNING = """
             PRIMARY_BUSY PRIMARY_REPLACED PRIMARY_KEPT FAILOVER_REQUESTED FENCED_IN_VAIN AGENT_LOST COPY_POSTPONED
             REPLICA_DOWN REPLICA_CUT_OFF REPLICA_REFUSES_WRITES SHARD_WITHOUT_REPLICA WRITES_NEED_NO_REPLICA
             WRONG_PRIMARY SCRIPT_KILLED OPEN_SLOT OPEN_SLOT_KEPT FOREIGN_CHANGE OLD_VIEW_KEPT REPAIR_REPEATED
@@ -48,13 +45,11 @@ public final class ReasonCodes {
             """;
 
     /** The refusals that are recorded when the automatic switchover from a primary that rejects writes fails. */
-    private static final String FAILED_SWITCHOVER =
-            """
+    private static final String FAILED_SWITCHOVER = """
             REPLICA_NOT_IN_SYNC PRIMARY_DOWN PRIMARY_NOT_FENCED OPERATION_IN_PROGRESS TIMED_OUT OUTCOME_UNKNOWN
             """;
 
-    private static final String CRITICAL =
-            """
+    private static final String CRITICAL = """
             SHARD_LOST PRIMARY_KILLED PRIMARY_CRASHED PRIMARY_RESTARTED_EMPTY PRIMARY_LOADING PRIMARY_HUNG
             PRIMARY_UNREACHABLE PRIMARY_PARTITIONED PRIMARY_REFUSES_WRITES PRIMARY_RESTARTED PRIMARY_DEMOTED
             SPLIT_CLAIM COPY_WITHHELD NO_ELIGIBLE_REPLICA REPLICAS_LAG PARTITION_POLICY CANNOT_FENCE

@@ -70,7 +70,9 @@ public record ShardReassigned(String shard, long epoch, SortedMap<String, SlotSe
         }
         maintenance = maintenance.withUnclaimedSlots(shard, SlotSet.empty()).withNoReplicasRequired(shard);
         var delta = state.deltaOf("SHARD_LOST", changed);
-        String text = "All nodes of shard " + shard + " are down. Its " + lost.slots().size() + " slots were reassigned to " + String.join(", ", targets.keySet()) + " without their keys.";
+        String text =
+                "All nodes of shard " + shard + " are down. Its " + lost.slots().size() + " slots were reassigned to "
+                        + String.join(", ", targets.keySet()) + " without their keys.";
         return ApplyOutcome.changed(
                 state.withMap(delta)
                         .withMaintenance(maintenance)

@@ -38,7 +38,8 @@ public record ShardRemoved(String shard, String code, long atMillis) implements 
         }
         SlotMapDelta delta = new SlotMapDelta(state.map().version() + 1, code, List.of(), List.of(shard));
         boolean wasFormed = removed.state() != ShardState.FORMING;
-        String text = "Shard " + shard + " was removed from the cluster; its nodes are " + (wasFormed ? "reused only if a command names them." : "spares again.");
+        String text = "Shard " + shard + " was removed from the cluster; its nodes are "
+                + (wasFormed ? "reused only if a command names them." : "spares again.");
         List<NodeId> nodes = removed.nodes().map(Node::id).toList();
         Membership before = state.maintenance().membership();
         Maintenance maintenance = state.maintenance()

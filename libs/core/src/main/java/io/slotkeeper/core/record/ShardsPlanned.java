@@ -31,7 +31,8 @@ public record ShardsPlanned(List<Shard> shards, long atMillis) implements SlotMa
             return ApplyOutcome.rejected(
                     state,
                     RejectReason.ALREADY_PLANNED,
-                    "the shards are already planned; the slot map is at version " + state.map().version());
+                    "the shards are already planned; the slot map is at version "
+                            + state.map().version());
         }
         if (!shards.stream().flatMap(Shard::nodes).allMatch(n -> state.nodes().containsKey(n.id()))) {
             return ApplyOutcome.rejected(

@@ -23,9 +23,11 @@ public record SizeChanged(ClusterSettings settings, long atMillis) implements Sl
             return ApplyOutcome.rejected(
                     state,
                     RejectReason.ALREADY_PLANNED,
-                    "the shards are already planned; the slot map is at version " + state.map().version());
+                    "the shards are already planned; the slot map is at version "
+                            + state.map().version());
         }
-        String text = "The cluster is now configured for " + settings.shards() + " shards with " + settings.replicas() + " replicas each.";
+        String text = "The cluster is now configured for " + settings.shards() + " shards with " + settings.replicas()
+                + " replicas each.";
         return ApplyOutcome.unpublished(state.initializedAs(state.clusterId(), settings)
                 .withHistory(atMillis, "", type(), "SIZE_CHANGED", text, Map.of()));
     }

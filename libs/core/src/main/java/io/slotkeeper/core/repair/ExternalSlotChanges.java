@@ -17,9 +17,9 @@ import io.slotkeeper.core.plan.Ownership;
 import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.slotkeeper.core.protocol.ViewDigest;
+import io.slotkeeper.core.record.ForeignChangeHandled;
 import io.slotkeeper.core.record.ManagementMode;
 import io.slotkeeper.core.record.ManagementModeChanged;
-import io.slotkeeper.core.record.ForeignChangeHandled;
 import io.slotkeeper.core.record.OperationStarted;
 import io.slotkeeper.core.slot.SlotSet;
 import java.util.ArrayList;
@@ -81,8 +81,9 @@ final class ExternalSlotChanges {
     }
 
     private void follow(List<Shard> observed) {
-        List<SlotMove> revertMoves =
-                context.options().policies().foreignChange() == ForeignChangePolicy.REVERT ? revertMoves(observed) : List.of();
+        List<SlotMove> revertMoves = context.options().policies().foreignChange() == ForeignChangePolicy.REVERT
+                ? revertMoves(observed)
+                : List.of();
         String sentence = sentence(observed, !revertMoves.isEmpty());
         ManagementModeChanged follow = new ManagementModeChanged(
                 context.state().map().version(),
@@ -133,7 +134,8 @@ final class ExternalSlotChanges {
 
     private OperationStarted revert(List<SlotMove> moves) {
         int slots = moves.stream().mapToInt(move -> move.slots().size()).sum();
-        String text = "move back " + slots + (slots == 1 ? " slot that was" : " slots that were") + " migrated outside Slotkeeper.";
+        String text = "move back " + slots + (slots == 1 ? " slot that was" : " slots that were")
+                + " migrated outside Slotkeeper.";
         return operation(context, 0, text, moves);
     }
 
@@ -184,7 +186,9 @@ final class ExternalSlotChanges {
 
     /** Returns the slots whose owner differs from the slot map. */
     private SlotSet changed(List<Shard> shards) {
-        return shards.stream().map(shard -> shard.slots().minus(slotsInMap(shard))).reduce(SlotSet.empty(), SlotSet::union);
+        return shards.stream()
+                .map(shard -> shard.slots().minus(slotsInMap(shard)))
+                .reduce(SlotSet.empty(), SlotSet::union);
     }
 
     private String sentence(List<Shard> observed, boolean revert) {

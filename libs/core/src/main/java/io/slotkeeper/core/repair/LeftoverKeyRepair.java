@@ -7,10 +7,10 @@ import io.slotkeeper.core.lease.Leases;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.map.ShardState;
 import io.slotkeeper.core.map.SlotMove;
+import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.MoveStats;
 import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.protocol.ReportedNodeState;
-import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.SlotCommand;
 import io.slotkeeper.core.slot.SlotSet;
 import java.util.ArrayList;
@@ -106,7 +106,8 @@ final class LeftoverKeyRepair {
     }
 
     private void find(Shard holder, Primary before, SlotSet openSlots) {
-        SlotSet unexplained = openSlots.minus(before.view.slots())
+        SlotSet unexplained = openSlots
+                .minus(before.view.slots())
                 .minus(context.movingSlots())
                 .minus(context.manualMigrationsTo(holder.id()));
         if (unexplained.isEmpty()) {
@@ -197,7 +198,9 @@ final class LeftoverKeyRepair {
                 Level.INFO,
                 holder.id(),
                 "OUTDATED_COPIES_DELETED",
-                holder.primary().label() + " loaded leftover keys from disk that belong to shard " + done.to() + ". Deleted them in " + done.slots().size() + " slots, starting at slot " + done.slots().first() + ".");
+                holder.primary().label() + " loaded leftover keys from disk that belong to shard " + done.to()
+                        + ". Deleted them in " + done.slots().size() + " slots, starting at slot "
+                        + done.slots().first() + ".");
     }
 
     private Optional<Shard> shard(String id) {

@@ -10,10 +10,10 @@ import io.slotkeeper.core.map.ShardState;
 import io.slotkeeper.core.plan.Placement;
 import io.slotkeeper.core.plan.PlanRefusedException;
 import io.slotkeeper.core.plan.SlotPlanner;
-import io.slotkeeper.core.protocol.NodeRole;
-import io.slotkeeper.core.protocol.ReportedNodeState;
-import io.slotkeeper.core.protocol.OpenSlotGroup;
 import io.slotkeeper.core.protocol.AgentCommand;
+import io.slotkeeper.core.protocol.NodeRole;
+import io.slotkeeper.core.protocol.OpenSlotGroup;
+import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.slotkeeper.core.protocol.SlotCommand;
 import io.slotkeeper.core.record.ShardReassigned;
 import io.slotkeeper.core.record.ShardRecovered;
@@ -82,7 +82,10 @@ public final class LostShards {
 
     private void recover(ShardView view) {
         boolean back = view.primary().isUpAs(NodeRole.PRIMARY)
-                && view.primary().reportedState().filter(v -> v.slots().isEmpty()).isPresent();
+                && view.primary()
+                        .reportedState()
+                        .filter(v -> v.slots().isEmpty())
+                        .isPresent();
         if (!back) {
             return;
         }
@@ -110,7 +113,8 @@ public final class LostShards {
     }
 
     private void recordTakenSlots(ShardView view) {
-        SlotSet untaken = context.state().maintenance().unclaimedSlots(view.shard().id());
+        SlotSet untaken =
+                context.state().maintenance().unclaimedSlots(view.shard().id());
         boolean owns = view.primary().isUpAs(NodeRole.PRIMARY)
                 && view.primary()
                         .reportedState()
@@ -145,7 +149,10 @@ public final class LostShards {
      */
     private void probeSilent(ShardView view) {
         boolean primaryHealthy = view.primary().isUp()
-                && view.primary().reportedState().filter(ReportedNodeState::fullSyncBlocked).isEmpty();
+                && view.primary()
+                        .reportedState()
+                        .filter(ReportedNodeState::fullSyncBlocked)
+                        .isEmpty();
         if (primaryHealthy || view.replicas().stream().noneMatch(ObservedNode::agentLost)) {
             probedNanos.remove(view.shard().id());
             return;
@@ -170,7 +177,8 @@ public final class LostShards {
         if (shard.slots().isEmpty()) {
             throw new RefusedException(
                     RefusalCode.NOTHING_TO_DO,
-                    "shard " + id + " has no slots to reassign; to remove it, run `slotkeeper remove-shard " + id + "`");
+                    "shard " + id + " has no slots to reassign; to remove it, run `slotkeeper remove-shard " + id
+                            + "`");
         }
         if (shard.state() != ShardState.ACTIVE) {
             throw new RefusedException(
@@ -178,11 +186,14 @@ public final class LostShards {
                     "shard " + id + " is " + shard.state().label() + "; try again in a moment");
         }
         ShardView view = context.view(shard);
-        Optional<ObservedNode> alive = view.nodes().filter(node -> !node.isPresumedDead()).findFirst();
+        Optional<ObservedNode> alive =
+                view.nodes().filter(node -> !node.isPresumedDead()).findFirst();
         if (alive.isPresent()) {
             throw new RefusedException(
                     RefusalCode.NODE_ALIVE,
-                    alive.get().name() + " is not known to be down and may still hold the keys of shard " + id + "; run `slotkeeper failover " + id + "` to promote a surviving replica, or stop the node if its data is not needed");
+                    alive.get().name() + " is not known to be down and may still hold the keys of shard " + id
+                            + "; run `slotkeeper failover " + id
+                            + "` to promote a surviving replica, or stop the node if its data is not needed");
         }
         if (view.primary().agentLost() && !leases.isExpired(shard.primary())) {
             throw new RefusedException(
@@ -192,7 +203,8 @@ public final class LostShards {
         SortedMap<String, SlotSet> targets = targets(shard)
                 .orElseThrow(() -> new RefusedException(
                         RefusalCode.LAST_SHARD,
-                        "no other shard is serving, so none can take the slots of shard " + id + "; create one from new nodes with `slotkeeper add-shard`, then try again"));
+                        "no other shard is serving, so none can take the slots of shard " + id
+                                + "; create one from new nodes with `slotkeeper add-shard`, then try again"));
         return new ShardReassigned(id, shard.epoch(), targets, context.now().epochMillis());
     }
 

@@ -1,7 +1,7 @@
 package io.slotkeeper.core.repair;
 
-import io.slotkeeper.core.analysis.ShardConditions;
 import io.slotkeeper.core.analysis.ObservedNode;
+import io.slotkeeper.core.analysis.ShardConditions;
 import io.slotkeeper.core.analysis.ShardView;
 import io.slotkeeper.core.detect.Moment;
 import io.slotkeeper.core.map.NodeId;
@@ -51,7 +51,8 @@ final class NativeFailovers {
      */
     private static boolean hasTakenOver(ShardView view, ObservedNode node) {
         return ShardConditions.claims(view, node)
-                || (node.isUpAs(NodeRole.PRIMARY) && node.reportedState().orElseThrow().keys() > 0);
+                || (node.isUpAs(NodeRole.PRIMARY)
+                        && node.reportedState().orElseThrow().keys() > 0);
     }
 
     /** Clears the state of a shard that has an election. A node that becomes primary now was promoted by Slotkeeper. */

@@ -56,13 +56,17 @@ public final class ObservedRepairs {
     }
 
     private Optional<String> problem(ShardView view, ObservedNode observed) {
-        return observed.isUp() ? observed.reportedState().flatMap(reported -> problem(view, observed, reported)) : Optional.empty();
+        return observed.isUp()
+                ? observed.reportedState().flatMap(reported -> problem(view, observed, reported))
+                : Optional.empty();
     }
 
     private Optional<String> problem(ShardView view, ObservedNode observed, ReportedNodeState reported) {
         SlotSet open = reported.anomalies().open();
         return open.isEmpty()
-                ? RepairRule.first(new RepairCase(context, view, observed, reported), rule -> !REPORTED_RULES.contains(rule))
+                ? RepairRule.first(
+                                new RepairCase(context, view, observed, reported),
+                                rule -> !REPORTED_RULES.contains(rule))
                         .map(RepairRule::problem)
                 : Optional.of("has slots " + open + " in the IMPORTING or MIGRATING state");
     }
@@ -78,7 +82,8 @@ public final class ObservedRepairs {
                     Level.WARNING,
                     shard.id(),
                     "WOULD_REPAIR",
-                    observed.name() + " " + problem + ". Slotkeeper only observes this cluster and does not repair it.");
+                    observed.name() + " " + problem
+                            + ". Slotkeeper only observes this cluster and does not repair it.");
         }
     }
 }

@@ -10,13 +10,13 @@ import io.slotkeeper.core.map.ShardState;
 import io.slotkeeper.core.map.SlotMap;
 import io.slotkeeper.core.map.SlotMove;
 import io.slotkeeper.core.options.ForeignChangePolicy;
+import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.Capability;
 import io.slotkeeper.core.protocol.NodeRole;
-import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.slotkeeper.core.protocol.OpenSlotGroup;
-import io.slotkeeper.core.protocol.AgentCommand;
-import io.slotkeeper.core.protocol.SlotStateChange;
+import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.slotkeeper.core.protocol.SlotCommand;
+import io.slotkeeper.core.protocol.SlotStateChange;
 import io.slotkeeper.core.record.ForeignChangeHandled;
 import io.slotkeeper.core.record.OperationStarted;
 import io.slotkeeper.core.record.ProposalSubject;
@@ -129,7 +129,9 @@ final class OrphanSlotRepair {
         ObservedNode primary = context.observed(shard.primary());
         return shard.state() == ShardState.ACTIVE
                 && primary.isUpAs(NodeRole.PRIMARY)
-                && primary.reportedState().filter(view -> view.slots().contains(slot)).isPresent();
+                && primary.reportedState()
+                        .filter(view -> view.slots().contains(slot))
+                        .isPresent();
     }
 
     /**
@@ -138,7 +140,8 @@ final class OrphanSlotRepair {
      */
     private boolean canCountOn(Node node, Orphan orphan, Shard owner) {
         return isVerifiedPrimary(node)
-                && (!mayHideKeys(node, orphan) || !(isHandingOverSlots(node) || context.isBlacklisted(owner.primary())));
+                && (!mayHideKeys(node, orphan)
+                        || !(isHandingOverSlots(node) || context.isBlacklisted(owner.primary())));
     }
 
     private boolean isHandingOverSlots(Node node) {
@@ -227,7 +230,10 @@ final class OrphanSlotRepair {
                     Level.WARNING,
                     counted.owner.id(),
                     "OPEN_SLOT_KEPT",
-                    "Slot " + orphan.slot + " is in an unfinished manual migration, with " + counted.keys + " of its keys on " + counted.holders.stream().map(Node::label).collect(Collectors.joining(", ")) + ". The slot stays open, because closing it would make those keys unreachable.");
+                    "Slot " + orphan.slot + " is in an unfinished manual migration, with " + counted.keys
+                            + " of its keys on "
+                            + counted.holders.stream().map(Node::label).collect(Collectors.joining(", "))
+                            + ". The slot stays open, because closing it would make those keys unreachable.");
         } else if (orphan.holder.isPresent()
                 && context.state().operations().current().isEmpty()) {
             finish(orphans.remainingMove(orphan));
@@ -295,7 +301,10 @@ final class OrphanSlotRepair {
                 Level.INFO,
                 closed.owner.id(),
                 "OPEN_SLOT_CLOSED",
-                "Slot " + closed.orphan.slot + " was left in the IMPORTING or MIGRATING state without an operation. It is now closed on " + closed.owner.primary().address() + (others.isEmpty() ? "" : ", " + others) + ". Only its owner held keys of the slot.");
+                "Slot " + closed.orphan.slot
+                        + " was left in the IMPORTING or MIGRATING state without an operation. It is now closed on "
+                        + closed.owner.primary().address() + (others.isEmpty() ? "" : ", " + others)
+                        + ". Only its owner held keys of the slot.");
         tick();
     }
 
@@ -311,7 +320,8 @@ final class OrphanSlotRepair {
 
     private void send(Work forWork, Node node, AgentCommand command, Consumer<CommandOutcome> callback) {
         Shard shard = context.state().map().shardOf(node.id()).orElse(forWork.owner);
-        SlotRepair repair = command instanceof SlotCommand.SetSlots ? SlotRepair.REOPEN_ORPHAN : SlotRepair.CLOSE_ORPHAN;
+        SlotRepair repair =
+                command instanceof SlotCommand.SetSlots ? SlotRepair.REOPEN_ORPHAN : SlotRepair.CLOSE_ORPHAN;
         dispatcher.send(repair, new RepairIntent(shard, node, command), outcome -> {
             if (work.filter(w -> w == forWork).isPresent()) {
                 callback.accept(outcome);

@@ -90,7 +90,8 @@ final class OrphanSlotTracker {
 
     private Map<String, SlotSet> byTarget() {
         Map<String, List<SlotRange>> ranges = new HashMap<>();
-        for (Orphan orphan : bySlot.values().stream().filter(this::isClaimedByOwner).toList()) {
+        for (Orphan orphan :
+                bySlot.values().stream().filter(this::isClaimedByOwner).toList()) {
             orphan.targets.forEach(target ->
                     ranges.computeIfAbsent(target, first -> new ArrayList<>()).add(SlotRange.of(orphan.slot)));
         }
@@ -126,7 +127,10 @@ final class OrphanSlotTracker {
         if (mark.direction() == OpenSlotGroup.Direction.MIGRATING) {
             return context.state().map().shardOf(mark.peer()).map(Shard::id);
         }
-        boolean fromRdb = context.observed(reportingShard.primary()).reportedState().orElseThrow().isUnverified()
+        boolean fromRdb = context.observed(reportingShard.primary())
+                        .reportedState()
+                        .orElseThrow()
+                        .isUnverified()
                 || context.leftoverKeysAt(reportingShard.id()).intersects(mark.slots());
         return fromRdb ? Optional.empty() : Optional.of(reportingShard.id());
     }

@@ -120,18 +120,22 @@ public final class Reconciler {
         return last == null || context.now().millisSince(last) >= ForgetBlacklist.MILLIS;
     }
 
-    private void recordInHistory(Shard shard, ObservedNode observed, RepairRule rule, int attempts, CommandOutcome outcome) {
+    private void recordInHistory(
+            Shard shard, ObservedNode observed, RepairRule rule, int attempts, CommandOutcome outcome) {
         if (rule.isRoutine() || (outcome.done() && !rule.isRecordedOnSuccess())) {
             return;
         }
         if (outcome.done() && attempts == 1 && checkWorthRecording(rule, observed.node())) {
-            context.recordEvent(Effect.ReportEvent.Level.INFO, shard.id(), rule.code(), rule.successText(observed.name()));
+            context.recordEvent(
+                    Effect.ReportEvent.Level.INFO, shard.id(), rule.code(), rule.successText(observed.name()));
         } else if (attempts == NodeDispatcher.EAGER_ATTEMPTS) {
             context.recordEvent(
                     Effect.ReportEvent.Level.WARNING,
                     shard.id(),
                     "REPAIR_REPEATED",
-                    "Repair " + rule + " has not helped after " + attempts + " attempts: " + observed.name() + " " + rule.problem() + (outcome.text().isEmpty() ? "" : ". Last error: " + outcome.text()) + ".");
+                    "Repair " + rule + " has not helped after " + attempts + " attempts: " + observed.name() + " "
+                            + rule.problem() + (outcome.text().isEmpty() ? "" : ". Last error: " + outcome.text())
+                            + ".");
         }
     }
 }

@@ -70,7 +70,8 @@ record RepairCase(LoopContext context, ShardView shard, ObservedNode observed, R
         return reported.isUnverified()
                 && observed.data().isPresent()
                 && context.sessionOf(observed.node())
-                        .filter(session -> !context.heartbeats().hasDataSince(replica.node(), session.processSinceNanos()))
+                        .filter(session ->
+                                !context.heartbeats().hasDataSince(replica.node(), session.processSinceNanos()))
                         .isPresent();
     }
 
@@ -91,8 +92,9 @@ record RepairCase(LoopContext context, ShardView shard, ObservedNode observed, R
         return context.sessionOf(observed.node())
                 .flatMap(AgentSession::previousState)
                 .filter(before -> before.runId().equals(observed.runId()) && before.synced())
-                .filter(before ->
-                        former.reportedState().map(ReportedNodeState::replicationId).equals(Optional.of(before.replicationId())))
+                .filter(before -> former.reportedState()
+                        .map(ReportedNodeState::replicationId)
+                        .equals(Optional.of(before.replicationId())))
                 .isPresent();
     }
 
@@ -152,7 +154,8 @@ record RepairCase(LoopContext context, ShardView shard, ObservedNode observed, R
                 && context.state().map().shards().stream()
                         .filter(other -> other.node(node.id()).isEmpty() && context.isBlacklisted(other.primary()))
                         .anyMatch(other -> other.slots()
-                                .intersects(claimant.reportedState().orElseThrow().slots()));
+                                .intersects(
+                                        claimant.reportedState().orElseThrow().slots()));
     }
 
     /**
@@ -241,7 +244,8 @@ record RepairCase(LoopContext context, ShardView shard, ObservedNode observed, R
     private boolean hasOtherPrimary(Node contested) {
         return context.state().map().shards().stream()
                 .map(Shard::primary)
-                .anyMatch(node -> !node.equals(contested) && context.observed(node).isUpAs(NodeRole.PRIMARY));
+                .anyMatch(node ->
+                        !node.equals(contested) && context.observed(node).isUpAs(NodeRole.PRIMARY));
     }
 
     /**
@@ -264,7 +268,8 @@ record RepairCase(LoopContext context, ShardView shard, ObservedNode observed, R
      * primary's gossip, so both would accept writes. These slots were not migrated manually.
      */
     SlotSet slotsOfForgottenOwners() {
-        Predicate<ObservedNode> forgotten = owner -> context.isBlacklisted(owner.node()) && owner.isUpAs(NodeRole.PRIMARY);
+        Predicate<ObservedNode> forgotten =
+                owner -> context.isBlacklisted(owner.node()) && owner.isUpAs(NodeRole.PRIMARY);
         return context.claims()
                 .foreignSlots(shard.shard(), reported.slots(), forgotten)
                 .minus(context.movingSlots());

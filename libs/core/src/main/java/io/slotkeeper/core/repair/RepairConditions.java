@@ -1,22 +1,22 @@
 package io.slotkeeper.core.repair;
 
 import io.slotkeeper.core.analysis.DataComparison;
-import io.slotkeeper.core.analysis.ShardConditions;
 import io.slotkeeper.core.analysis.ObservedNode;
+import io.slotkeeper.core.analysis.ShardConditions;
 import io.slotkeeper.core.context.OpenSlots;
 import io.slotkeeper.core.detect.AgentSession;
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.map.ShardState;
+import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.Capability;
 import io.slotkeeper.core.protocol.Declared;
 import io.slotkeeper.core.protocol.Endpoint;
 import io.slotkeeper.core.protocol.FenceValue;
 import io.slotkeeper.core.protocol.NodeConfig;
 import io.slotkeeper.core.protocol.NodeRole;
-import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.slotkeeper.core.protocol.OpenSlotGroup;
-import io.slotkeeper.core.protocol.AgentCommand;
+import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.slotkeeper.core.protocol.SlotCommand;
 import io.slotkeeper.core.slot.SlotSet;
 import java.util.List;
@@ -155,7 +155,8 @@ final class RepairConditions {
      * syncs, and the primary would repeat everything that this node has done since.
      */
     static boolean mayBecomeSourceOfPrimary(RepairCase c) {
-        Optional<ReportedNodeState> before = c.context().sessionOf(c.observed().node()).flatMap(AgentSession::previousState);
+        Optional<ReportedNodeState> before =
+                c.context().sessionOf(c.observed().node()).flatMap(AgentSession::previousState);
         return c.reported().keys() > 0
                 && c.servingPrimary()
                         .filter(serving -> serving.configEpoch() <= c.reported().configEpoch())
@@ -298,7 +299,8 @@ final class RepairConditions {
                 && (hasNothingToLose(c)
                         || (c.isProcessKnown()
                                 && c.isDataKnown()
-                                && c.shard().replicas().stream().noneMatch(replica -> mayLoseDataByFullSync(c, replica))));
+                                && c.shard().replicas().stream()
+                                        .noneMatch(replica -> mayLoseDataByFullSync(c, replica))));
     }
 
     /** Returns whether the shard has no data to protect: it is forming, or its slots went to other shards. */
@@ -323,8 +325,8 @@ final class RepairConditions {
             return true;
         }
         return replica.reportedState()
-                .map(v ->
-                        !v.replicationId().equals(primary.replicationId()) && v.keys() / FAR_MORE_KEYS_FACTOR > primary.keys())
+                .map(v -> !v.replicationId().equals(primary.replicationId())
+                        && v.keys() / FAR_MORE_KEYS_FACTOR > primary.keys())
                 .orElse(replica.awaitsFirstHeartbeat());
     }
 

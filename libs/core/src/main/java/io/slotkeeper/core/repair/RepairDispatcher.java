@@ -116,7 +116,8 @@ public final class RepairDispatcher {
                 intent,
                 NO_DEADLINE,
                 RULE_TIMEOUT_MILLIS,
-                outcome -> callback.accept(outcome, of(intent.node()).onCompleted(rule, intent.node(), outcome.done())));
+                outcome ->
+                        callback.accept(outcome, of(intent.node()).onCompleted(rule, intent.node(), outcome.done())));
     }
 
     /**
@@ -144,7 +145,8 @@ public final class RepairDispatcher {
         transmit(intent, repair.validMillis(), repair.timeoutMillis(), callback);
     }
 
-    private void transmit(RepairIntent intent, long validMillis, long timeoutMillis, Consumer<CommandOutcome> callback) {
+    private void transmit(
+            RepairIntent intent, long validMillis, long timeoutMillis, Consumer<CommandOutcome> callback) {
         context.send(
                 intent.node(),
                 intent.shard().id(),

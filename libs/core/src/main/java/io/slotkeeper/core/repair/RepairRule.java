@@ -104,7 +104,9 @@ enum RepairRule {
             "SPLIT_CLAIM",
             "acts as a primary, contrary to the slot map",
             "{node} acted as a primary, contrary to the slot map. It has given up its slots and keeps its keys for now.",
-            c -> RepairConditions.isStalePrimary(c) && !c.reported().slots().isEmpty() && RepairConditions.mayBecomeSourceOfPrimary(c),
+            c -> RepairConditions.isStalePrimary(c)
+                    && !c.reported().slots().isEmpty()
+                    && RepairConditions.mayBecomeSourceOfPrimary(c),
             c -> new SlotCommand.DisownSlots(c.reported().slots())),
     YIELD(
             "SPLIT_CLAIM",
@@ -294,7 +296,9 @@ enum RepairRule {
 
     /** Returns how long the condition has to last before it is repaired. Some conditions resolve themselves. */
     long delayMillis(RepairCase repairCase) {
-        if (this == YIELD && RepairConditions.isStalePrimary(repairCase) && RepairConditions.mayBecomeSourceOfPrimary(repairCase)) {
+        if (this == YIELD
+                && RepairConditions.isStalePrimary(repairCase)
+                && RepairConditions.mayBecomeSourceOfPrimary(repairCase)) {
             return CLAIM_LINGERS_MILLIS;
         }
         return this == REINTRODUCE || this == FORGET || this == RECLAIM ? DELAY_MILLIS : 0;

@@ -43,7 +43,9 @@ final class RestartedPrimaries {
                 || shard.slots().isEmpty()) {
             initialRunIds.put(shard.id(), primary.runId());
         } else if (primary.isUp()
-                && primary.reportedState().filter(current -> !current.refusesWrites()).isPresent()) {
+                && primary.reportedState()
+                        .filter(current -> !current.refusesWrites())
+                        .isPresent()) {
             report(shard, primary);
         }
     }

@@ -6,13 +6,13 @@ import io.slotkeeper.core.context.ClusterModel;
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.map.ShardState;
 import io.slotkeeper.core.operation.SlotBatch;
+import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.Capability;
 import io.slotkeeper.core.protocol.NodeRole;
-import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.slotkeeper.core.protocol.OpenSlotGroup;
-import io.slotkeeper.core.protocol.AgentCommand;
-import io.slotkeeper.core.protocol.SlotStateChange;
+import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.slotkeeper.core.protocol.SlotCommand;
+import io.slotkeeper.core.protocol.SlotStateChange;
 import io.slotkeeper.core.slot.SlotSet;
 import java.util.List;
 import java.util.Optional;
@@ -29,7 +29,8 @@ final class StaleSlotStates {
      * and their owner would delete its keys. The imported keys stay, and the owner's MIGRATING state points to them.
      */
     static Optional<AgentCommand> endStaleImports(ClusterModel model, ObservedNode target) {
-        if (!target.isUpAs(NodeRole.PRIMARY) || !model.heartbeats().hasCapability(target.node(), Capability.VALKEY_CLUSTER)) {
+        if (!target.isUpAs(NodeRole.PRIMARY)
+                || !model.heartbeats().hasCapability(target.node(), Capability.VALKEY_CLUSTER)) {
             return Optional.empty();
         }
         SlotSet imported = target.reportedState().orElseThrow().anomalies().openSlots().stream()
@@ -40,14 +41,14 @@ final class StaleSlotStates {
         SlotSet stale = model.state()
                 .operations()
                 .batches()
-                .filter(batch ->
-                        batch.state() != SlotBatch.State.OPEN && batch.state() != SlotBatch.State.TAKING_BACK)
+                .filter(batch -> batch.state() != SlotBatch.State.OPEN && batch.state() != SlotBatch.State.TAKING_BACK)
                 .map(batch -> batch.move().slots())
                 .reduce(imported, SlotSet::minus);
         // A command that names the target itself clears the state even if the slots hold keys.
         return stale.isEmpty()
                 ? Optional.empty()
-                : Optional.of(new SlotCommand.SetSlots(List.of(new SlotStateChange(SlotStateChange.Kind.STABLE, stale, target.id()))));
+                : Optional.of(new SlotCommand.SetSlots(
+                        List.of(new SlotStateChange(SlotStateChange.Kind.STABLE, stale, target.id()))));
     }
 
     private static SlotSet servedBySuccessor(ClusterModel model, NodeId source) {
@@ -81,8 +82,8 @@ final class StaleSlotStates {
                 .minus(view.moving());
         return stale.isEmpty()
                 ? Optional.empty()
-                : Optional.of(
-                        new SlotCommand.CloseSlots(SlotSet.ofSlots(stale.stream().limit(MAX_SLOTS_PER_COMMAND))));
+                : Optional.of(new SlotCommand.CloseSlots(
+                        SlotSet.ofSlots(stale.stream().limit(MAX_SLOTS_PER_COMMAND))));
     }
 
     private static SlotSet open(ObservedNode node) {

@@ -53,8 +53,8 @@ public final class OperationCodec {
     private static void writeSizes(BinaryOutput out, OperationResult.Planned planned) {
         List<Map<String, Long>> sizes = new ArrayList<>();
         for (int i = 0; i < planned.weights().size(); i++) {
-            Map<String, Long> stats = new TreeMap<>(
-                    planned.weights().get(i).map(ScanStats::toMap).orElse(Map.of()));
+            Map<String, Long> stats =
+                    new TreeMap<>(planned.weights().get(i).map(ScanStats::toMap).orElse(Map.of()));
             if (!stats.isEmpty()) {
                 planned.memoryLeft().get(i).ifPresent(left -> stats.put(MEMORY_LEFT, left));
             }

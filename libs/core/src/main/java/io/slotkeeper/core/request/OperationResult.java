@@ -62,7 +62,9 @@ public sealed interface OperationResult extends Result
                 if (incoming.get(shard) > bytes) {
                     memoryWarnings.put(
                             shard,
-                            "Shard " + shard + " would receive " + incoming.get(shard) + " bytes but has room for only " + bytes + ", so the operation would pause. Raise its maxmemory or free memory first.");
+                            "Shard " + shard + " would receive " + incoming.get(shard) + " bytes but has room for only "
+                                    + bytes
+                                    + ", so the operation would pause. Raise its maxmemory or free memory first.");
                 }
             });
             return memoryWarnings;

@@ -3,7 +3,8 @@ package io.slotkeeper.core.request;
 import java.util.Objects;
 
 /** The result of a {@link Request}. */
-public sealed interface Result permits ManagementResult, DrillResult, MaintenanceResult, OperationResult, PromotionResult {
+public sealed interface Result
+        permits ManagementResult, DrillResult, MaintenanceResult, OperationResult, PromotionResult {
     /**
      * The request was refused. Nothing was changed, unless the code is {@link RefusalCode#OUTCOME_UNKNOWN}.
      *

@@ -62,7 +62,8 @@ final class NodePlanner {
         if (shard.state() == ShardState.LOST || shard.state() == ShardState.FORMING) {
             throw new RefusedException(
                     shard.state() == ShardState.LOST ? RefusalCode.SHARD_LOST : RefusalCode.SHARD_FORMING,
-                    "shard " + id + " is " + shard.state().label() + " and has no primary to replicate from; wait until the shard is active");
+                    "shard " + id + " is " + shard.state().label()
+                            + " and has no primary to replicate from; wait until the shard is active");
         }
         return shard;
     }
@@ -73,8 +74,10 @@ final class NodePlanner {
                         RefusalCode.NOT_ENOUGH_NODES,
                         ReplicaPlacement.bestSpare(shard, spares.removed())
                                 .map(node ->
-                                        "the only available spare nodes were removed from the cluster earlier, and are reused only" + " when you name them: --nodes " + node.agent())
-                                .orElse("no spare node is available; start an empty node with its agent, then try" + " again")));
+                                        "the only available spare nodes were removed from the cluster earlier, and are reused only"
+                                                + " when you name them: --nodes " + node.agent())
+                                .orElse("no spare node is available; start an empty node with its agent, then try"
+                                        + " again")));
     }
 
     private OperationPlan removeReplica(OperationRequest.Start start) {
@@ -94,19 +97,27 @@ final class NodePlanner {
         String text = nodes.stream()
                 .map(node -> node.agent() + " (" + node.address() + ") of shard "
                         + shardOf(node).orElseThrow().id())
-                .collect(Collectors.joining(", ", "remove ", nodes.size() == 1 ? " from the cluster and delete its data." : " from the cluster and delete their data."));
+                .collect(Collectors.joining(
+                        ", ",
+                        "remove ",
+                        nodes.size() == 1
+                                ? " from the cluster and delete its data."
+                                : " from the cluster and delete their data."));
         return OperationPlan.ofNodes(start.kind(), commonShard(nodes), text, nodes);
     }
 
     private OperationPlan forget(OperationRequest.Start start) {
-        List<Node> nodes = start.nodes().stream().map(this::nodeToForget).distinct().toList();
+        List<Node> nodes =
+                start.nodes().stream().map(this::nodeToForget).distinct().toList();
         for (Node node : nodes) {
             checkRemovable(node);
             ObservedNode observed = context.observed(node);
             if (!observed.agentLost() && !observed.isReplacedAtAddress()) {
                 throw new RefusedException(
                         RefusalCode.NODE_ALIVE,
-                        "the agent of node '" + node.agent() + "' is still sending heartbeats, so the node would register again; stop the agent and" + " the node first, or use `slotkeeper remove-replica` to remove a running replica");
+                        "the agent of node '" + node.agent()
+                                + "' is still sending heartbeats, so the node would register again; stop the agent and"
+                                + " the node first, or use `slotkeeper remove-replica` to remove a running replica");
             }
         }
         refuseLastCopy(nodes);
@@ -127,7 +138,9 @@ final class NodePlanner {
             String id = shard.get().id();
             throw new RefusedException(
                     RefusalCode.NODE_IS_PRIMARY,
-                    "node '" + node.agent() + "' is the primary of shard " + id + "; promote another node first with `slotkeeper switchover " + id + "`, or remove the whole shard with `slotkeeper remove-shard " + id + "`");
+                    "node '" + node.agent() + "' is the primary of shard " + id
+                            + "; promote another node first with `slotkeeper switchover " + id
+                            + "`, or remove the whole shard with `slotkeeper remove-shard " + id + "`");
         }
         if (shard.filter(s -> context.state().election(s.id()).isPresent()).isPresent()) {
             throw new RefusedException(

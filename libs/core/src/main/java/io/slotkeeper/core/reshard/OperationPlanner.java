@@ -53,7 +53,8 @@ final class OperationPlanner {
         if (isDead(shard)) {
             throw new RefusedException(
                     RefusalCode.SHARD_LOST,
-                    "no node of shard " + shard.id() + " responds, so slots cannot be migrated to or from it; bring one of its nodes back first");
+                    "no node of shard " + shard.id()
+                            + " responds, so slots cannot be migrated to or from it; bring one of its nodes back first");
         }
     }
 
@@ -71,7 +72,8 @@ final class OperationPlanner {
             if (operation.isLive() && !moving.isEmpty()) {
                 throw new RefusedException(
                         RefusalCode.OPERATION_IN_PROGRESS,
-                        "slots " + moving + " are already part of operation " + operation.id() + "; wait for it to end or abort it, then try again");
+                        "slots " + moving + " are already part of operation " + operation.id()
+                                + "; wait for it to end or abort it, then try again");
             }
         }
     }
@@ -88,7 +90,8 @@ final class OperationPlanner {
                 yield MovePlans.move(map, start.slots(), start.shard());
             }
             case REBALANCE, DRAIN_SHARD, REMOVE_SHARD -> MovePlans.spread(map, start.kind(), start.shard(), spread);
-            case ADD_SHARD -> isAnyAlive(map) ? MovePlans.add(map, newShard(start), spread) : planShardWithoutSlots(newShard(start));
+            case ADD_SHARD ->
+                isAnyAlive(map) ? MovePlans.add(map, newShard(start), spread) : planShardWithoutSlots(newShard(start));
             case ADD_REPLICA, REMOVE_REPLICA, FORGET_NODE -> nodes.plan(start);
             case REVERT -> throw new IllegalArgumentException(start.kind() + " operations cannot be requested");
         };
@@ -112,7 +115,9 @@ final class OperationPlanner {
      * without the keys.
      */
     private static OperationPlan planShardWithoutSlots(Shard added) {
-        String text = "form shard " + added.id() + " from " + added.nodes().map(Node::agent).collect(Collectors.joining(", ")) + ", without slots, because no node of any other shard responds.";
+        String text = "form shard " + added.id() + " from "
+                + added.nodes().map(Node::agent).collect(Collectors.joining(", "))
+                + ", without slots, because no node of any other shard responds.";
         return OperationPlan.adding(added, text, List.of(), Spread.EVEN);
     }
 
@@ -147,7 +152,8 @@ final class OperationPlanner {
         if (spares.size() < 1 + replicas) {
             throw new RefusedException(
                     RefusalCode.NOT_ENOUGH_NODES,
-                    "a shard needs " + (1 + replicas) + " spare nodes that are empty and reachable; found " + countText(spares) + remedy(replicas, spares));
+                    "a shard needs " + (1 + replicas) + " spare nodes that are empty and reachable; found "
+                            + countText(spares) + remedy(replicas, spares));
         }
         return FormationPlacement.planAdditionalShard(replicas, spares, existingAndPlannedShards());
     }
@@ -174,7 +180,8 @@ final class OperationPlanner {
         String others = removed.isEmpty() ? "" : ", plus " + countText(removed) + " removed from the cluster earlier";
         return all.size() < 1 + replicas
                 ? others + "; start more nodes with their agents"
-                : others + "; removed nodes are reused only when you name them: --nodes " + agents(FormationPlacement.planAdditionalShard(replicas, all, existingAndPlannedShards()));
+                : others + "; removed nodes are reused only when you name them: --nodes "
+                        + agents(FormationPlacement.planAdditionalShard(replicas, all, existingAndPlannedShards()));
     }
 
     private static String countText(List<Node> nodes) {

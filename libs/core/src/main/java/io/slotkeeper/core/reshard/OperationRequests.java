@@ -69,7 +69,8 @@ public final class OperationRequests {
             context.refuse(
                     requestId,
                     RefusalCode.NOT_IN_CHARGE,
-                    "Slotkeeper is " + context.management().mode().label() + " and cannot run operations; adopt the cluster first with `slotkeeper adopt`");
+                    "Slotkeeper is " + context.management().mode().label()
+                            + " and cannot run operations; adopt the cluster first with `slotkeeper adopt`");
             return;
         }
         if (context.state().map().shards().isEmpty()) {
@@ -136,7 +137,8 @@ public final class OperationRequests {
             context.refuse(
                     requestId,
                     RefusalCode.UNKNOWN_OPERATION,
-                    "there is no operation " + steer.id() + "; `slotkeeper operations` lists the current and recent operations");
+                    "there is no operation " + steer.id()
+                            + "; `slotkeeper operations` lists the current and recent operations");
             return;
         }
         Operation operation = found.get();

@@ -26,10 +26,12 @@ final class SilentSpares {
 
     /** Returns the text of the refusal, and names the nodes that were excluded only because they are silent. */
     String explain(OperationRequest.Start start, RefusedException refused) {
-        String silentCandidates = silentCandidates(start, refused).stream().map(Node::agent).collect(Collectors.joining(","));
+        String silentCandidates =
+                silentCandidates(start, refused).stream().map(Node::agent).collect(Collectors.joining(","));
         return silentCandidates.isEmpty()
                 ? refused.getMessage()
-                : refused.getMessage() + "; " + silentCandidates + " could be used, but the node or its agent does not respond";
+                : refused.getMessage() + "; " + silentCandidates
+                        + " could be used, but the node or its agent does not respond";
     }
 
     private List<Node> silentCandidates(OperationRequest.Start start, RefusedException refused) {

@@ -8,8 +8,8 @@ import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.membership.Formation;
 import io.slotkeeper.core.operation.Operation;
 import io.slotkeeper.core.protocol.NodeRole;
-import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.slotkeeper.core.protocol.ProcessState;
+import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.slotkeeper.core.request.RefusalCode;
 import io.slotkeeper.core.request.RefusedException;
 import java.util.List;
@@ -85,7 +85,8 @@ final class SpareNodes {
     }
 
     private static boolean isSilentSpare(ObservedNode observed) {
-        return Formation.wasFresh(observed) && (!observed.agentAlive() || observed.isIn(ProcessState.SILENT, ProcessState.BUSY));
+        return Formation.wasFresh(observed)
+                && (!observed.agentAlive() || observed.isIn(ProcessState.SILENT, ProcessState.BUSY));
     }
 
     private Stream<Node> usable() {

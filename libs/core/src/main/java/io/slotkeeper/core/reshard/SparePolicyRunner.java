@@ -68,7 +68,8 @@ public final class SparePolicyRunner {
 
     private Optional<OperationRequest.Start> nextRequest() {
         int wanted = context.state().settings().orElseThrow().replicas();
-        Optional<Shard> incomplete = ReplicaPlacement.shardWithFewestReplicas(context.state().map(), spares)
+        Optional<Shard> incomplete = ReplicaPlacement.shardWithFewestReplicas(
+                        context.state().map(), spares)
                 .filter(shard -> shard.replicas().size() < wanted);
         if (incomplete.isPresent()) {
             return Optional.of(
@@ -114,7 +115,10 @@ public final class SparePolicyRunner {
             if (context.propose(new OperationStarted(
                     id, plan, request.settings(), context.now().epochMillis()))) {
                 context.emit(new Effect.ReportEvent(
-                        Level.INFO, request.shard(), "SPARES_USED", "Spare nodes are available, so Slotkeeper will " + plan.text()));
+                        Level.INFO,
+                        request.shard(),
+                        "SPARES_USED",
+                        "Spare nodes are available, so Slotkeeper will " + plan.text()));
             }
         } catch (RefusedException | PlanRefusedException refused) {
             if (!refused.getMessage().equals(lastRefusal)) {

@@ -17,26 +17,26 @@ import static io.slotkeeper.core.analysis.AnalysisCode.SHARD_WITHOUT_REPLICA;
 import static io.slotkeeper.core.analysis.AnalysisCode.SPLIT_CLAIM;
 import static io.slotkeeper.core.analysis.AnalysisCode.WRONG_PRIMARY;
 import static io.slotkeeper.core.analysis.Views.agentMoved;
-import static io.slotkeeper.core.analysis.Views.following;
 import static io.slotkeeper.core.analysis.Views.down;
-import static io.slotkeeper.core.analysis.Views.withWriteObstacle;
-import static io.slotkeeper.core.analysis.Views.wrongPassword;
-import static io.slotkeeper.core.analysis.Views.resumed;
-import static io.slotkeeper.core.analysis.Views.probedPrimary;
-import static io.slotkeeper.core.analysis.Views.shard;
+import static io.slotkeeper.core.analysis.Views.following;
 import static io.slotkeeper.core.analysis.Views.observed;
-import static io.slotkeeper.core.analysis.Views.silent;
+import static io.slotkeeper.core.analysis.Views.probedPrimary;
 import static io.slotkeeper.core.analysis.Views.replacedAtAddress;
-import static io.slotkeeper.core.analysis.Views.withoutLeaseEnforcement;
+import static io.slotkeeper.core.analysis.Views.resumed;
+import static io.slotkeeper.core.analysis.Views.shard;
+import static io.slotkeeper.core.analysis.Views.silent;
 import static io.slotkeeper.core.analysis.Views.up;
 import static io.slotkeeper.core.analysis.Views.view;
 import static io.slotkeeper.core.analysis.Views.with;
+import static io.slotkeeper.core.analysis.Views.withWriteObstacle;
+import static io.slotkeeper.core.analysis.Views.withoutLeaseEnforcement;
+import static io.slotkeeper.core.analysis.Views.wrongPassword;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slotkeeper.core.fixture.Samples;
 import io.slotkeeper.core.map.ShardState;
-import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.slotkeeper.core.protocol.ProcessState;
+import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.slotkeeper.core.protocol.WriteObstacle;
 import java.util.List;
 import java.util.stream.Stream;
@@ -67,7 +67,10 @@ class AnalysisCodeTest {
                         SHARD_WITHOUT_REPLICA),
                 row("one replica still up", shard(down(1), down(2), up(3)), PRIMARY_CRASHED, REPLICA_DOWN),
                 row("primary down", shard(down(1), up(2), up(3)), PRIMARY_CRASHED),
-                row("another node at the primary's address", shard(replacedAtAddress(1), up(2), up(3)), PRIMARY_CRASHED),
+                row(
+                        "another node at the primary's address",
+                        shard(replacedAtAddress(1), up(2), up(3)),
+                        PRIMARY_CRASHED),
                 row("the primary's agent now manages a node at another address", shard(agentMoved(1), up(2), up(3))),
                 row("primary down, no replicas", shard(down(1)), SHARD_LOST, PRIMARY_CRASHED),
                 row("primary hangs", shard(observed(1, ProcessState.HUNG, view(1)), up(2)), PRIMARY_HUNG),
@@ -118,16 +121,25 @@ class AnalysisCodeTest {
                         "restarted from a complete RDB",
                         shard(observed(1, ProcessState.UP, resumed(view(1), "history", 5_000_000)), up(2))),
                 row("primary unreachable", shard(silent(1, false), unlinked2, unlinked3), PRIMARY_UNREACHABLE),
-                row("no replica reaches the primary", shard(silent(1, false), probedPrimary(2, false)), PRIMARY_UNREACHABLE),
+                row(
+                        "no replica reaches the primary",
+                        shard(silent(1, false), probedPrimary(2, false)),
+                        PRIMARY_UNREACHABLE),
                 row(
                         "one replica reaches the primary",
                         shard(silent(1, false), probedPrimary(2, true), probedPrimary(3, false)),
                         PRIMARY_PARTITIONED),
                 row(
                         "one replica reaches the primary, which has no lease enforcement",
-                        shard(withoutLeaseEnforcement(silent(1, false)), probedPrimary(2, true), probedPrimary(3, false)),
+                        shard(
+                                withoutLeaseEnforcement(silent(1, false)),
+                                probedPrimary(2, true),
+                                probedPrimary(3, false)),
                         AGENT_LOST),
-                row("one replica has not probed the primary", shard(silent(1, false), probedPrimary(2, false), up(3)), AGENT_LOST),
+                row(
+                        "one replica has not probed the primary",
+                        shard(silent(1, false), probedPrimary(2, false), up(3)),
+                        AGENT_LOST),
                 row("all probes reach the primary", shard(silent(1, true), probedPrimary(2, true)), AGENT_LOST),
                 row(
                         "no replica's agent sends heartbeats",
@@ -150,7 +162,11 @@ class AnalysisCodeTest {
                         WRONG_PRIMARY),
                 row(
                         "replica claims the slots during an election",
-                        shard(ShardState.FAILING_OVER, up(1), observed(2, ProcessState.UP, Samples.primaryView(2)), up(3)),
+                        shard(
+                                ShardState.FAILING_OVER,
+                                up(1),
+                                observed(2, ProcessState.UP, Samples.primaryView(2)),
+                                up(3)),
                         WRONG_PRIMARY),
                 row("wrong password for the primary", shard(wrongPassword(1), up(2)), NODE_UNUSABLE),
                 row("replica down", shard(up(1), down(2), up(3)), REPLICA_DOWN),
@@ -177,7 +193,8 @@ class AnalysisCodeTest {
                 .contains("Add the new node as a replica with `slotkeeper add-replica s1 --nodes a2`")
                 .contains("Remove the lost replica with `slotkeeper remove-replica a2`");
         assertThat(text(shard(up(1), silent(2, false), up(3)), AGENT_LOST)).contains("`slotkeeper forget a2`");
-        assertThat(text(shard(silent(1, true), probedPrimary(2, true)), AGENT_LOST)).doesNotContain("forget");
+        assertThat(text(shard(silent(1, true), probedPrimary(2, true)), AGENT_LOST))
+                .doesNotContain("forget");
         assertThat(text(shard(down(1), down(2)), SHARD_LOST)).contains("`slotkeeper reassign s1`");
     }
 

@@ -1,22 +1,22 @@
 package io.slotkeeper.core.analysis;
 
 import static io.slotkeeper.core.analysis.DataComparison.ALL;
-import static io.slotkeeper.core.analysis.DataComparison.DIVERGED;
 import static io.slotkeeper.core.analysis.DataComparison.AWAITED;
+import static io.slotkeeper.core.analysis.DataComparison.DIVERGED;
 import static io.slotkeeper.core.analysis.DataComparison.LESS;
 import static io.slotkeeper.core.analysis.DataComparison.UNKNOWN;
-import static io.slotkeeper.core.analysis.Views.withPendingDataReport;
 import static io.slotkeeper.core.analysis.Views.following;
-import static io.slotkeeper.core.analysis.Views.resumed;
 import static io.slotkeeper.core.analysis.Views.observed;
+import static io.slotkeeper.core.analysis.Views.resumed;
 import static io.slotkeeper.core.analysis.Views.view;
 import static io.slotkeeper.core.analysis.Views.with;
+import static io.slotkeeper.core.analysis.Views.withPendingDataReport;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slotkeeper.core.protocol.DataReport;
+import io.slotkeeper.core.protocol.ProcessState;
 import io.slotkeeper.core.protocol.ReplicationHistory;
 import io.slotkeeper.core.protocol.ReportedNodeState;
-import io.slotkeeper.core.protocol.ProcessState;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -37,7 +37,11 @@ class DataComparisonTest {
         return Stream.of(
                 row("the replica has reconnected", primary("history", 900), replica(REPLICA), ALL),
                 row("a replica without data", primary("other", 0), replica(with(REPLICA, "history", 0, 0)), ALL),
-                row("a primary without data", observed(1, ProcessState.UP, with(view(1), "other", 0, 0)), replica(REPLICA), LESS),
+                row(
+                        "a primary without data",
+                        observed(1, ProcessState.UP, with(view(1), "other", 0, 0)),
+                        replica(REPLICA),
+                        LESS),
                 row("the RDB of a clean shutdown", startedFromRdb(1001), replica(REPLICA), ALL),
                 row("an old RDB", startedFromRdb(500), replica(REPLICA), LESS),
                 row(
@@ -63,7 +67,10 @@ class DataComparisonTest {
                         DIVERGED),
                 row(
                         "an RDB from before the promotion, detectable only by the replica's offset",
-                        withDataReport(observed(1, ProcessState.UP, with(resumed(view(1), "before", 500), "new", 50, 499)), OLD, 4),
+                        withDataReport(
+                                observed(1, ProcessState.UP, with(resumed(view(1), "before", 500), "new", 50, 499)),
+                                OLD,
+                                4),
                         withDataReport(replica(REPLICA), OLD, 5),
                         LESS),
                 row(
@@ -71,7 +78,11 @@ class DataComparisonTest {
                         withDataReport(primary("other", 0), "", 4),
                         withDataReport(replica(with(REPLICA, "history", 5000, 0)), "", 5),
                         LESS),
-                row("a complete file", withDataReport(primary("other", 0), NEW, 4), withDataReport(replica(REPLICA), NEW, 5), ALL),
+                row(
+                        "a complete file",
+                        withDataReport(primary("other", 0), NEW, 4),
+                        withDataReport(replica(REPLICA), NEW, 5),
+                        ALL),
                 row(
                         "a file that may lack the writes after its last history marker",
                         withoutWritesSinceStart(withDataReport(fenced(0), NEW, 4)),
@@ -102,7 +113,11 @@ class DataComparisonTest {
                         withoutWritesSinceStart(withDataReport(fenced(MANY_BYTES), OLD, 4)),
                         withDataReport(replica(REPLICA), NEW, 5),
                         LESS),
-                row("an old file", withDataReport(primary("other", 0), OLD, 4), withDataReport(replica(REPLICA), NEW, 5), LESS),
+                row(
+                        "an old file",
+                        withDataReport(primary("other", 0), OLD, 4),
+                        withDataReport(replica(REPLICA), NEW, 5),
+                        LESS),
                 row(
                         "an old file and some writes",
                         withDataReport(primary("other", 900), OLD, 4),
@@ -138,7 +153,11 @@ class DataComparisonTest {
                         withDataReport(primary("other", 0), null, 4),
                         withDataReport(replica(following(2, 1, false, false)), null, 600),
                         UNKNOWN),
-                row("Redis 6.2", withDataReport(primary("other", 0), null, 4), withDataReport(replica(REPLICA), null, 5), LESS),
+                row(
+                        "Redis 6.2",
+                        withDataReport(primary("other", 0), null, 4),
+                        withDataReport(replica(REPLICA), null, 5),
+                        LESS),
                 row(
                         "Redis 6.2, and many writes",
                         withDataReport(primary("other", MANY_BYTES), null, 4),
@@ -169,14 +188,22 @@ class DataComparisonTest {
                         withDataReport(elected(1), "bbbbbbbbbbbb:1:2", 4),
                         withDataReport(replica(REPLICA), OLD, 5),
                         LESS),
-                row("an elected primary whose data report is pending", withPendingDataReport(elected(1)), replica(REPLICA), AWAITED),
+                row(
+                        "an elected primary whose data report is pending",
+                        withPendingDataReport(elected(1)),
+                        replica(REPLICA),
+                        AWAITED),
                 row("an elected primary with as many keys", withPendingDataReport(elected(50)), replica(REPLICA), ALL),
                 row(
                         "an elected primary of Redis 6.2 with far fewer keys",
                         withDataReport(elected(1), null, 4),
                         withDataReport(replica(REPLICA), null, 5),
                         UNKNOWN),
-                row("a primary that has just started", withPendingDataReport(primary("other", 0)), replica(REPLICA), AWAITED),
+                row(
+                        "a primary that has just started",
+                        withPendingDataReport(primary("other", 0)),
+                        replica(REPLICA),
+                        AWAITED),
                 row("agents of an earlier release", primary("other", 0), replica(REPLICA), ALL),
                 row(
                         "agents of an earlier release, and far fewer keys",
@@ -187,7 +214,8 @@ class DataComparisonTest {
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("rows")
-    void comparesThePrimarysDataWithTheReplicas(String description, ObservedNode primary, ObservedNode replica, DataComparison expected) {
+    void comparesThePrimarysDataWithTheReplicas(
+            String description, ObservedNode primary, ObservedNode replica, DataComparison expected) {
         assertThat(DataComparison.of(primary, replica)).isEqualTo(expected);
     }
 
@@ -242,7 +270,8 @@ class DataComparisonTest {
         return Views.withData(node, report);
     }
 
-    private static Arguments row(String description, ObservedNode primary, ObservedNode replica, DataComparison expected) {
+    private static Arguments row(
+            String description, ObservedNode primary, ObservedNode replica, DataComparison expected) {
         return Arguments.of(description, primary, replica, expected);
     }
 }

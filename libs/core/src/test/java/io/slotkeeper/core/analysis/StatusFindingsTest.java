@@ -2,10 +2,10 @@ package io.slotkeeper.core.analysis;
 
 import static io.slotkeeper.core.analysis.AnalysisCode.REPLICA_DOWN;
 import static io.slotkeeper.core.analysis.AnalysisCode.SHARD_WITHOUT_REPLICA;
-import static io.slotkeeper.core.analysis.Views.following;
 import static io.slotkeeper.core.analysis.Views.down;
-import static io.slotkeeper.core.analysis.Views.shard;
+import static io.slotkeeper.core.analysis.Views.following;
 import static io.slotkeeper.core.analysis.Views.observed;
+import static io.slotkeeper.core.analysis.Views.shard;
 import static io.slotkeeper.core.analysis.Views.up;
 import static org.assertj.core.api.Assertions.assertThat;
 

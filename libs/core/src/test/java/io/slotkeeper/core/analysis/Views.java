@@ -9,8 +9,8 @@ import io.slotkeeper.core.protocol.NodeCondition;
 import io.slotkeeper.core.protocol.NodeConfig;
 import io.slotkeeper.core.protocol.NodeProblem;
 import io.slotkeeper.core.protocol.NodeRole;
-import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.slotkeeper.core.protocol.ProcessState;
+import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.slotkeeper.core.protocol.ResumePoint;
 import io.slotkeeper.core.protocol.SyncGuard;
 import io.slotkeeper.core.protocol.WriteObstacle;
@@ -209,7 +209,8 @@ public final class Views {
      * the given offset of the given history.
      */
     public static ReportedNodeState resumed(ReportedNodeState v, String history, long offset) {
-        return blockingFullSyncs(with(v, "new", v.keys(), offset - 1), v.config(), new ResumePoint(history, offset), true, false);
+        return blockingFullSyncs(
+                with(v, "new", v.keys(), offset - 1), v.config(), new ResumePoint(history, offset), true, false);
     }
 
     /** Returns the state of a primary that was elected after its start and still blocks full syncs. */
@@ -228,7 +229,8 @@ public final class Views {
         return blockingFullSyncs(v, v.config(), ResumePoint.UNKNOWN, false, false);
     }
 
-    private static ReportedNodeState blockingFullSyncs(ReportedNodeState v, NodeConfig config, ResumePoint resumed, boolean clusterOk, boolean fenced) {
+    private static ReportedNodeState blockingFullSyncs(
+            ReportedNodeState v, NodeConfig config, ResumePoint resumed, boolean clusterOk, boolean fenced) {
         return new ReportedNodeState(
                 v.id(),
                 v.runId(),

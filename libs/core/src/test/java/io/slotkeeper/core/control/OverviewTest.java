@@ -10,8 +10,8 @@ import io.slotkeeper.core.overview.NodeStatus;
 import io.slotkeeper.core.plan.ClusterSettings;
 import io.slotkeeper.core.protocol.FeatureLevel;
 import io.slotkeeper.core.protocol.Heartbeat;
-import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.slotkeeper.core.protocol.ProcessState;
+import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.slotkeeper.core.protocol.ResumePoint;
 import org.junit.jupiter.api.Test;
 
@@ -31,7 +31,8 @@ class OverviewTest {
 
         report(withClusterStateFail(Samples.primaryView(1)), 1);
         assertThat(loop.overview(NOW).ready()).isFalse();
-        assertThat(loop.overview(NOW).text()).contains("rejects clients (cluster_state:fail) until it can reach a majority of the primaries.");
+        assertThat(loop.overview(NOW).text())
+                .contains("rejects clients (cluster_state:fail) until it can reach a majority of the primaries.");
         assertThat(loop.overview(NOW).shards())
                 .extracting(status -> status.refusal().isEmpty())
                 .containsExactly(false, true);

@@ -37,7 +37,8 @@ class CatchUpTest {
 
     @Test
     void timesOutAfterOneSecondOfRefusals() {
-        assertThat(catchUp.checkTimedOutAfterRefusal(CatchUp.MAX_WAIT_NANOS - 1)).isFalse();
+        assertThat(catchUp.checkTimedOutAfterRefusal(CatchUp.MAX_WAIT_NANOS - 1))
+                .isFalse();
         assertThat(catchUp.checkTimedOutAfterRefusal(CatchUp.MAX_WAIT_NANOS)).isTrue();
     }
 

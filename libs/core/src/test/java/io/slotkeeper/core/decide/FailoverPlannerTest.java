@@ -1,10 +1,10 @@
 package io.slotkeeper.core.decide;
 
-import static io.slotkeeper.core.analysis.Views.following;
 import static io.slotkeeper.core.analysis.Views.down;
+import static io.slotkeeper.core.analysis.Views.following;
+import static io.slotkeeper.core.analysis.Views.observed;
 import static io.slotkeeper.core.analysis.Views.probedPrimary;
 import static io.slotkeeper.core.analysis.Views.shard;
-import static io.slotkeeper.core.analysis.Views.observed;
 import static io.slotkeeper.core.analysis.Views.silent;
 import static io.slotkeeper.core.analysis.Views.unkillable;
 import static io.slotkeeper.core.analysis.Views.up;
@@ -83,9 +83,12 @@ class FailoverPlannerTest {
         ObservedNode withoutHeartbeat =
                 new ObservedNode(Samples.node(3), Optional.empty(), false, false, Optional.empty(), Optional.empty());
 
-        assertThat(skip(shard(down(1), at(2, 990), withoutHeartbeat), NO_OBSTACLES)).isEqualTo(SkipReason.REPLICA_AWAITED);
-        assertThat(decide(shard(down(1), at(2, 1000), withoutHeartbeat), NO_OBSTACLES)).isInstanceOf(Decision.Promote.class);
-        assertThat(decide(shard(down(1), at(2, 990), silent(3, false)), NO_OBSTACLES)).isInstanceOf(Decision.Promote.class);
+        assertThat(skip(shard(down(1), at(2, 990), withoutHeartbeat), NO_OBSTACLES))
+                .isEqualTo(SkipReason.REPLICA_AWAITED);
+        assertThat(decide(shard(down(1), at(2, 1000), withoutHeartbeat), NO_OBSTACLES))
+                .isInstanceOf(Decision.Promote.class);
+        assertThat(decide(shard(down(1), at(2, 990), silent(3, false)), NO_OBSTACLES))
+                .isInstanceOf(Decision.Promote.class);
         assertThat(decide(shard(down(1), at(2, 990), down(3)), NO_OBSTACLES)).isInstanceOf(Decision.Promote.class);
     }
 
@@ -99,7 +102,8 @@ class FailoverPlannerTest {
 
     @Test
     void shardGuardsBlockAFailover() {
-        assertThat(skip(shard(ShardState.FAILING_OVER, down(1), up(2)), NO_OBSTACLES)).isEqualTo(SkipReason.ELECTION_OPEN);
+        assertThat(skip(shard(ShardState.FAILING_OVER, down(1), up(2)), NO_OBSTACLES))
+                .isEqualTo(SkipReason.ELECTION_OPEN);
         ShardView crashed = shard(down(1), up(2));
         assertThat(skip(crashed, guards(OptionalLong.of(999), Set.of()))).isEqualTo(SkipReason.MIN_INTERVAL);
         assertThat(decide(crashed, guards(OptionalLong.of(1000), Set.of()))).isInstanceOf(Decision.Promote.class);
@@ -156,7 +160,8 @@ class FailoverPlannerTest {
     void reportsEveryExclusionReason() {
         assertThat(exclusion(silent(2, true))).isEqualTo(Exclusion.AGENT_SILENT);
         assertThat(exclusion(down(2))).isEqualTo(Exclusion.NOT_UP);
-        assertThat(exclusion(observed(2, ProcessState.UP, Samples.primaryView(2)))).isEqualTo(Exclusion.NOT_A_REPLICA);
+        assertThat(exclusion(observed(2, ProcessState.UP, Samples.primaryView(2))))
+                .isEqualTo(Exclusion.NOT_A_REPLICA);
         assertThat(exclusion(observed(2, ProcessState.UP, following(2, 9, true, true))))
                 .isEqualTo(Exclusion.FOLLOWS_ANOTHER);
         assertThat(exclusion(observed(2, ProcessState.UP, following(2, 1, true, false))))

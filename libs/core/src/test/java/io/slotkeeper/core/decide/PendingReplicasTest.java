@@ -1,12 +1,12 @@
 package io.slotkeeper.core.decide;
 
-import static io.slotkeeper.core.analysis.Views.withPendingDataReport;
-import static io.slotkeeper.core.analysis.Views.following;
 import static io.slotkeeper.core.analysis.Views.down;
-import static io.slotkeeper.core.analysis.Views.shard;
+import static io.slotkeeper.core.analysis.Views.following;
 import static io.slotkeeper.core.analysis.Views.observed;
+import static io.slotkeeper.core.analysis.Views.shard;
 import static io.slotkeeper.core.analysis.Views.silent;
 import static io.slotkeeper.core.analysis.Views.view;
+import static io.slotkeeper.core.analysis.Views.withPendingDataReport;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slotkeeper.core.analysis.ObservedNode;

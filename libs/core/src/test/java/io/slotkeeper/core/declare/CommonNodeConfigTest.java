@@ -36,14 +36,16 @@ class CommonNodeConfigTest {
                 .containsOnlyKeys("user:app", "setting:notify-keyspace-events")
                 .containsEntry("setting:notify-keyspace-events", "");
         assertThat(common.text())
-                .isEqualTo(
-                        " Identical on all nodes, and from now on managed for all current and future nodes:" + " setting notify-keyspace-events, ACL user 'app'."
-                                + " Left unmanaged (different between nodes, or not manageable):" + " setting timeout, ACL user 'old'.");
+                .isEqualTo(" Identical on all nodes, and from now on managed for all current and future nodes:"
+                        + " setting notify-keyspace-events, ACL user 'app'."
+                        + " Left unmanaged (different between nodes, or not manageable):"
+                        + " setting timeout, ACL user 'old'.");
     }
 
     @Test
     void valuesThatCannotBeManagedAreListedAsUnmanaged() {
-        List<NodeLocalConfig> nodes = List.of(node(Map.of("user:app", "on (+get)")), node(Map.of("user:app", "on (+get)")));
+        List<NodeLocalConfig> nodes =
+                List.of(node(Map.of("user:app", "on (+get)")), node(Map.of("user:app", "on (+get)")));
         assertThat(CommonNodeConfig.of(nodes, (name, value) -> !value.contains("(")))
                 .satisfies(common -> assertThat(common.identical()).isEmpty())
                 .satisfies(common -> assertThat(common.unmanaged()).containsExactly("user:app"));

@@ -70,7 +70,8 @@ class HeartbeatPacerTest {
     @Test
     void aProbeThatTimedOutCountsAsAChange() {
         report(1, ProcessState.UP);
-        reportUnanswered(40_000, 1000 * pacer.probeTimeoutMillis(40_000_000_000L).orElseThrow());
+        reportUnanswered(
+                40_000, 1000 * pacer.probeTimeoutMillis(40_000_000_000L).orElseThrow());
 
         assertThat(intervalMillis(LeaseTiming.defaults(), 40_100)).isEqualTo(100);
     }

@@ -21,7 +21,8 @@ class LeaderConnectivityCheckTest {
 
     @Test
     void theBestConnectedCoordinatorIsChosenAfterEnoughRounds() {
-        assertThat(successors(LeaderConnectivityCheck.ROUNDS - 1, Map.of("c2", 6, "c3", 4))).isEmpty();
+        assertThat(successors(LeaderConnectivityCheck.ROUNDS - 1, Map.of("c2", 6, "c3", 4)))
+                .isEmpty();
         assertThat(successors(2, Map.of("c2", 6, "c3", 4))).containsExactly("c2");
     }
 
@@ -35,7 +36,8 @@ class LeaderConnectivityCheckTest {
     void aRoundWithoutRepliesResetsTheCount() {
         successors(LeaderConnectivityCheck.ROUNDS - 1, Map.of("c2", 6));
         successors(1, Map.of());
-        assertThat(successors(LeaderConnectivityCheck.ROUNDS - 1, Map.of("c2", 6))).isEmpty();
+        assertThat(successors(LeaderConnectivityCheck.ROUNDS - 1, Map.of("c2", 6)))
+                .isEmpty();
     }
 
     private List<String> successors(int rounds, Map<String, Integer> others) {

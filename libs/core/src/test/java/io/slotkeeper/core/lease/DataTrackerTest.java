@@ -4,16 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slotkeeper.core.analysis.Views;
 import io.slotkeeper.core.map.NodeId;
+import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.DataReport;
-import io.slotkeeper.core.protocol.PeerLeaseRequest;
-import io.slotkeeper.core.protocol.ReplicationHistory;
-import io.slotkeeper.core.protocol.TopologyAnomalies;
 import io.slotkeeper.core.protocol.NodeConfig;
 import io.slotkeeper.core.protocol.NodeRole;
-import io.slotkeeper.core.protocol.ReportedNodeState;
-import io.slotkeeper.core.protocol.AgentCommand;
+import io.slotkeeper.core.protocol.PeerLeaseRequest;
 import io.slotkeeper.core.protocol.ReplicaRequirement;
+import io.slotkeeper.core.protocol.ReplicationHistory;
+import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.slotkeeper.core.protocol.ResumePoint;
+import io.slotkeeper.core.protocol.TopologyAnomalies;
 import io.slotkeeper.core.slot.SlotSet;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -31,7 +31,8 @@ class DataTrackerTest {
         "an RDB from before a promotion, bbbbbbbbbbbb, 901, true",
         "a file with no replication ID,  '',           -1,  false",
     })
-    void detectsAProcessThatRestartedWithOlderData(String description, String rdbHistory, long firstMissing, boolean older) {
+    void detectsAProcessThatRestartedWithOlderData(
+            String description, String rdbHistory, long firstMissing, boolean older) {
         DataTracker tracker = new DataTracker();
         tracker.onProbe(view("run-1", HISTORY, ResumePoint.UNKNOWN));
         tracker.onProbe(view("run-2", "cccccccccccc", new ResumePoint(rdbHistory, firstMissing)));
@@ -42,7 +43,8 @@ class DataTrackerTest {
     /** Redis 6.2 has no functions, and it stores no replication ID in the RDB of a primary. */
     @ParameterizedTest(name = "{0}")
     @CsvSource({"a file with no replication ID, '', -1, true", "the RDB of a clean shutdown, aaaaaaaaaaaa, 901, false"})
-    void withoutAReplicationHistoryOnlyTheRdbCanVerifyARestart(String description, String rdbHistory, long firstMissing, boolean older) {
+    void withoutAReplicationHistoryOnlyTheRdbCanVerifyARestart(
+            String description, String rdbHistory, long firstMissing, boolean older) {
         DataTracker tracker = new DataTracker();
         tracker.onProbe(view("run-1", HISTORY, ResumePoint.UNKNOWN));
         tracker.onDataRead(new DataReport("a1", "run-1", HISTORY, Optional.empty(), 1, -1, 0, ""), 900);
@@ -101,7 +103,8 @@ class DataTrackerTest {
         "idle for a second,    PRIMARY, 900, 1000, true",
         "on a replica,         REPLICA, 950, 900,  false",
     })
-    void aMarkerFollowsAWriteWithinHalfASecond(String description, NodeRole role, long offset, long millis, boolean due) {
+    void aMarkerFollowsAWriteWithinHalfASecond(
+            String description, NodeRole role, long offset, long millis, boolean due) {
         DataTracker tracker = new DataTracker();
         tracker.onProbe(view("run-1", HISTORY, ResumePoint.UNKNOWN, role, 900));
         tracker.onDataRead(report(tracker.nextHistory(HISTORY, 900)), 900);
@@ -140,13 +143,15 @@ class DataTrackerTest {
         "the file has a newer marker,                   2000, 40, 40, false",
         "the link was up again after the last read,    2000,  0, 40, true",
     })
-    void aReplicaKnowsWhetherAFileMayLackItsWrites(String description, long fileAt, long bytesAtRead, long now, boolean more) {
+    void aReplicaKnowsWhetherAFileMayLackItsWrites(
+            String description, long fileAt, long bytesAtRead, long now, boolean more) {
         ReplicationHistory marked = ReplicationHistory.NONE.advancedTo(HISTORY, 900, 1);
         long end = 900 + HistoryMarker.bytes(marked);
         ReportedNodeState cutOff = Views.following(2, 1, false, true);
         DataTracker tracker = new DataTracker();
         tracker.onProbe(Views.with(cutOff, HISTORY, 50, end + bytesAtRead));
-        tracker.onDataRead(new DataReport("a2", cutOff.runId(), HISTORY, Optional.of(marked), 60, 1, 0, ""), end + bytesAtRead);
+        tracker.onDataRead(
+                new DataReport("a2", cutOff.runId(), HISTORY, Optional.of(marked), 60, 1, 0, ""), end + bytesAtRead);
         tracker.onProbe(Views.with(cutOff, HISTORY, 50, end + now));
 
         String file = ReplicationHistory.NONE.advancedTo(HISTORY, fileAt, 1).text();
@@ -162,7 +167,8 @@ class DataTrackerTest {
         return view(runId, history, resumed, NodeRole.PRIMARY, 900);
     }
 
-    private static ReportedNodeState view(String runId, String history, ResumePoint resumed, NodeRole role, long offset) {
+    private static ReportedNodeState view(
+            String runId, String history, ResumePoint resumed, NodeRole role, long offset) {
         return new ReportedNodeState(
                 new NodeId("0".repeat(39) + "1"),
                 runId,

@@ -89,7 +89,9 @@ class LeaseGrantsTest {
         assertThat(grants.isExpired("a1", at(9000 + EXPIRED_MILLIS - 1))).isFalse();
         assertThat(grants.remainingMillis("a1", at(9000 + EXPIRED_MILLIS - 1))).isEqualTo(1);
         assertThat(grants.isExpired("a1", at(9000 + EXPIRED_MILLIS))).isTrue();
-        assertThat(grants.isExpired("a2", at(9000))).as("an agent that never had a lease").isTrue();
+        assertThat(grants.isExpired("a2", at(9000)))
+                .as("an agent that never had a lease")
+                .isTrue();
     }
 
     /** A lease of 4 s has expired after 4 s, plus 1 s for the fence, plus the allowed clock drift. */

@@ -3,8 +3,8 @@ package io.slotkeeper.core.lease;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slotkeeper.core.fixture.Samples;
-import io.slotkeeper.core.protocol.LeasePeer;
 import io.slotkeeper.core.protocol.LeaseGrant;
+import io.slotkeeper.core.protocol.LeasePeer;
 import io.slotkeeper.core.protocol.LeaseTiming;
 import java.util.ArrayList;
 import java.util.List;
@@ -62,8 +62,8 @@ abstract class LeaseKeeperFixture {
         List.copyOf(effects).stream()
                 .filter(LeaseEffect.MeasureCpuWait.class::isInstance)
                 .map(measure -> ((LeaseEffect.MeasureCpuWait) measure).runId())
-                .forEach(run -> effects.addAll(
-                        keeper.step(new LeaseEvent.CpuWaitMeasured(run, cpuWaitMillis * 1_000_000), millis * 1_000_000)));
+                .forEach(run -> effects.addAll(keeper.step(
+                        new LeaseEvent.CpuWaitMeasured(run, cpuWaitMillis * 1_000_000), millis * 1_000_000)));
         return effects;
     }
 }

@@ -3,9 +3,9 @@ package io.slotkeeper.core.lease;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slotkeeper.core.fixture.Samples;
-import io.slotkeeper.core.protocol.LeasePeer;
 import io.slotkeeper.core.protocol.Guard;
 import io.slotkeeper.core.protocol.LeaseGrant;
+import io.slotkeeper.core.protocol.LeasePeer;
 import io.slotkeeper.core.protocol.LeaseTiming;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -59,7 +59,9 @@ class LeaseKeeperTest extends LeaseKeeperFixture {
         probePrimary("x", 0);
         grant(1, "x", 0, 10);
         LeasePeer withoutAddress = new LeasePeer(R3.node(), "", 0);
-        step(new LeaseEvent.Granted(new LeaseGrant(2, "s1", 200_000_000, "x", TIMING, List.of(R2, withoutAddress))), 210);
+        step(
+                new LeaseEvent.Granted(new LeaseGrant(2, "s1", 200_000_000, "x", TIMING, List.of(R2, withoutAddress))),
+                210);
 
         assertThat(peerLeaseRequest(tick(800)).peers()).containsExactly(R2, R3);
     }
@@ -203,7 +205,9 @@ class LeaseKeeperTest extends LeaseKeeperFixture {
         assertThat(tick(1100)).contains(new LeaseEffect.Fence());
 
         step(promotion(1200, 2100), 1200);
-        assertThat(keeper.mayServe(2_100_000_000L)).as("after a newer Promote command").isTrue();
+        assertThat(keeper.mayServe(2_100_000_000L))
+                .as("after a newer Promote command")
+                .isTrue();
     }
 
     private static LeaseEvent promotion(long readMillis, long notAfterMillis) {

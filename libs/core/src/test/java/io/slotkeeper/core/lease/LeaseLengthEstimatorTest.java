@@ -31,7 +31,9 @@ class LeaseLengthEstimatorTest {
         renew("i1", 501);
         assertThat(estimator.desiredMillis()).isEqualTo(2000);
         renew("i1", 900);
-        assertThat(estimator.desiredMillis()).as("on time for a lease of two seconds").isEqualTo(2000);
+        assertThat(estimator.desiredMillis())
+                .as("on time for a lease of two seconds")
+                .isEqualTo(2000);
         for (int i = 0; i < 10; i++) {
             renew("i1", 5000);
         }
@@ -80,7 +82,8 @@ class LeaseLengthEstimatorTest {
 
     @Test
     void aNewLeaderStartsWithTheLeaseFromTheLog() {
-        assertThat(new LeaseLengthEstimator(1000, 4000, at(0), at(0)).desiredMillis()).isEqualTo(4000);
+        assertThat(new LeaseLengthEstimator(1000, 4000, at(0), at(0)).desiredMillis())
+                .isEqualTo(4000);
     }
 
     private void renewSteadily(long millis) {

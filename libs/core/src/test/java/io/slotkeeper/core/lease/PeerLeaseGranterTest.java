@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slotkeeper.core.analysis.Views;
 import io.slotkeeper.core.fixture.Samples;
+import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.DataReport;
+import io.slotkeeper.core.protocol.LeaseTiming;
 import io.slotkeeper.core.protocol.PeerLeaseReply;
 import io.slotkeeper.core.protocol.PeerLeaseRequest;
-import io.slotkeeper.core.protocol.LeaseTiming;
 import io.slotkeeper.core.protocol.ReplicationHistory;
 import io.slotkeeper.core.protocol.ReportedNodeState;
-import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.slot.SlotSet;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -92,8 +92,8 @@ class PeerLeaseGranterTest {
     }
 
     private PeerLeaseReply answerFenced(long theirs, ReportedNodeState view, long own) {
-        PeerLeaseRequest request =
-                new PeerLeaseRequest(1, Samples.id(2), Samples.id(1), "x", TIMING, Optional.of(theirs), Optional.empty());
+        PeerLeaseRequest request = new PeerLeaseRequest(
+                1, Samples.id(2), Samples.id(1), "x", TIMING, Optional.of(theirs), Optional.empty());
         Optional<ReplicationHistory> history = Optional.of(ReplicationHistory.parse("aaaaaaaaaaaa:900:" + own));
         data.onDataRead(new DataReport("a2", view.runId(), view.replicationId(), history, 60, 1, 0, ""), view.offset());
         return granter.answer(PeerLeaseRequest.decode(request.encode()), Optional.of(view), data, 0);

@@ -31,7 +31,8 @@ class SlotMapTest {
         Shard greedy = withSlots(s2(), SlotSet.parse("8191-16383"));
         assertThatThrownBy(() -> two.apply(delta(2, greedy)))
                 .hasMessageContaining("slot 8191 has two owners: s1 and s2");
-        assertThatThrownBy(() -> SlotMap.of(1, List.of(s1(), s1()), List.of())).hasMessageContaining("s1 appears twice");
+        assertThatThrownBy(() -> SlotMap.of(1, List.of(s1(), s1()), List.of()))
+                .hasMessageContaining("s1 appears twice");
     }
 
     @Test

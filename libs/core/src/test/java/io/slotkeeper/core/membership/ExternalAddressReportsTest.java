@@ -11,9 +11,9 @@ import io.slotkeeper.core.map.Address;
 import io.slotkeeper.core.options.ControlOptions;
 import io.slotkeeper.core.plan.ClusterSettings;
 import io.slotkeeper.core.protocol.AgentReport;
+import io.slotkeeper.core.protocol.ExternalAddressReport;
 import io.slotkeeper.core.protocol.FeatureLevel;
 import io.slotkeeper.core.protocol.Heartbeat;
-import io.slotkeeper.core.protocol.ExternalAddressReport;
 import io.slotkeeper.core.protocol.ProcessState;
 import io.slotkeeper.core.record.ExternalAddressChanged;
 import java.util.List;
@@ -57,13 +57,16 @@ class ExternalAddressReportsTest {
     @Test
     void aNewAddressIsProposedOnce() {
         becomeLeader();
-        assertThat(proposedAfter("a1", EXTERNAL)).containsExactly(new ExternalAddressChanged("a1", EXTERNAL, Samples.AT));
+        assertThat(proposedAfter("a1", EXTERNAL))
+                .containsExactly(new ExternalAddressChanged("a1", EXTERNAL, Samples.AT));
         assertThat(proposedAfter("a1", EXTERNAL))
                 .as("while the first proposal is pending")
                 .isEmpty();
         ExternalAddressChanged record = new ExternalAddressChanged("a1", EXTERNAL, Samples.AT);
         loop.step(new ControlEvent.RecordApplied(record, record.applyTo(loop.state())), NOW);
-        assertThat(proposedAfter("a1", EXTERNAL)).as("after the address is committed").isEmpty();
+        assertThat(proposedAfter("a1", EXTERNAL))
+                .as("after the address is committed")
+                .isEmpty();
         assertThat(proposedAfter("a1", Optional.empty()))
                 .as("when the address is removed")
                 .hasSize(1);

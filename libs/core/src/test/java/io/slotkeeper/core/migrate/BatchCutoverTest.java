@@ -9,16 +9,16 @@ import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.operation.MoveSettings;
-import io.slotkeeper.core.operation.SlotBatch;
 import io.slotkeeper.core.operation.Operation;
 import io.slotkeeper.core.operation.OperationKind;
 import io.slotkeeper.core.operation.OperationPlan;
 import io.slotkeeper.core.operation.OperationState;
+import io.slotkeeper.core.operation.SlotBatch;
 import io.slotkeeper.core.options.MigrationOptions;
 import io.slotkeeper.core.protocol.DataReport;
 import io.slotkeeper.core.protocol.HistoryFork;
-import io.slotkeeper.core.protocol.ReplicationPosition;
 import io.slotkeeper.core.protocol.ReplicationHistory;
+import io.slotkeeper.core.protocol.ReplicationPosition;
 import io.slotkeeper.core.record.Election;
 import io.slotkeeper.core.record.ElectionKind;
 import io.slotkeeper.core.record.OperationStarted;
@@ -193,7 +193,9 @@ class BatchCutoverTest {
         runUntilCutover();
         port.down.add(target().id());
         runSteps(100);
-        assertThat(migrator.isInCutover("s2")).as("only the source has cut over").isFalse();
+        assertThat(migrator.isInCutover("s2"))
+                .as("only the source has cut over")
+                .isFalse();
 
         port.down.clear();
         while (port.pending.stream().noneMatch(command -> command.description().contains("sourceOnly=false"))) {
@@ -216,7 +218,9 @@ class BatchCutoverTest {
                 < 2) {
             runSteps(1);
         }
-        assertThat(slots.stream().filter(successor.keys::containsKey)).isNotEmpty().hasSizeLessThan(slots.size());
+        assertThat(slots.stream().filter(successor.keys::containsKey))
+                .isNotEmpty()
+                .hasSizeLessThan(slots.size());
         replaceTheLeader();
         runSteps(600);
 
@@ -296,7 +300,9 @@ class BatchCutoverTest {
         runSteps(600);
 
         assertThat(firstRestore())
-                .contains((same ? ReplicationPosition.of(history, 0) : new ReplicationPosition(8, FakePort.COPIED.offset()))
+                .contains((same
+                                ? ReplicationPosition.of(history, 0)
+                                : new ReplicationPosition(8, FakePort.COPIED.offset()))
                         .toString());
     }
 
@@ -306,8 +312,8 @@ class BatchCutoverTest {
     void theReplicationHistoryOfARestartedTargetShowsWhetherItHadAllKeys(String storedHistory, boolean proves) {
         runUntilTargetOwnsSlots();
         String history = "00000000000a";
-        port.data =
-                Optional.of(new DataReport("a2", "run", history, Optional.of(ReplicationHistory.parse(storedHistory)), 1, -1, 0, ""));
+        port.data = Optional.of(new DataReport(
+                "a2", "run", history, Optional.of(ReplicationHistory.parse(storedHistory)), 1, -1, 0, ""));
         replaceTheLeader();
         runSteps(600);
 
@@ -322,7 +328,8 @@ class BatchCutoverTest {
         SlotSet slots = runUntilCutover();
         migrator.reconcile();
         Node successor = replaceTheTargetsPrimary();
-        Node owner = owns ? successor : port.state.map().shard("s1").orElseThrow().primary();
+        Node owner =
+                owns ? successor : port.state.map().shard("s1").orElseThrow().primary();
         slots.stream().forEach(slot -> port.node(successor.id()).owners.put(slot, owner.id()));
 
         runSteps(600);

@@ -7,14 +7,14 @@ import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.map.ShardState;
 import io.slotkeeper.core.map.SlotMove;
-import io.slotkeeper.core.operation.SlotBatch;
 import io.slotkeeper.core.operation.Operation;
 import io.slotkeeper.core.operation.OperationStatus;
+import io.slotkeeper.core.operation.SlotBatch;
+import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.DataReport;
 import io.slotkeeper.core.protocol.Endpoint;
 import io.slotkeeper.core.protocol.FeatureLevel;
 import io.slotkeeper.core.protocol.OpenSlotGroup;
-import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.record.ApplyOutcome;
 import io.slotkeeper.core.record.ClusterState;
 import io.slotkeeper.core.record.ProposalSubject;
@@ -219,7 +219,8 @@ final class FakePort extends FakeSlotNodes implements MigrationPort {
     }
 
     @Override
-    public void sendCommand(Node node, String shard, AgentCommand command, long timeoutMillis, Consumer<Result> callback) {
+    public void sendCommand(
+            Node node, String shard, AgentCommand command, long timeoutMillis, Consumer<Result> callback) {
         pending.add(new Pending(
                 node.agent() + " " + command,
                 () -> {

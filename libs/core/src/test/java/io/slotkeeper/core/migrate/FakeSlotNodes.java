@@ -8,16 +8,16 @@ import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.migrate.MigrationPort.Result;
 import io.slotkeeper.core.operation.SlotBatch;
+import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.CopyStep;
 import io.slotkeeper.core.protocol.HistoryFork;
-import io.slotkeeper.core.protocol.ReplicationPosition;
 import io.slotkeeper.core.protocol.KeysLeft;
 import io.slotkeeper.core.protocol.MigrationTraits;
 import io.slotkeeper.core.protocol.MoveStats;
-import io.slotkeeper.core.protocol.AgentCommand;
+import io.slotkeeper.core.protocol.ReplicationPosition;
 import io.slotkeeper.core.protocol.ScanStats;
-import io.slotkeeper.core.protocol.SlotStateChange;
 import io.slotkeeper.core.protocol.SlotCommand;
+import io.slotkeeper.core.protocol.SlotStateChange;
 import io.slotkeeper.core.record.ClusterState;
 import io.slotkeeper.core.slot.SlotSet;
 import java.util.HashMap;
@@ -217,7 +217,8 @@ class FakeSlotNodes {
     /** Crashes a primary, which also cancels its atomic migrations. */
     void crash(NodeId id) {
         down.add(id);
-        atomicMigrations.values()
+        atomicMigrations
+                .values()
                 .removeIf(command -> command.target().id().equals(id)
                         || command.slots().stream()
                                 .anyMatch(slot -> id.equals(nodes.get(id).owners.get(slot))));
@@ -365,8 +366,8 @@ class FakeSlotNodes {
         // been announced by then.
         state.operations()
                 .batches()
-                .filter(w -> w.state() == SlotBatch.State.SWITCHED
-                        && w.move().from().equals(shard))
+                .filter(w ->
+                        w.state() == SlotBatch.State.SWITCHED && w.move().from().equals(shard))
                 .forEach(w -> takeOver(
                         state.map().shard(w.move().to()).orElseThrow().primary().id(),
                         w.move().slots()));

@@ -22,7 +22,8 @@ class ImportExpiryTest {
         "7.2.4,  REPLICA, .fffffff, ........",
         "7.0.15, PRIMARY, .fffffff, ........"
     })
-    void importsAreCancelledWhileAValkeyPrimaryStaysFenced(String version, NodeRole role, String fenced, String expected) {
+    void importsAreCancelledWhileAValkeyPrimaryStaysFenced(
+            String version, NodeRole role, String fenced, String expected) {
         ImportExpiry expiry = new ImportExpiry(0);
         StringBuilder due = new StringBuilder();
         for (int second = 0; second < fenced.length(); second++) {

@@ -110,7 +110,9 @@ class InterruptedMigrationTest extends MigrationFixture {
                 }
                 migrator.reconcile();
                 port.step(random, 0.05);
-                assertThat(port.keysEverywhere(SlotSet.parse(SLOTS))).as(traceTail()).isEqualTo(10 * FakePort.KEYS_PER_SLOT);
+                assertThat(port.keysEverywhere(SlotSet.parse(SLOTS)))
+                        .as(traceTail())
+                        .isEqualTo(10 * FakePort.KEYS_PER_SLOT);
             }
             checkMoved();
         });

@@ -9,9 +9,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.slotkeeper.core.context.OpenSlots;
 import io.slotkeeper.core.fixture.Samples;
 import io.slotkeeper.core.map.Shard;
-import io.slotkeeper.core.operation.SlotBatch;
 import io.slotkeeper.core.operation.OperationState;
 import io.slotkeeper.core.operation.OperationStatus;
+import io.slotkeeper.core.operation.SlotBatch;
 import io.slotkeeper.core.record.Election;
 import io.slotkeeper.core.record.ElectionAborted;
 import io.slotkeeper.core.record.ElectionKind;
@@ -348,9 +348,11 @@ class MigratorFaultsTest extends MigrationFixture {
     @Test
     void newPrimariesGetSlotStatesOnlyForOpenSlots() {
         var state = Samples.migrating();
-        assertThat(OpenSlots.slotStatesOf(state, "s1", id(2)).stream().map(m -> m.kind() + " " + m.slots() + " " + m.node()))
+        assertThat(OpenSlots.slotStatesOf(state, "s1", id(2)).stream()
+                        .map(m -> m.kind() + " " + m.slots() + " " + m.node()))
                 .containsExactly("NODE 0-63 " + id(4), "MIGRATING 64-127 " + id(4));
-        assertThat(OpenSlots.slotStatesOf(state, "s2", id(5)).stream().map(m -> m.kind() + " " + m.slots() + " " + m.node()))
+        assertThat(OpenSlots.slotStatesOf(state, "s2", id(5)).stream()
+                        .map(m -> m.kind() + " " + m.slots() + " " + m.node()))
                 .containsExactly("NODE 0-63 " + id(5), "IMPORTING 64-127 " + id(1));
         assertThat(OpenSlots.underMigration(state)).isEqualTo(SlotSet.parse("0-127"));
     }

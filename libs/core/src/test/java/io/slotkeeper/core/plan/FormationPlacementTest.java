@@ -132,7 +132,10 @@ class FormationPlacementTest {
 
         assertThat(shards).extracting(shard -> shard.primary().zone()).containsExactly("a", "b", "a", "b", "a", "b");
         List<Node> oneZone = List.of(node(20, "A1", "a"), node(21, "A2", "a"), node(22, "A3", "a"));
-        assertThat(FormationPlacement.planAdditionalShard(1, oneZone, shards).get(0).host()).isEqualTo("A1");
+        assertThat(FormationPlacement.planAdditionalShard(1, oneZone, shards)
+                        .get(0)
+                        .host())
+                .isEqualTo("A1");
     }
 
     @Test

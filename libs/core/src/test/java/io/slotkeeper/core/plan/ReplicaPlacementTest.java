@@ -26,7 +26,9 @@ class ReplicaPlacementTest {
         assertThat(ReplicaPlacement.shardWithFewestReplicas(map, List.of(node(3, "A"), node(4, "C"))))
                 .map(Shard::id)
                 .contains("s1");
-        assertThat(ReplicaPlacement.shardWithFewestReplicas(map, List.of())).map(Shard::id).contains("s1");
+        assertThat(ReplicaPlacement.shardWithFewestReplicas(map, List.of()))
+                .map(Shard::id)
+                .contains("s1");
     }
 
     @Test

@@ -55,11 +55,15 @@ class CommandGuardTest {
     @Test
     void acceptsANewGenerationAndRefusesThePreviousOne() {
         assertThat(check(400, "s1", 90, NEVER, 0)).isEmpty();
-        assertThat(check(FencingToken.of(7, 1), "s1", FencingToken.of(7, 1), NEVER, 0)).isEmpty();
-        assertThat(check(FencingToken.of(7, 2), "s1", FencingToken.of(7, 2), NEVER, 0)).isEmpty();
+        assertThat(check(FencingToken.of(7, 1), "s1", FencingToken.of(7, 1), NEVER, 0))
+                .isEmpty();
+        assertThat(check(FencingToken.of(7, 2), "s1", FencingToken.of(7, 2), NEVER, 0))
+                .isEmpty();
         assertThat(check(401, "s1", 91, NEVER, 0)).contains(Result.REFUSED_STALE);
-        assertThat(check(FencingToken.of(8, 1), "s1", FencingToken.of(8, 1), NEVER, 0)).isEmpty();
-        assertThat(check(FencingToken.of(7, 3), "s1", FencingToken.of(7, 3), NEVER, 0)).contains(Result.REFUSED_STALE);
+        assertThat(check(FencingToken.of(8, 1), "s1", FencingToken.of(8, 1), NEVER, 0))
+                .isEmpty();
+        assertThat(check(FencingToken.of(7, 3), "s1", FencingToken.of(7, 3), NEVER, 0))
+                .contains(Result.REFUSED_STALE);
     }
 
     @Test
@@ -90,8 +94,10 @@ class CommandGuardTest {
         assertThat(check(promote, before, 0)).isEmpty();
         assertThat(check(new SlotCommand.SetSlots(List.of()), before, 0)).contains(Result.REFUSED_STALE);
         assertThat(check(new AgentCommand.Fence(), before, 0)).isEmpty();
-        assertThat(check(new AgentCommand.Yield(), new Guard(1, "s2", 4, NEVER), 0)).isEmpty();
-        assertThat(check(new AgentCommand.Yield(), new Guard(1, "s1", 5, NEVER), 0)).isEmpty();
+        assertThat(check(new AgentCommand.Yield(), new Guard(1, "s2", 4, NEVER), 0))
+                .isEmpty();
+        assertThat(check(new AgentCommand.Yield(), new Guard(1, "s1", 5, NEVER), 0))
+                .isEmpty();
     }
 
     @Test
@@ -103,7 +109,9 @@ class CommandGuardTest {
 
         assertThat(check(2, "", 0, NEVER, 0)).isEmpty();
         GuardedCommand second = new GuardedCommand(7, new Guard(2, "s1", 1, NEVER), new AgentCommand.Fence());
-        assertThat(guard.tryRemember(second)).as("a new leader restarts the command IDs").isTrue();
+        assertThat(guard.tryRemember(second))
+                .as("a new leader restarts the command IDs")
+                .isTrue();
         assertThat(guard.check(second, 0)).isEmpty();
         assertThat(guard.tryRemember(second)).isFalse();
     }

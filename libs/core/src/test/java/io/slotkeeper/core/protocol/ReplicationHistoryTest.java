@@ -40,14 +40,19 @@ class ReplicationHistoryTest {
 
     @Test
     void advancesTheOffsetAndAddsAPointForANewReplicationId() {
-        ReplicationHistory first = ReplicationHistory.NONE.advancedTo(A + "0123", 5, 1).advancedTo(A + "0123", 9, 1);
+        ReplicationHistory first =
+                ReplicationHistory.NONE.advancedTo(A + "0123", 5, 1).advancedTo(A + "0123", 9, 1);
         assertThat(first.text()).isEqualTo(A + ":9:1");
         assertThat(first.advancedTo(B + "0123", 12, 2).text()).isEqualTo(A + ":9:1 " + B + ":12:2");
     }
 
     @Test
     void anAgentThatKnowsNoElectionKeepsTheEpochOfTheData() {
-        assertThat(ReplicationHistory.NONE.advancedTo(A, 5, 3).advancedTo(B, 7, 0).text()).isEqualTo(A + ":5:3 " + B + ":7:3");
+        assertThat(ReplicationHistory.NONE
+                        .advancedTo(A, 5, 3)
+                        .advancedTo(B, 7, 0)
+                        .text())
+                .isEqualTo(A + ":5:3 " + B + ":7:3");
     }
 
     @Test
@@ -66,11 +71,13 @@ class ReplicationHistoryTest {
     @Test
     void isParsedFromSurroundingText() {
         long takenOver = FencingToken.of(1_766_237_569, 3);
-        ReplicationHistory history = ReplicationHistory.NONE.advancedTo(A, 5, 1).advancedTo(B, 7, 2).advancedTo(C, 8, takenOver);
+        ReplicationHistory history =
+                ReplicationHistory.NONE.advancedTo(A, 5, 1).advancedTo(B, 7, 2).advancedTo(C, 8, takenOver);
         assertThat(ReplicationHistory.parse("-- old data\nreturn '" + history.text() + "' end)"))
                 .isEqualTo(history);
         ReplicationHistory survivor = history.withSurvivedElection(takenOver + 1);
-        assertThat(ReplicationHistory.parse("return '" + survivor.text() + "' end)")).isEqualTo(survivor);
+        assertThat(ReplicationHistory.parse("return '" + survivor.text() + "' end)"))
+                .isEqualTo(survivor);
         assertThat(ReplicationHistory.parse("")).isEqualTo(ReplicationHistory.NONE);
     }
 
@@ -160,6 +167,7 @@ class ReplicationHistoryTest {
     }
 
     private static ReplicationHistory history(String text) {
-        return ReplicationHistory.parse(text.replace("A:", A + ":").replace("B:", B + ":").replace("C:", C + ":"));
+        return ReplicationHistory.parse(
+                text.replace("A:", A + ":").replace("B:", B + ":").replace("C:", C + ":"));
     }
 }

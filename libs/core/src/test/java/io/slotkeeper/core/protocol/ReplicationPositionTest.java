@@ -25,12 +25,14 @@ class ReplicationPositionTest {
     void aPromotedReplicaContainsThePositionsThatItReceived() {
         assertThat(POSITION.isIn(CURRENT, 5000, new ResumePoint(FORMER, 1001))).isTrue();
         assertThat(POSITION.isIn(CURRENT, 5000, new ResumePoint(FORMER, 1000))).isFalse();
-        assertThat(POSITION.isIn(CURRENT, 5000, new ResumePoint("c".repeat(40), 5000))).isFalse();
+        assertThat(POSITION.isIn(CURRENT, 5000, new ResumePoint("c".repeat(40), 5000)))
+                .isFalse();
     }
 
     @Test
     void aForkTranslatesPositionsBeforeIt() {
-        HistoryFork fork = HistoryFork.of(CURRENT, new ResumePoint(FORMER, 1001)).orElseThrow();
+        HistoryFork fork =
+                HistoryFork.of(CURRENT, new ResumePoint(FORMER, 1001)).orElseThrow();
 
         assertThat(fork.translate(POSITION)).contains(ReplicationPosition.of(CURRENT, 1000));
         assertThat(fork.translate(ReplicationPosition.of(FORMER, 1001))).isEmpty();
@@ -44,7 +46,8 @@ class ReplicationPositionTest {
         assertThat(ReplicationPosition.of(POSITION.toMap())).contains(POSITION);
         assertThat(ReplicationPosition.of(Map.of("moved", 5L))).isEmpty();
         Endpoint owner = new Endpoint(new NodeId(CURRENT), "127.0.0.1", 7000, 17_000);
-        SlotCommand.RestoreKeys restore = new SlotCommand.RestoreKeys(SlotSet.parse("1-5"), owner, 250, Optional.of(POSITION));
+        SlotCommand.RestoreKeys restore =
+                new SlotCommand.RestoreKeys(SlotSet.parse("1-5"), owner, 250, Optional.of(POSITION));
         GuardedCommand command = new GuardedCommand(77, new Guard(5, "s1", 2, 123_456_789), restore);
         assertThat(GuardedCommand.decode(command.encode())).isEqualTo(command);
     }

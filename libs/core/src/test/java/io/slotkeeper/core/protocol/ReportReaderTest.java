@@ -61,6 +61,7 @@ class ReportReaderTest {
         assertThatThrownBy(() -> reader.read(Arrays.copyOf(whole, whole.length - 1)))
                 .isInstanceOf(MalformedEncodingException.class);
 
-        assertThatThrownBy(() -> reader.read(briefReport(10))).hasMessage("received a brief report without a preceding full report");
+        assertThatThrownBy(() -> reader.read(briefReport(10)))
+                .hasMessage("received a brief report without a preceding full report");
     }
 }

@@ -19,7 +19,8 @@ class CopyEndChangedTest {
 
     @Test
     void aLateRecordDoesNotUndoALoss() {
-        ClusterState state = Samples.after(Samples.switched(), new CopyEndChanged(1, 1, ReplicationPosition.NOWHERE), TRANSLATED);
+        ClusterState state =
+                Samples.after(Samples.switched(), new CopyEndChanged(1, 1, ReplicationPosition.NOWHERE), TRANSLATED);
 
         assertThat(state.operations().copyEnd(1, 1).map(CopyEnd::position)).contains(ReplicationPosition.NOWHERE);
     }

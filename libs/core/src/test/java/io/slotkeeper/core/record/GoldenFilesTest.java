@@ -16,29 +16,29 @@ import io.slotkeeper.core.operation.OperationStatus;
 import io.slotkeeper.core.plan.ClusterSettings;
 import io.slotkeeper.core.plan.Placement;
 import io.slotkeeper.core.plan.Spread;
+import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.AgentReport;
 import io.slotkeeper.core.protocol.BriefReport;
 import io.slotkeeper.core.protocol.CommandReply;
+import io.slotkeeper.core.protocol.CommandType;
 import io.slotkeeper.core.protocol.CopyStep;
 import io.slotkeeper.core.protocol.Declared;
 import io.slotkeeper.core.protocol.DrillFault;
 import io.slotkeeper.core.protocol.Endpoint;
+import io.slotkeeper.core.protocol.ExternalAddressReport;
 import io.slotkeeper.core.protocol.FormerPrimary;
 import io.slotkeeper.core.protocol.Guard;
 import io.slotkeeper.core.protocol.GuardedCommand;
 import io.slotkeeper.core.protocol.Heartbeat;
 import io.slotkeeper.core.protocol.HeartbeatReader;
-import io.slotkeeper.core.protocol.ReplicationPosition;
 import io.slotkeeper.core.protocol.LeaseTiming;
 import io.slotkeeper.core.protocol.MoveLimits;
 import io.slotkeeper.core.protocol.NodeConfig;
-import io.slotkeeper.core.protocol.AgentCommand;
-import io.slotkeeper.core.protocol.CommandType;
-import io.slotkeeper.core.protocol.ExternalAddressReport;
 import io.slotkeeper.core.protocol.ProcessState;
+import io.slotkeeper.core.protocol.ReplicationPosition;
 import io.slotkeeper.core.protocol.SampleHeartbeats;
-import io.slotkeeper.core.protocol.SlotStateChange;
 import io.slotkeeper.core.protocol.SlotCommand;
+import io.slotkeeper.core.protocol.SlotStateChange;
 import io.slotkeeper.core.slot.SlotSet;
 import java.io.IOException;
 import java.io.InputStream;
@@ -256,7 +256,8 @@ class GoldenFilesTest {
                         "state-outside",
                         Samples.after(
                                 Samples.formed(),
-                                new ExternalAddressChanged("a1", Optional.of(new Address("redis.example", 31_000)), AT)),
+                                new ExternalAddressChanged(
+                                        "a1", Optional.of(new Address("redis.example", 31_000)), AT)),
                         v -> StateCodec.encode((ClusterState) v),
                         StateCodec::decode),
                 new Golden(

@@ -121,7 +121,8 @@ class SpareNodesTest {
         context.beginStep(new Moment(1_000_000, AT));
         for (int number : numbers) {
             context.detector()
-                    .onReport(Samples.report(number, "i", 1, ProcessState.UP, Samples.spareView(number)), context.now());
+                    .onReport(
+                            Samples.report(number, "i", 1, ProcessState.UP, Samples.spareView(number)), context.now());
         }
     }
 

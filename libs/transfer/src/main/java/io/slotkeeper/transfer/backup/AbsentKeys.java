@@ -1,7 +1,7 @@
 package io.slotkeeper.transfer.backup;
 
-import io.slotkeeper.resp.ServerReply;
 import io.slotkeeper.resp.RespWriter;
+import io.slotkeeper.resp.ServerReply;
 import io.slotkeeper.transfer.node.ShardNode;
 import io.slotkeeper.transfer.rdb.RdbKey;
 import java.io.IOException;

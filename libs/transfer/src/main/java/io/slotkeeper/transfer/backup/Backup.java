@@ -90,7 +90,8 @@ public final class Backup {
             }
             throw new CommandFailure(
                     ExitCode.FAILED,
-                    "The backup failed: slots keep changing their owner. Pause the operation that migrates them (`slotkeeper" + " operations ID --pause`) and run the backup again.");
+                    "The backup failed: slots keep changing their owner. Pause the operation that migrates them (`slotkeeper"
+                            + " operations ID --pause`) and run the backup again.");
         } catch (IOException e) {
             throw new CommandFailure(ExitCode.FAILED, "The backup failed: " + e.getMessage() + ".", e);
         } catch (InterruptedException e) {
@@ -100,7 +101,8 @@ public final class Backup {
     }
 
     private void reportProgress() {
-        listener.accept("Received " + receivedBytes.get() / MEBIBYTE + " MiB; " + completedShards + " shards are complete.");
+        listener.accept(
+                "Received " + receivedBytes.get() / MEBIBYTE + " MiB; " + completedShards + " shards are complete.");
     }
 
     private Result attempt(BackupTarget target, ShardWorkers workers) throws IOException, InterruptedException {
@@ -117,8 +119,8 @@ public final class Backup {
                     .<Callable<ShardSnapshot>>map(snapshot -> () -> start(snapshot, openSnapshots))
                     .toList());
             requireSameOwners(map);
-            listener.accept(
-                    "All " + started.size() + " shards have started their snapshots, at slot map version " + map.version() + ".");
+            listener.accept("All " + started.size() + " shards have started their snapshots, at slot map version "
+                    + map.version() + ".");
             List<SavedRdb> saved = workers.runAll(started.stream()
                     .<Callable<SavedRdb>>map(snapshot -> () -> copy(snapshot, map, openSnapshots, target))
                     .toList());
@@ -150,7 +152,8 @@ public final class Backup {
     }
 
     /** Connects to a shard. Retries, because a shard briefly has no primary during a failover. */
-    private ShardSnapshot prepare(ShardMap.Shard shard, Queue<ShardSnapshot> openSnapshots) throws IOException, InterruptedException {
+    private ShardSnapshot prepare(ShardMap.Shard shard, Queue<ShardSnapshot> openSnapshots)
+            throws IOException, InterruptedException {
         ShardMap.Shard current = shard;
         for (int attempt = 1; ; attempt++) {
             try {
@@ -164,7 +167,8 @@ public final class Backup {
         }
     }
 
-    private ShardSnapshot start(ShardSnapshot prepared, Queue<ShardSnapshot> openSnapshots) throws IOException, InterruptedException {
+    private ShardSnapshot start(ShardSnapshot prepared, Queue<ShardSnapshot> openSnapshots)
+            throws IOException, InterruptedException {
         ShardSnapshot snapshot = prepared;
         for (int attempt = 1; ; attempt++) {
             try {
@@ -179,7 +183,8 @@ public final class Backup {
     }
 
     /** Waits before the next attempt. Throws the failure if it is permanent or no attempts are left. */
-    private void backOffOrThrow(IOException failure, int attempt, String shard) throws IOException, InterruptedException {
+    private void backOffOrThrow(IOException failure, int attempt, String shard)
+            throws IOException, InterruptedException {
         boolean permanent = failure instanceof RefusedByNodeException refused && refused.isAuthError();
         if (permanent || attempt == MAX_ATTEMPTS) {
             throw failure;
@@ -201,10 +206,12 @@ public final class Backup {
                 if (attempt == MAX_ATTEMPTS) {
                     throw e;
                 }
-                listener.accept("Restarting the backup of shard " + snapshot.shard().id() + ": " + e.getMessage() + ".");
+                listener.accept(
+                        "Restarting the backup of shard " + snapshot.shard().id() + ": " + e.getMessage() + ".");
                 // Give the cluster time to settle.
                 TimeUnit.MILLISECONDS.sleep(RETRY_DELAY_MILLIS);
-                snapshot = start(prepare(ShardMap.of(client).shard(snapshot.shard().id()), openSnapshots), openSnapshots);
+                snapshot =
+                        start(prepare(ShardMap.of(client).shard(snapshot.shard().id()), openSnapshots), openSnapshots);
                 // The other snapshots are older, so a key that has since migrated between two shards could be in
                 // neither RDB.
                 requireSameOwners(map);
@@ -228,7 +235,9 @@ public final class Backup {
             return new SavedRdb(snapshot.describe(files, contents.bytes(), contents.sha256()), contents);
         } catch (RdbFormatException e) {
             throw new IOException(
-                    "the RDB of shard " + shard + " from " + snapshot + " cannot be parsed, so it could not be restored: " + e.getMessage(), e);
+                    "the RDB of shard " + shard + " from " + snapshot
+                            + " cannot be parsed, so it could not be restored: " + e.getMessage(),
+                    e);
         }
     }
 }

@@ -59,7 +59,8 @@ public record Declarations(Map<String, String> users, Map<String, String> settin
             }
             Set<String> missing = minus(declared.users, users.keySet()).keySet();
             if (!missing.isEmpty()) {
-                listener.accept("Warning: the managed users " + String.join(", ", missing) + " are not saved, because " + node + (list.isError() ? " refuses ACL LIST: " + list.text() : " does not have them") + ".");
+                listener.accept("Warning: the managed users " + String.join(", ", missing) + " are not saved, because "
+                        + node + (list.isError() ? " refuses ACL LIST: " + list.text() : " does not have them") + ".");
             }
         }
         return new Declarations(users, declared.settings, declared.functions);

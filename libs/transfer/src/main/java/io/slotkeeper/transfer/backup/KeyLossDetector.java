@@ -54,11 +54,14 @@ public final class KeyLossDetector implements Closeable {
             PrimaryState previous = before.getOrDefault(shard.getKey(), current);
             if (!current.isSameProcess(previous)) {
                 // Include moved slots: any slot that has left or passed through this shard may lack keys too.
-                lostSlots = lostSlots.union(previous.shard().slots())
+                lostSlots = lostSlots
+                        .union(previous.shard().slots())
                         .union(current.shard().slots())
                         .union(moved);
             } else if (current.evicted() > previous.evicted()) {
-                throw new RestoreFailure("the data does not fit: " + current.shard().primary() + " has evicted " + (current.evicted() - previous.evicted()) + " keys under its maxmemory-policy to make room for others. Raise its maxmemory");
+                throw new RestoreFailure("the data does not fit: "
+                        + current.shard().primary() + " has evicted " + (current.evicted() - previous.evicted())
+                        + " keys under its maxmemory-policy to make room for others. Raise its maxmemory");
             }
         }
         return lostSlots;
@@ -97,7 +100,8 @@ public final class KeyLossDetector implements Closeable {
         ServerReply stats = link.require("INFO", "stats");
         PrimaryState current = new PrimaryState(shard, runId, stats.infoNumber("evicted_keys"));
         if (!current.isSameProcess(servers.getOrDefault(shard.id(), current)) && mayBeReplaced(shard, link)) {
-            throw new IOException(node + " has restarted, and a replica may replace it; see `slotkeeper status` for details");
+            throw new IOException(
+                    node + " has restarted, and a replica may replace it; see `slotkeeper status` for details");
         }
         return current;
     }

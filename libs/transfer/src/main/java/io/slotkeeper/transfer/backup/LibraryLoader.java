@@ -81,7 +81,8 @@ public record LibraryLoader(RestoreTarget target, Consumer<String> listener) {
             // A server that supports the command rejects the empty code, and loads nothing.
             ServerReply reply = runOnPrimary(shard, "FUNCTION", "LOAD", "");
             if (reply.errorCode().equals("NOPERM") || reply.text().contains("unknown command")) {
-                return Optional.of("The backup has functions, but shard " + shard.id() + " refuses FUNCTION LOAD, which needs Redis 7 and the ACL permission +function.");
+                return Optional.of("The backup has functions, but shard " + shard.id()
+                        + " refuses FUNCTION LOAD, which needs Redis 7 and the ACL permission +function.");
             }
         }
         return Optional.empty();

@@ -1,8 +1,8 @@
 package io.slotkeeper.transfer.backup;
 
 import io.slotkeeper.core.slot.SlotSet;
-import io.slotkeeper.transfer.rdb.RdbReader;
 import io.slotkeeper.transfer.rdb.RdbKey;
+import io.slotkeeper.transfer.rdb.RdbReader;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;

@@ -48,7 +48,8 @@ public final class Restore {
      *     changed
      */
     public RestoreResult run(BackupSource source) {
-        try (ShardWorkers workers = new ShardWorkers(Runtime.getRuntime().availableProcessors() * 2, this::reportProgress)) {
+        try (ShardWorkers workers =
+                new ShardWorkers(Runtime.getRuntime().availableProcessors() * 2, this::reportProgress)) {
             RestoreTarget target = new RestoreTarget(client, access);
             RestorePlan plan = new RestorePlanner(client, target, options, listener).plan(source, workers);
             BackupContents contents = plan.input().contents();
@@ -130,14 +131,21 @@ public final class Restore {
      *     clients have changed keys
      */
     private void copy(
-            RestorePlan plan, RestoreTarget target, SlotSet unrestoredSlots, RestoreCount counted, Consumer<String> messages)
+            RestorePlan plan,
+            RestoreTarget target,
+            SlotSet unrestoredSlots,
+            RestoreCount counted,
+            Consumer<String> messages)
             throws IOException, InterruptedException {
         boolean replace = options.has(Flag.REPLACE);
         List<ShardMap.Shard> shards =
                 target.shards().stream().filter(plan.functionShards()).toList();
         problems.addAll(
                 new LibraryLoader(target, messages).load(plan.input().contents().libraries(), replace, shards));
-        plan.input().read(() -> new KeyWriter(target, replace ? unrestoredSlots : SlotSet.empty(), counted), plan.inOrder());
+        plan.input()
+                .read(
+                        () -> new KeyWriter(target, replace ? unrestoredSlots : SlotSet.empty(), counted),
+                        plan.inOrder());
     }
 
     /**

@@ -1,7 +1,7 @@
 package io.slotkeeper.transfer.backup;
 
-import io.slotkeeper.transfer.rdb.RdbReader;
 import io.slotkeeper.transfer.rdb.RdbKey;
+import io.slotkeeper.transfer.rdb.RdbReader;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,8 +1,8 @@
 package io.slotkeeper.transfer.backup;
 
 import io.slotkeeper.core.slot.KeySlot;
-import io.slotkeeper.resp.ServerReply;
 import io.slotkeeper.resp.RespWriter;
+import io.slotkeeper.resp.ServerReply;
 import io.slotkeeper.transfer.node.NodeLink;
 import io.slotkeeper.transfer.node.RefusedByNodeException;
 import java.io.IOException;

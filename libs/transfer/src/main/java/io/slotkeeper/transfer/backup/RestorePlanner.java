@@ -41,8 +41,8 @@ final class RestorePlanner {
         requireEmptyCluster();
         KeyTally tally = new KeyTally(target);
         Selection selection = options.selection();
-        RestoreInput input =
-                new RestoreInput(source, selection, source.inspect(workers, selection, target.nowMillis(), tally), workers);
+        RestoreInput input = new RestoreInput(
+                source, selection, source.inspect(workers, selection, target.nowMillis(), tally), workers);
         checkBackup(input);
         boolean full = isFull(input.contents());
         checkValues(input, tally);
@@ -55,7 +55,8 @@ final class RestorePlanner {
         if (!forceableProblems.isEmpty() && !options.has(Flag.FORCE)) {
             throw new CommandFailure(
                     ExitCode.FAILED,
-                    "Nothing was restored. " + String.join(" ", forceableProblems) + " To restore anyway, add --force.");
+                    "Nothing was restored. " + String.join(" ", forceableProblems)
+                            + " To restore anyway, add --force.");
         }
         forceableProblems.forEach(problem -> listener.accept("Warning: " + problem));
         return new RestorePlan(input, tally, full, functionShards, declarations, duplicates);
@@ -95,7 +96,8 @@ final class RestorePlanner {
             return sameBackup;
         }
         if (options.has(Flag.RESUME) && unfinished.isPresent() && !sameBackup) {
-            forceableProblems.add("The interrupted restore used a different backup, so the cluster would hold a mix of both.");
+            forceableProblems.add(
+                    "The interrupted restore used a different backup, so the cluster would hold a mix of both.");
         }
         return true;
     }
@@ -133,7 +135,8 @@ final class RestorePlanner {
         return wanted;
     }
 
-    private void checkMemory(MemoryCheck memoryCheck, Declarations declarations) throws IOException, InterruptedException {
+    private void checkMemory(MemoryCheck memoryCheck, Declarations declarations)
+            throws IOException, InterruptedException {
         memoryCheck.requireEnoughMemory();
         memoryCheck.checkSavedLimit(declarations.maxmemory()).ifPresent(forceableProblems::add);
     }

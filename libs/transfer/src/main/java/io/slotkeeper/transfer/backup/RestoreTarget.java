@@ -135,7 +135,8 @@ public final class RestoreTarget {
     private static boolean isPermanent(IOException failure) {
         return failure instanceof RestoreFailure
                 || failure instanceof SSLHandshakeException
-                || (failure instanceof RefusedByNodeException refused && (refused.isAuthError() || refused.isOutOfMemory()));
+                || (failure instanceof RefusedByNodeException refused
+                        && (refused.isAuthError() || refused.isOutOfMemory()));
     }
 
     /** Opens a connection to the shard's current primary. */
@@ -160,7 +161,10 @@ public final class RestoreTarget {
      */
     public void requireWithinBulkLimit(byte[] key, long size) throws RestoreFailure {
         if (size > maxBulkBytes) {
-            throw new RestoreFailure("the key '" + KeyText.of(key) + "' has " + size + " bytes, which exceeds the servers' " + MAX_BULK_SETTING + " of " + maxBulkBytes + ": raise it on all nodes, for example with `slotkeeper settings set " + MAX_BULK_SETTING + " " + size + "`");
+            throw new RestoreFailure("the key '" + KeyText.of(key) + "' has " + size
+                    + " bytes, which exceeds the servers' " + MAX_BULK_SETTING + " of " + maxBulkBytes
+                    + ": raise it on all nodes, for example with `slotkeeper settings set " + MAX_BULK_SETTING + " "
+                    + size + "`");
         }
     }
 

@@ -106,7 +106,8 @@ final class ShardSnapshot implements Closeable {
             boolean syncsBlocked = SyncGuard.parse(delay).awaitsLeader();
             if (syncsBlocked && !fromReplica) {
                 throw new IOException(
-                        link.node() + " blocks full syncs until its data has been compared with its replicas' data;" + " see `slotkeeper status` for details");
+                        link.node() + " blocks full syncs until its data has been compared with its replicas' data;"
+                                + " see `slotkeeper status` for details");
             }
             if (syncsBlocked) {
                 control.require("CONFIG", "SET", SyncGuard.SETTING, SyncGuard.OPEN.value());

@@ -164,7 +164,9 @@ final class ClusterWriter implements KeyedPipeline.Listener<ClusterWriter.Pendin
         } else if (!reply.isError()) {
             keys.incrementAndGet();
         } else if (RestoreFailure.isUnreadable(reply)) {
-            throw new RestoreFailure("the cluster's servers cannot load the value of the key '" + KeyText.of(sent.key().name()) + "', probably because they are too old: use servers at least as new as the source");
+            throw new RestoreFailure("the cluster's servers cannot load the value of the key '"
+                    + KeyText.of(sent.key().name())
+                    + "', probably because they are too old: use servers at least as new as the source");
         } else if (RestoreFailure.isPermanent(reply)) {
             throw new RestoreFailure(node, reply);
         } else {

@@ -1,8 +1,8 @@
 package io.slotkeeper.transfer.importer;
 
-import io.slotkeeper.resp.ServerReply;
 import io.slotkeeper.resp.KeyCommands;
 import io.slotkeeper.resp.RespWriter;
+import io.slotkeeper.resp.ServerReply;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;

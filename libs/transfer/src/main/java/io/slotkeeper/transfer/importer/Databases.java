@@ -42,11 +42,13 @@ public final class Databases {
         for (String rule : rules.isEmpty() ? List.of("0") : rules) {
             String[] parts = rule.strip().split("=", 2);
             if (!parts[0].matches("[0-9]{1,5}")) {
-                throw new IllegalArgumentException("'" + rule + "' is not a database: use a number such as 3, or 3=PREFIX");
+                throw new IllegalArgumentException(
+                        "'" + rule + "' is not a database: use a number such as 3, or 3=PREFIX");
             }
             byte[] prefix = parts.length == 1 ? NONE : parts[1].getBytes(StandardCharsets.UTF_8);
             if (databases.prefixes.values().stream().anyMatch(other -> Arrays.equals(other, prefix))) {
-                throw new IllegalArgumentException("keys of two databases would get the same names: give database " + parts[0] + " its own prefix, as in " + parts[0] + "=db" + parts[0] + ":");
+                throw new IllegalArgumentException("keys of two databases would get the same names: give database "
+                        + parts[0] + " its own prefix, as in " + parts[0] + "=db" + parts[0] + ":");
             }
             databases.prefixes.put(Integer.valueOf(parts[0]), prefix);
         }
@@ -84,7 +86,9 @@ public final class Databases {
     boolean includes(int database) throws IOException {
         boolean included = prefixes.containsKey(database);
         if (!included && !explicit) {
-            throw new IOException("the source has keys in database " + database + ", but a cluster has only one database. Choose what to import: --database 0 for database 0 only, or --database 0" + " --database " + database + "=PREFIX for both");
+            throw new IOException("the source has keys in database " + database
+                    + ", but a cluster has only one database. Choose what to import: --database 0 for database 0 only, or --database 0"
+                    + " --database " + database + "=PREFIX for both");
         }
         return included;
     }
@@ -97,7 +101,9 @@ public final class Databases {
     byte[] clusterName(SourceKey key) throws IOException {
         byte[] name = prefixed(key);
         if (!canName(key)) {
-            throw new IOException("the key '" + KeyText.of(key.name()) + "' of database " + key.database() + " would get a name that is reserved for keys of database " + databaseOf(name) + ": choose another prefix");
+            throw new IOException("the key '" + KeyText.of(key.name()) + "' of database " + key.database()
+                    + " would get a name that is reserved for keys of database " + databaseOf(name)
+                    + ": choose another prefix");
         }
         return name;
     }

@@ -151,10 +151,12 @@ public final class Import {
                     + " To follow the source anyway and delete what it lacks, run again with --resume --accept-data-loss.";
         }
         if (failure instanceof Verification.DifferenceException) {
-            return "The cutover was not performed: " + failure.getMessage() + ". The source accepts writes. Run again with --resume to copy all keys again.";
+            return "The cutover was not performed: " + failure.getMessage()
+                    + ". The source accepts writes. Run again with --resume to copy all keys again.";
         }
         return started
-                ? "The import stopped before it was complete: " + failure.getMessage() + ". The cluster holds only some of the keys. Fix the cause, then run again with --resume."
+                ? "The import stopped before it was complete: " + failure.getMessage()
+                        + ". The cluster holds only some of the keys. Fix the cause, then run again with --resume."
                 : "Nothing was imported: " + failure.getMessage() + ".";
     }
 
@@ -219,9 +221,14 @@ public final class Import {
                 context.report("The initial copy is complete, and changes follow continuously.");
             }
             complete = copied;
-            if (cutoverRequested.get() && copied && lag.nanos() < MAX_CUTOVER_LAG_NANOS && cutOver.isDue() && checkStable()) {
-                Optional<Result> result =
-                        verify ? verifyAndCutOver() : cutOver.attempt(followers, this::checkUnchanged, Optional.empty());
+            if (cutoverRequested.get()
+                    && copied
+                    && lag.nanos() < MAX_CUTOVER_LAG_NANOS
+                    && cutOver.isDue()
+                    && checkStable()) {
+                Optional<Result> result = verify
+                        ? verifyAndCutOver()
+                        : cutOver.attempt(followers, this::checkUnchanged, Optional.empty());
                 if (result.isPresent()) {
                     return result.get();
                 }
@@ -236,7 +243,8 @@ public final class Import {
     }
 
     private String progress(boolean copied) {
-        String text = context.keys().get() + " keys and changes have come from the source" + (copied ? "; " + lag + "." : ".");
+        String text = context.keys().get() + " keys and changes have come from the source"
+                + (copied ? "; " + lag + "." : ".");
         int stale = followers.staleKeys().size();
         boolean waits = cutoverRequested.get() && copied && lag.nanos() >= MAX_CUTOVER_LAG_NANOS;
         return text
@@ -275,7 +283,8 @@ public final class Import {
         SlotSet lost = lossDetector.pollLostSlots();
         if (!lost.isEmpty()) {
             recopies++;
-            context.report("A primary of the cluster was added, removed, replaced or restarted. Copying slots " + lost + " again.");
+            context.report("A primary of the cluster was added, removed, replaced or restarted. Copying slots " + lost
+                    + " again.");
             followers.copyAgain(lost);
         }
         return lost.isEmpty();

@@ -77,11 +77,13 @@ final class ImportCutover {
         }
         marker.write();
         nextAttemptNanos = System.nanoTime() + (FIRST_BACKOFF_NANOS << Math.min(failures++, MAX_DOUBLINGS));
-        context.report("The cutover is postponed, because the cluster did not catch up in time. The source accepts writes.");
+        context.report(
+                "The cutover is postponed, because the cluster did not catch up in time. The source accepts writes.");
         return Optional.empty();
     }
 
-    private OptionalLong runFenced(SourceFence fence, FollowerGroup followers, Stability stability, Optional<Verification> verification)
+    private OptionalLong runFenced(
+            SourceFence fence, FollowerGroup followers, Stability stability, Optional<Verification> verification)
             throws IOException, InterruptedException {
         long startNanos = System.nanoTime();
         boolean done = false;

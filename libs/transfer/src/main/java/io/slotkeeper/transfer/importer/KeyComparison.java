@@ -1,8 +1,8 @@
 package io.slotkeeper.transfer.importer;
 
 import io.slotkeeper.core.slot.KeySlot;
-import io.slotkeeper.resp.ServerReply;
 import io.slotkeeper.resp.RespWriter;
+import io.slotkeeper.resp.ServerReply;
 import io.slotkeeper.transfer.backup.RestoreFailure;
 import io.slotkeeper.transfer.backup.RestoreTarget;
 import io.slotkeeper.transfer.importer.ValueComparison.Side;
@@ -191,7 +191,8 @@ final class KeyComparison implements Closeable {
     /** Compares existence, type and TTL. Returns empty if the result depends on the content. */
     private static Optional<Outcome> compareKeyInfo(KeyInfo sourceSide, KeyInfo targetSide) {
         if (targetSide.type().equals(NO_KEY)) {
-            return Optional.of(sourceSide.type().equals(NO_KEY) || sourceSide.isAboutToExpire() ? Outcome.SAME : Outcome.MISSING);
+            return Optional.of(
+                    sourceSide.type().equals(NO_KEY) || sourceSide.isAboutToExpire() ? Outcome.SAME : Outcome.MISSING);
         }
         if (sourceSide.type().equals(NO_KEY)) {
             return Optional.of(targetSide.isAboutToExpire() ? Outcome.SAME : Outcome.SURPLUS);

@@ -84,7 +84,8 @@ final class KeyCopier implements KeyReader.Receiver, Closeable {
         long progressNanos = System.nanoTime();
         while (writer.hasUncertain()) {
             if (System.nanoTime() - progressNanos > RETRY_TIMEOUT_NANOS) {
-                throw new RestoreFailure("the cluster has refused keys for a minute; the last error was: " + writer.lastError());
+                throw new RestoreFailure(
+                        "the cluster has refused keys for a minute; the last error was: " + writer.lastError());
             }
             // Wait for a transient cause, such as a failover, to pass.
             TimeUnit.MILLISECONDS.sleep(RETRY_DELAY_MILLIS);
@@ -145,7 +146,11 @@ final class KeyCopier implements KeyReader.Receiver, Closeable {
 
     /** Lists the keys that a shard holds in these slots, by their names in the source. */
     static void scanCluster(
-            RestoreTarget target, ShardMap.Shard shard, SlotSet slots, Databases databases, SourceReader.PageConsumer pages)
+            RestoreTarget target,
+            ShardMap.Shard shard,
+            SlotSet slots,
+            Databases databases,
+            SourceReader.PageConsumer pages)
             throws IOException, InterruptedException {
         try (NodeLink link = target.open(shard)) {
             String cursor = "0";

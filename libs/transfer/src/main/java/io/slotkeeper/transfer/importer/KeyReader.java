@@ -1,7 +1,7 @@
 package io.slotkeeper.transfer.importer;
 
-import io.slotkeeper.resp.ServerReply;
 import io.slotkeeper.resp.RespWriter;
+import io.slotkeeper.resp.ServerReply;
 import io.slotkeeper.transfer.node.NodeLink;
 import io.slotkeeper.transfer.node.RefusedByNodeException;
 import io.slotkeeper.transfer.rdb.DumpPayload;
@@ -62,7 +62,9 @@ final class KeyReader {
             while (from < page.size()) {
                 int to = from + 1;
                 long bytes = estimate(sizes[from]);
-                while (to < page.size() && to - from < MAX_GROUP_KEYS && bytes + estimate(sizes[to]) <= MAX_GROUP_BYTES) {
+                while (to < page.size()
+                        && to - from < MAX_GROUP_KEYS
+                        && bytes + estimate(sizes[to]) <= MAX_GROUP_BYTES) {
                     bytes += estimate(sizes[to++]);
                 }
                 readGroup(page.subList(from, to), bytes, receiver);
@@ -87,7 +89,8 @@ final class KeyReader {
             for (int i = 0; i < sizes.length; i++) {
                 ServerReply size = link.read();
                 sizes[i] = size.isNil() ? 0 : size.integer();
-                reportsSizes &= !size.errorCode().equals("NOPERM") && !size.errorCode().equals("ERR");
+                reportsSizes &=
+                        !size.errorCode().equals("NOPERM") && !size.errorCode().equals("ERR");
             }
         }
         return sizes;

@@ -1,7 +1,7 @@
 package io.slotkeeper.transfer.importer;
 
-import io.slotkeeper.resp.ServerReply;
 import io.slotkeeper.resp.RespWriter;
+import io.slotkeeper.resp.ServerReply;
 import io.slotkeeper.transfer.node.NodeAccess;
 import io.slotkeeper.transfer.node.NodeLink;
 import io.slotkeeper.transfer.node.ShardNode;

@@ -88,7 +88,9 @@ final class NotificationFollower implements Follower, NotificationChannel.Listen
         }
         if (present.isError()
                 || control.ask("CONFIG", "SET", EVENTS_SETTING, events + "KA").isError()) {
-            throw new IOException(node.address() + " refuses replication, and does not let the import enable keyspace notifications with CONFIG. Set " + EVENTS_SETTING + " to KA in the service's parameters, and add --source-keyspace-events");
+            throw new IOException(node.address()
+                    + " refuses replication, and does not let the import enable keyspace notifications with CONFIG. Set "
+                    + EVENTS_SETTING + " to KA in the service's parameters, and add --source-keyspace-events");
         }
         copyAgain(SlotSet.all());
     }
@@ -111,7 +113,8 @@ final class NotificationFollower implements Follower, NotificationChannel.Listen
         } catch (IOException e) {
             link.close();
             if (!closed) {
-                listener.accept("Lost the notification connection to " + node.address() + " (" + e.getMessage() + "). All keys will be copied again, unless the source has lost data.");
+                listener.accept("Lost the notification connection to " + node.address() + " (" + e.getMessage()
+                        + "). All keys will be copied again, unless the source has lost data.");
                 synchronized (this) {
                     channel = null;
                 }
@@ -204,7 +207,10 @@ final class NotificationFollower implements Follower, NotificationChannel.Listen
             copyAgain(SlotSet.all());
             if (!warnedAboutModules) {
                 warnedAboutModules = true;
-                listener.accept(node.address() + " does not report which vector sets, filters or sketches change, so all keys are copied repeatedly." + " Stop the clients that write to them before the cutover, or allow CLIENT ID and CLIENT TRACKING.");
+                listener.accept(
+                        node.address()
+                                + " does not report which vector sets, filters or sketches change, so all keys are copied repeatedly."
+                                + " Stop the clients that write to them before the cutover, or allow CLIENT ID and CLIENT TRACKING.");
             }
         }
     }

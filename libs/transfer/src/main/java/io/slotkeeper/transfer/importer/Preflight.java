@@ -45,8 +45,8 @@ final class Preflight {
         if (!options.managed().writersStopped()) {
             SourceFence.requirePossible(nodes, options.access());
         }
-        earlier.ifPresent(unfinished ->
-                context.report("Resuming the unfinished import from " + unfinished.source() + ". Copying all keys again."));
+        earlier.ifPresent(unfinished -> context.report(
+                "Resuming the unfinished import from " + unfinished.source() + ". Copying all keys again."));
         return new Start(servers, earlier.isPresent());
     }
 
@@ -69,7 +69,9 @@ final class Preflight {
 
     private void requireResumable(ImportMarker.EarlierImport earlier, ImportPlan plan) throws IOException {
         if (!plan.resume()) {
-            throw new IOException("an import from " + earlier.source() + " is unfinished, and the cluster holds some of its keys. Add --resume to continue it; this deletes all keys that" + " the source does not have, including keys written by other clients");
+            throw new IOException("an import from " + earlier.source()
+                    + " is unfinished, and the cluster holds some of its keys. Add --resume to continue it; this deletes all keys that"
+                    + " the source does not have, including keys written by other clients");
         }
         if (!earlier.fence().isEmpty()) {
             context.report("The earlier import stopped during its cutover: " + lift(earlier) + ".");
@@ -90,7 +92,8 @@ final class Preflight {
             fence.lift();
             return unfinished.source() + " accepts writes again";
         } catch (IOException e) {
-            return "the fence could not be lifted on every server (" + e.getMessage() + "); run CONFIG SET min-replicas-to-write 0 on those that are still running";
+            return "the fence could not be lifted on every server (" + e.getMessage()
+                    + "); run CONFIG SET min-replicas-to-write 0 on those that are still running";
         }
     }
 
@@ -108,8 +111,8 @@ final class Preflight {
         }
         long inCluster = context.target().keys() - 1;
         if (2 * atSource < inCluster) {
-            throw new SourceHistory.DivergedException(
-                    "the source has only " + atSource + " keys, but the unfinished import has left " + inCluster + " in the cluster");
+            throw new SourceHistory.DivergedException("the source has only " + atSource
+                    + " keys, but the unfinished import has left " + inCluster + " in the cluster");
         }
     }
 }

@@ -49,7 +49,8 @@ final class ReplicationFeed implements Closeable {
         this.stream = new Spool(directory);
         this.link = imported.connect(node, access);
         try {
-            String minReplicas = link.ask("CONFIG", "GET", "min-replicas-to-write").configValue();
+            String minReplicas =
+                    link.ask("CONFIG", "GET", "min-replicas-to-write").configValue();
             this.acksAreHarmless = minReplicas.equals("0");
             // Announce the version only if needed: CLUSTER SETSLOT waits for replicas that announce one, and this feed
             // acknowledges nothing.
@@ -216,7 +217,8 @@ final class ReplicationFeed implements Closeable {
         }
         if (reply.startsWith("+FULLRESYNC")) {
             link.close();
-            throw new FullSyncRequiredException(node + " requires a full sync, because it has restarted or was disconnected for too long");
+            throw new FullSyncRequiredException(
+                    node + " requires a full sync, because it has restarted or was disconnected for too long");
         }
         if (!reply.startsWith("+CONTINUE")) {
             throw new IOException(node + " refused to continue its replication stream: " + reply);

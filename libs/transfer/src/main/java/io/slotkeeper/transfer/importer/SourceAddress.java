@@ -15,7 +15,8 @@ import java.util.Optional;
  */
 public record SourceAddress(String host, int port, boolean tls, Optional<Integer> database) {
     private static final int DEFAULT_PORT = 6379;
-    private static final String INVALID_ADDRESS = "is not a valid source address: use redis://HOST:PORT, or rediss:// for TLS";
+    private static final String INVALID_ADDRESS =
+            "is not a valid source address: use redis://HOST:PORT, or rediss:// for TLS";
 
     /**
      * Parses an address that a user has entered.
@@ -27,7 +28,8 @@ public record SourceAddress(String host, int port, boolean tls, Optional<Integer
         String given = text.strip();
         if (given.contains("@")) {
             throw new IllegalArgumentException(
-                    "the address must not contain a user or password, because every user of this machine could read them:" + " use --source-user and --source-password-file");
+                    "the address must not contain a user or password, because every user of this machine could read them:"
+                            + " use --source-user and --source-password-file");
         }
         try {
             URI url = new URI(given.contains("://") ? given : "redis://" + given);

@@ -66,7 +66,8 @@ final class SourceFence implements Closeable {
         for (SourceNode node : nodes) {
             try (NodeLink link = NodeLink.open(node.address(), access)) {
                 String lag = link.ask("CONFIG", "GET", MAX_LAG_SETTING).configValue();
-                if (lag.isEmpty() || link.ask("CONFIG", "SET", MAX_LAG_SETTING, lag).isError()) {
+                if (lag.isEmpty()
+                        || link.ask("CONFIG", "SET", MAX_LAG_SETTING, lag).isError()) {
                     throw configRefused(node.address());
                 }
             }
@@ -74,7 +75,8 @@ final class SourceFence implements Closeable {
     }
 
     private static IOException configRefused(ShardNode node) {
-        return new IOException(node + " refuses CONFIG, so the cutover cannot make it refuse writes. Add" + " --writers-stopped, and stop all of its writers yourself before you confirm the cutover");
+        return new IOException(node + " refuses CONFIG, so the cutover cannot make it refuse writes. Add"
+                + " --writers-stopped, and stop all of its writers yourself before you confirm the cutover");
     }
 
     /**
@@ -83,7 +85,8 @@ final class SourceFence implements Closeable {
      * @param listener receives a warning for each replica that cannot be fenced
      * @throws IOException if a primary cannot be fenced
      */
-    static SourceFence prepare(List<SourceNode> nodes, NodeAccess access, Consumer<String> listener) throws IOException {
+    static SourceFence prepare(List<SourceNode> nodes, NodeAccess access, Consumer<String> listener)
+            throws IOException {
         SourceFence fence = new SourceFence(access);
         try {
             for (SourceNode node : nodes) {
@@ -119,7 +122,8 @@ final class SourceFence implements Closeable {
             ShardNode replica = new ShardNode("", found.group(1), Integer.parseInt(found.group(2)));
             try {
                 // Seen from this host, the address may belong to another server.
-                String replicationId = link(replica).require("INFO", "replication").infoField("master_replid");
+                String replicationId =
+                        link(replica).require("INFO", "replication").infoField("master_replid");
                 if (!replicationId.equals(replication.infoField("master_replid"))) {
                     throw new IOException("the server at that address does not replicate " + primary);
                 }
@@ -230,9 +234,10 @@ final class SourceFence implements Closeable {
         if (required < FenceValue.CUT_OVER
                 || replicas >= required
                 || link.require("CONFIG", "GET", MAX_LAG_SETTING).configValue().equals("0")) {
-            throw new IOException(node + " accepts writes again, because something has reset its " + MIN_REPLICAS_SETTING
-                    + (managed.contains(node) ? " (Slotkeeper 0.2 does so under --write-safety strict)" : "")
-                    + ". Prevent that, or stop all writers and add --writers-stopped");
+            throw new IOException(
+                    node + " accepts writes again, because something has reset its " + MIN_REPLICAS_SETTING
+                            + (managed.contains(node) ? " (Slotkeeper 0.2 does so under --write-safety strict)" : "")
+                            + ". Prevent that, or stop all writers and add --writers-stopped");
         }
     }
 

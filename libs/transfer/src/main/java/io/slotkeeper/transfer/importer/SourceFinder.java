@@ -3,8 +3,8 @@ package io.slotkeeper.transfer.importer;
 import io.slotkeeper.commandline.RedisAccess;
 import io.slotkeeper.core.slot.SlotRange;
 import io.slotkeeper.core.slot.SlotSet;
-import io.slotkeeper.resp.ServerReply;
 import io.slotkeeper.resp.Keyspace;
+import io.slotkeeper.resp.ServerReply;
 import io.slotkeeper.transfer.node.NodeAccess;
 import io.slotkeeper.transfer.node.NodeLink;
 import io.slotkeeper.transfer.node.ShardNode;
@@ -115,7 +115,8 @@ final class SourceFinder {
         try (NodeLink link = NodeLink.open(node.address(), options.access())) {
             ServerReply replication = link.require("INFO", "replication");
             if (replication.infoField("role").equals("slave")) {
-                throw new IOException(node.address() + " is a replica: import from its primary, " + replication.infoField("master_host") + ":" + replication.infoField("master_port"));
+                throw new IOException(node.address() + " is a replica: import from its primary, "
+                        + replication.infoField("master_host") + ":" + replication.infoField("master_port"));
             }
             checkDatabases(link);
             if (node.clustered()) {
@@ -154,13 +155,14 @@ final class SourceFinder {
         }
         String name = options.sentinelName().orElse(names.size() == 1 ? names.get(0) : "");
         if (!names.contains(name)) {
-            throw new IOException(sentinel.node() + " monitors " + (names.isEmpty() ? "no primary" : String.join(", ", names)) + ": choose a group with --sentinel-name");
+            throw new IOException(
+                    sentinel.node() + " monitors " + (names.isEmpty() ? "no primary" : String.join(", ", names))
+                            + ": choose a group with --sentinel-name");
         }
         for (ServerReply other : sentinel.ask("SENTINEL", "SENTINELS", name).elements()) {
             // The first fields are name, ip and port, each preceded by its label.
             List<ServerReply> fields = other.elements();
-            seeds.add(
-                    node(fields.get(3).text(), Integer.parseInt(fields.get(5).text())));
+            seeds.add(node(fields.get(3).text(), Integer.parseInt(fields.get(5).text())));
         }
         List<ServerReply> address =
                 sentinel.require("SENTINEL", "GET-MASTER-ADDR-BY-NAME", name).elements();
@@ -207,14 +209,16 @@ final class SourceFinder {
      */
     private void requireServed(ShardNode reporter, SlotSet slots) throws IOException {
         if (slots.isEmpty()) {
-            throw new IOException(reporter + " knows no node that owns slots: import from a node that belongs to the cluster");
+            throw new IOException(
+                    reporter + " knows no node that owns slots: import from a node that belongs to the cluster");
         }
         if (!slots.containsAll(served)) {
             throw new IOException(reporter + " no longer knows an owner of the slots " + served.minus(slots));
         }
         if (served.isEmpty() && !slots.equals(SlotSet.all())) {
             options.listener()
-                    .accept(reporter + " knows no owner of the slots " + SlotSet.all().minus(slots) + ", so their keys are not imported.");
+                    .accept(reporter + " knows no owner of the slots "
+                            + SlotSet.all().minus(slots) + ", so their keys are not imported.");
         }
         served = slots;
     }

@@ -60,7 +60,8 @@ final class SourceHistory {
     private synchronized void check(String runId, ServerReply replication) throws DivergedException {
         diverged = diverged || !position.isContinuedBy(runId, replication);
         requireContinuous();
-        position = new SourcePosition(position.address(), runId, replication.infoField("master_replid"), position.offset());
+        position = new SourcePosition(
+                position.address(), runId, replication.infoField("master_replid"), position.offset());
     }
 
     synchronized void requireContinuous() throws DivergedException {

@@ -1,8 +1,8 @@
 package io.slotkeeper.transfer.importer;
 
 import io.slotkeeper.core.slot.KeySlot;
-import io.slotkeeper.resp.ServerReply;
 import io.slotkeeper.resp.RespWriter;
+import io.slotkeeper.resp.ServerReply;
 import io.slotkeeper.transfer.node.HalfMovedSlots;
 import io.slotkeeper.transfer.node.KeyText;
 import io.slotkeeper.transfer.node.NodeAccess;
@@ -57,7 +57,8 @@ final class SourceReader implements Closeable {
 
     static void requireNoError(NodeLink link, String command, SourceKey key, ServerReply reply) throws IOException {
         if (reply.errorCode().equals("MOVED") || reply.errorCode().equals("ASK")) {
-            throw new MovedException("the key '" + KeyText.of(key.name()) + "' has moved from " + link.node() + " to another server of the source: do not migrate the source's slots during the import");
+            throw new MovedException("the key '" + KeyText.of(key.name()) + "' has moved from " + link.node()
+                    + " to another server of the source: do not migrate the source's slots during the import");
         }
         if (reply.isError()) {
             throw new RefusedByNodeException(link.node(), command, reply);
@@ -108,7 +109,8 @@ final class SourceReader implements Closeable {
     void requireReceivesAllWrites() throws IOException, InterruptedException {
         ServerReply replication = ask("INFO", "replication");
         if (replication.infoField("role").equals("slave")) {
-            throw new IOException(node.address() + " has become a replica: import from its primary, " + replication.infoField("master_host") + ":" + replication.infoField("master_port"));
+            throw new IOException(node.address() + " has become a replica: import from its primary, "
+                    + replication.infoField("master_host") + ":" + replication.infoField("master_port"));
         }
         if (node.clustered()) {
             HalfMovedSlots.requireNone(node.address(), ask("CLUSTER", "NODES"));

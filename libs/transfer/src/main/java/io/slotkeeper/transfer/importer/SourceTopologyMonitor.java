@@ -39,11 +39,13 @@ final class SourceTopologyMonitor {
 
     /** Throws if discovery has been failing for a minute. */
     void throwIfTimedOut() throws IOException {
-        Optional<IOException> cause = lastFailure.filter(failure -> System.nanoTime() - failure.sinceNanos() > DISCOVERY_TIMEOUT_NANOS)
+        Optional<IOException> cause = lastFailure
+                .filter(failure -> System.nanoTime() - failure.sinceNanos() > DISCOVERY_TIMEOUT_NANOS)
                 .map(DiscoveryFailure::cause);
         if (cause.isPresent()) {
             throw new IOException(
-                    "the source's current primaries could not be determined for a minute (" + cause.get().getMessage() + ")",
+                    "the source's current primaries could not be determined for a minute ("
+                            + cause.get().getMessage() + ")",
                     cause.get());
         }
     }
@@ -54,7 +56,8 @@ final class SourceTopologyMonitor {
             lastFailure = Optional.empty();
             return Optional.of(current);
         } catch (IOException e) {
-            lastFailure = Optional.of(new DiscoveryFailure(e, lastFailure.map(DiscoveryFailure::sinceNanos).orElseGet(System::nanoTime)));
+            lastFailure = Optional.of(new DiscoveryFailure(
+                    e, lastFailure.map(DiscoveryFailure::sinceNanos).orElseGet(System::nanoTime)));
             return Optional.empty();
         }
     }

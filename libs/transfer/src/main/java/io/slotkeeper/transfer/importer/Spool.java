@@ -68,7 +68,8 @@ final class Spool implements Closeable {
             store(bytes, from, count);
         } catch (IOException e) {
             throw new IOException(
-                    "incoming data cannot be buffered in " + directory + " (" + e.getMessage() + "): choose a directory with more free space with --buffer",
+                    "incoming data cannot be buffered in " + directory + " (" + e.getMessage()
+                            + "): choose a directory with more free space with --buffer",
                     e);
         }
     }

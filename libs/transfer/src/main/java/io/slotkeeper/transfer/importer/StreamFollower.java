@@ -3,8 +3,8 @@ package io.slotkeeper.transfer.importer;
 import io.slotkeeper.core.slot.SlotSet;
 import io.slotkeeper.resp.ServerReply;
 import io.slotkeeper.transfer.node.NodeAccess;
-import io.slotkeeper.transfer.rdb.RdbReader;
 import io.slotkeeper.transfer.rdb.RdbKey;
+import io.slotkeeper.transfer.rdb.RdbReader;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -54,7 +54,8 @@ final class StreamFollower implements Follower {
      * @param mayHaveSurplus whether the cluster may hold keys that the server does not have
      * @throws io.slotkeeper.transfer.node.RefusedByNodeException if the server refuses replication
      */
-    StreamFollower(ImportContext context, SourceServers servers, SourceNode node, boolean mayHaveSurplus) throws IOException {
+    StreamFollower(ImportContext context, SourceServers servers, SourceNode node, boolean mayHaveSurplus)
+            throws IOException {
         ImportOptions options = context.options();
         this.node = node;
         this.access = options.access();
@@ -94,11 +95,13 @@ final class StreamFollower implements Follower {
         }
     }
 
-    private void restartFullSync(ReplicationFeed.FullSyncRequiredException cause) throws IOException, InterruptedException {
+    private void restartFullSync(ReplicationFeed.FullSyncRequiredException cause)
+            throws IOException, InterruptedException {
         failedSyncs = copied ? 0 : failedSyncs + 1;
         if (failedSyncs == MAX_FAILED_SYNCS) {
             throw new IOException(
-                    node.address() + " has aborted " + failedSyncs + " full syncs in a row; see its log for the cause", cause);
+                    node.address() + " has aborted " + failedSyncs + " full syncs in a row; see its log for the cause",
+                    cause);
         }
         HeapGate.leave();
         copied = false;
@@ -208,7 +211,8 @@ final class StreamFollower implements Follower {
         boolean followed = feedAtCheckpoint.follows(replication.infoField("master_replid"));
         long end = replication.infoNumber("master_repl_offset");
         return () -> {
-            boolean reached = copied && appliedOffset >= end && slotsToCopy.get().isEmpty() && !copying;
+            boolean reached =
+                    copied && appliedOffset >= end && slotsToCopy.get().isEmpty() && !copying;
             if (!followed || !feedAtCheckpoint.equals(feed)) {
                 return Checkpoint.State.STALE;
             }

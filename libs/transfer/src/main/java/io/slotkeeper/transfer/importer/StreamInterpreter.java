@@ -94,7 +94,8 @@ final class StreamInterpreter {
         }
         if (KeyCommands.runsScript(name)) {
             throw new IOException(
-                    "the source replicates scripts instead of their writes, so the import cannot determine which keys they change." + " Run `CONFIG SET lua-replicate-commands yes` on the source, or stop the clients that run scripts");
+                    "the source replicates scripts instead of their writes, so the import cannot determine which keys they change."
+                            + " Run `CONFIG SET lua-replicate-commands yes` on the source, or stop the clients that run scripts");
         }
         switch (name) {
             case "SELECT" -> listener.selected(Integer.parseInt(command.text(1)));

@@ -1,7 +1,7 @@
 package io.slotkeeper.transfer.importer;
 
-import io.slotkeeper.resp.ServerReply;
 import io.slotkeeper.resp.RespWriter;
+import io.slotkeeper.resp.ServerReply;
 import io.slotkeeper.transfer.node.NodeLink;
 import io.slotkeeper.transfer.node.RefusedByNodeException;
 import java.io.IOException;
@@ -199,7 +199,8 @@ final class ValueComparison {
                 : times.elements().stream().map(ServerReply::integer).toList();
     }
 
-    private static boolean sameValues(List<ServerReply> pairs, List<ServerReply> values, BiPredicate<ServerReply, ServerReply> equal) {
+    private static boolean sameValues(
+            List<ServerReply> pairs, List<ServerReply> values, BiPredicate<ServerReply, ServerReply> equal) {
         return 2 * values.size() == pairs.size()
                 && IntStream.range(0, values.size()).allMatch(i -> equal.test(pairs.get(2 * i + 1), values.get(i)));
     }

@@ -27,7 +27,9 @@ public final class HalfMovedSlots {
         SlotSet slots = SlotSet.ofSlots(
                 MIGRATING.matcher(clusterNodes.text()).results().mapToInt(slot -> Integer.parseInt(slot.group(1))));
         if (!slots.isEmpty()) {
-            throw new IOException("the slots " + slots + " of " + primary + " are half migrated, and some of their keys are on another node: finish that migration, or roll it back");
+            throw new IOException(
+                    "the slots " + slots + " of " + primary
+                            + " are half migrated, and some of their keys are on another node: finish that migration, or roll it back");
         }
     }
 }

@@ -1,9 +1,9 @@
 package io.slotkeeper.transfer.node;
 
 import io.slotkeeper.commandline.RedisAccess;
-import io.slotkeeper.resp.ServerReply;
 import io.slotkeeper.resp.RespReader;
 import io.slotkeeper.resp.RespWriter;
+import io.slotkeeper.resp.ServerReply;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.Closeable;
@@ -37,7 +37,8 @@ public final class NodeLink implements Closeable {
         this.socket = socket;
         this.in = new BufferedInputStream(socket.getInputStream(), BUFFER_BYTES);
         this.replies = new RespReader(in, node.toString());
-        this.out = new BufferedOutputStream(new TimedOutput(socket.getOutputStream(), plain, REPLY_TIMEOUT_MILLIS), BUFFER_BYTES);
+        this.out = new BufferedOutputStream(
+                new TimedOutput(socket.getOutputStream(), plain, REPLY_TIMEOUT_MILLIS), BUFFER_BYTES);
     }
 
     /**

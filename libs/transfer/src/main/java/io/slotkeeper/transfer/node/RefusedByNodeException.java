@@ -26,7 +26,10 @@ public final class RefusedByNodeException extends IOException {
 
     /** Creates the exception from a reply that was read as a raw line. */
     public RefusedByNodeException(ShardNode node, String command, String line) {
-        this(node, command, ServerReply.scalar('-', line.replaceFirst("^[-+]", "").getBytes(StandardCharsets.UTF_8)));
+        this(
+                node,
+                command,
+                ServerReply.scalar('-', line.replaceFirst("^[-+]", "").getBytes(StandardCharsets.UTF_8)));
     }
 
     /** Returns whether the node refused this particular command. */

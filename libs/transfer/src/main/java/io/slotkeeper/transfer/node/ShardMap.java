@@ -59,7 +59,8 @@ public record ShardMap(long version, List<Shard> shards) {
         if (owned < KeySlot.SLOTS) {
             throw new CommandFailure(
                     ExitCode.FAILED,
-                    (KeySlot.SLOTS - owned) + " slots have no shard with a primary. Repair the cluster first;" + " `slotkeeper status` shows what is wrong.");
+                    (KeySlot.SLOTS - owned) + " slots have no shard with a primary. Repair the cluster first;"
+                            + " `slotkeeper status` shows what is wrong.");
         }
         return new ShardMap(map.path("version").asLong(), shards);
     }
@@ -73,7 +74,8 @@ public record ShardMap(long version, List<Shard> shards) {
         return shards.stream()
                 .filter(shard -> shard.id().equals(id))
                 .findFirst()
-                .orElseThrow(() -> new CommandFailure(ExitCode.FAILED, "Shard " + id + " no longer exists or owns no slots."));
+                .orElseThrow(() ->
+                        new CommandFailure(ExitCode.FAILED, "Shard " + id + " no longer exists or owns no slots."));
     }
 
     /** Returns the owner of each slot, indexed by slot. */

@@ -252,7 +252,8 @@ final class RdbInput {
     }
 
     private RdbFormatException tooLarge(String what, long limit) {
-        return new RdbFormatException("the data is damaged, or the Java heap is too small for it: " + what + " at byte " + position() + " has more than " + (limit >> 20) + " MiB");
+        return new RdbFormatException("the data is damaged, or the Java heap is too small for it: " + what + " at byte "
+                + position() + " has more than " + (limit >> 20) + " MiB");
     }
 
     RdbFormatException damaged(String what) {

@@ -177,7 +177,8 @@ public final class RdbReader {
     }
 
     private RdbFormatException unsupported(String what) {
-        return new RdbFormatException("the data holds " + what + " of RDB version " + version + ", which is newer than this Slotkeeper supports, or it is damaged at byte " + in.position());
+        return new RdbFormatException("the data holds " + what + " of RDB version " + version
+                + ", which is newer than this Slotkeeper supports, or it is damaged at byte " + in.position());
     }
 
     /** Reads one key. The file has metadata, type, name and value. The payload has the same bytes without the name. */

@@ -33,7 +33,8 @@ class BackupSeriesTest {
     }
 
     private Path backup(int hours, String file) throws IOException {
-        Path folder = Files.createDirectories(Path.of(series().folderFor(hour(hours)).toString()));
+        Path folder =
+                Files.createDirectories(Path.of(series().folderFor(hour(hours)).toString()));
         Files.createFile(folder.resolve("s1.rdb"));
         Files.createFile(folder.resolve(file));
         return folder;

@@ -17,7 +17,8 @@ class ChangeBatchTest {
 
     private final LargeKeys large = new LargeKeys();
     private final CommandKeys refused = new CommandKeys(words -> ServerReply.scalar('-', bytes("NOPERM")));
-    private final ChangeBatch batch = new ChangeBatch(Databases.parse(List.of("0", "1=one:")), key -> true, large, refused, 0);
+    private final ChangeBatch batch =
+            new ChangeBatch(Databases.parse(List.of("0", "1=one:")), key -> true, large, refused, 0);
     private long position;
 
     private ChangeBatchTest add(String command) throws Exception {

@@ -38,7 +38,8 @@ class DatabasesTest {
     void twoKeysNeverGetTheSameName() {
         assertThatThrownBy(() -> Databases.parse(List.of("0", "3"))).hasMessageContaining("3=db3:");
         Databases databases = Databases.parse(List.of("0", "3=three:"));
-        assertThatThrownBy(() -> databases.clusterName(key(0, "three:a"))).hasMessageContaining("three:a", "another prefix");
+        assertThatThrownBy(() -> databases.clusterName(key(0, "three:a")))
+                .hasMessageContaining("three:a", "another prefix");
     }
 
     @Test

@@ -67,7 +67,8 @@ class SourceFinderIT {
 
             last.command("CLUSTER", "DELSLOTS", "16383");
 
-            assertThatThrownBy(finder::find).hasMessageMatching(".*(disagree about the slots|no longer knows an owner of the slots).*");
+            assertThatThrownBy(finder::find)
+                    .hasMessageMatching(".*(disagree about the slots|no longer knows an owner of the slots).*");
         }
     }
 

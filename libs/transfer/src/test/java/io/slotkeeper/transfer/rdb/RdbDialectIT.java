@@ -121,7 +121,8 @@ class RdbDialectIT {
     @MethodSource("binaries")
     void aHashWhoseFieldsHaveAllExpiredIsAccepted(RedisBinary binary) {
         SampleServer server = SERVERS.get(binary);
-        assumeTrue(server.hasFieldTtls(), "needs Redis 7.4 or Valkey 9: name it in " + RedisBinary.EXTRA_SERVERS_VARIABLE);
+        assumeTrue(
+                server.hasFieldTtls(), "needs Redis 7.4 or Valkey 9: name it in " + RedisBinary.EXTRA_SERVERS_VARIABLE);
         List<byte[]> payloads = List.of(
                 RdbBytes.payload(80, 22, 1, "f", "v", 40L),
                 RdbBytes.payload(12, 22, 1, 40, "f", "v"),

@@ -97,9 +97,7 @@ class RdbReaderIT {
                     .contains("IMPORT"));
             target.command("SAVE");
 
-            assertThat(read(cluster.servers().get(1)))
-                    .extracting(RdbKey::slot)
-                    .contains(16_000);
+            assertThat(read(cluster.servers().get(1))).extracting(RdbKey::slot).contains(16_000);
         }
     }
 

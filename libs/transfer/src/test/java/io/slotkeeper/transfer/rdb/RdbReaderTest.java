@@ -58,7 +58,8 @@ class RdbReaderTest {
         byte[] changed = rdb.clone();
         changed[15]++;
         assertThatThrownBy(() -> read(changed)).hasMessageContaining("its checksum is wrong");
-        assertThatThrownBy(() -> read(Arrays.copyOf(rdb, rdb.length - 9))).hasMessageContaining("the data is truncated");
+        assertThatThrownBy(() -> read(Arrays.copyOf(rdb, rdb.length - 9)))
+                .hasMessageContaining("the data is truncated");
         assertThatThrownBy(() -> read("{\"format\":1}".getBytes(StandardCharsets.US_ASCII)))
                 .hasMessageContaining("does not start with an RDB header");
     }

@@ -52,7 +52,8 @@ public final class Access {
                     access.read();
                     return access;
                 })
-                .onSuccess(ready -> access.timer = vertx.setPeriodic(RELOAD_INTERVAL_MILLIS, tick -> access.reloadIfChanged()));
+                .onSuccess(ready ->
+                        access.timer = vertx.setPeriodic(RELOAD_INTERVAL_MILLIS, tick -> access.reloadIfChanged()));
     }
 
     private List<Path> files() {
@@ -112,7 +113,9 @@ public final class Access {
     private void logReloadFailure(Throwable failure) {
         if (!failure.toString().equals(lastProblem)) {
             lastProblem = failure.toString();
-            LOG.warn("Cannot reload the API tokens, passwords or certificate; the previous ones stay in effect: {}", lastProblem);
+            LOG.warn(
+                    "Cannot reload the API tokens, passwords or certificate; the previous ones stay in effect: {}",
+                    lastProblem);
         }
     }
 

@@ -72,10 +72,9 @@ public final class AccessTokens {
             }
         }
         if (roles.isEmpty()) {
-            throw new IllegalArgumentException(
-                    file
-                            + " contains no token; add a line `admin TOKEN`, for"
-                                    + " example with a token from `openssl rand -hex 32`");
+            throw new IllegalArgumentException(file
+                    + " contains no token; add a line `admin TOKEN`, for"
+                    + " example with a token from `openssl rand -hex 32`");
         }
         return new AccessTokens(roles, anonymousRead);
     }

@@ -72,9 +72,11 @@ final class ClusterTrust extends X509ExtendedTrustManager {
         try {
             signature.run();
             ClusterRole role = ClusterRole.of(chain[0])
-                    .orElseThrow(() -> new CertificateException("its subject names no role, such as OU=" + required.unit()));
+                    .orElseThrow(
+                            () -> new CertificateException("its subject names no role, such as OU=" + required.unit()));
             if (!role.includes(required)) {
-                throw new CertificateException("its subject has OU=" + role.unit() + ", but OU=" + required.unit() + " is required");
+                throw new CertificateException(
+                        "its subject has OU=" + role.unit() + ", but OU=" + required.unit() + " is required");
             }
         } catch (CertificateException e) {
             rejections.accept(

@@ -5,11 +5,11 @@ import io.slotkeeper.core.protocol.AddressNames;
 import io.slotkeeper.core.protocol.AgentLeaseStatus;
 import io.slotkeeper.core.protocol.AgentReport;
 import io.slotkeeper.core.protocol.DataReport;
+import io.slotkeeper.core.protocol.ExternalAddressReport;
 import io.slotkeeper.core.protocol.FeatureLevel;
 import io.slotkeeper.core.protocol.Heartbeat;
 import io.slotkeeper.core.protocol.NodeCondition;
 import io.slotkeeper.core.protocol.NodeLoad;
-import io.slotkeeper.core.protocol.ExternalAddressReport;
 import io.slotkeeper.core.protocol.ReportReader;
 import java.util.HashMap;
 import java.util.Map;
@@ -37,17 +37,22 @@ public final class LegacyReceiver {
      *
      * @param lenient wraps a listener so that it survives malformed messages
      */
-    public static void listen(MessageTransport transport, Consumer<Heartbeat> listener, UnaryOperator<Consumer<byte[]>> lenient) {
+    public static void listen(
+            MessageTransport transport, Consumer<Heartbeat> listener, UnaryOperator<Consumer<byte[]>> lenient) {
         LegacyReceiver receiver = new LegacyReceiver();
-        transport.subscribe(AddressNames.NOTES, lenient.apply(store(receiver.notes, AgentLeaseStatus::decode, AgentLeaseStatus::agent)));
-        transport.subscribe(AddressNames.DATA, lenient.apply(store(receiver.data, DataReport::decode, DataReport::agent)));
+        transport.subscribe(
+                AddressNames.NOTES,
+                lenient.apply(store(receiver.notes, AgentLeaseStatus::decode, AgentLeaseStatus::agent)));
+        transport.subscribe(
+                AddressNames.DATA, lenient.apply(store(receiver.data, DataReport::decode, DataReport::agent)));
         transport.subscribe(
                 AddressNames.CONDITIONS,
                 lenient.apply(store(receiver.conditions, NodeCondition::decode, NodeCondition::agent)));
         transport.subscribe(
                 AddressNames.OUTSIDE,
                 lenient.apply(store(receiver.outside, ExternalAddressReport::decode, ExternalAddressReport::agent)));
-        transport.subscribe(AddressNames.LOADS, lenient.apply(store(receiver.loads, NodeLoad::decode, NodeLoad::agent)));
+        transport.subscribe(
+                AddressNames.LOADS, lenient.apply(store(receiver.loads, NodeLoad::decode, NodeLoad::agent)));
         transport.subscribeSeries(AddressNames.REPORTS, () -> {
             ReportReader reader = new ReportReader();
             return lenient.apply(message -> listener.accept(receiver.assemble(reader.read(message))));

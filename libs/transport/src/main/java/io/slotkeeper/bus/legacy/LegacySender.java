@@ -7,10 +7,10 @@ import io.slotkeeper.core.protocol.AgentLeaseStatus;
 import io.slotkeeper.core.protocol.AgentReport;
 import io.slotkeeper.core.protocol.BriefReport;
 import io.slotkeeper.core.protocol.DataReport;
+import io.slotkeeper.core.protocol.ExternalAddressReport;
 import io.slotkeeper.core.protocol.Heartbeat;
 import io.slotkeeper.core.protocol.NodeCondition;
 import io.slotkeeper.core.protocol.NodeLoad;
-import io.slotkeeper.core.protocol.ExternalAddressReport;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -41,7 +41,8 @@ public final class LegacySender {
                 new Section<>(AddressNames.DATA, Heartbeat::data, DataReport::encode, Long.MAX_VALUE),
                 new Section<>(
                         AddressNames.CONDITIONS, Heartbeat::condition, NodeCondition::encode, REPEAT_CONDITION_NANOS),
-                new Section<>(AddressNames.OUTSIDE, Heartbeat::externalAddress, ExternalAddressReport::encode, REPEAT_NANOS),
+                new Section<>(
+                        AddressNames.OUTSIDE, Heartbeat::externalAddress, ExternalAddressReport::encode, REPEAT_NANOS),
                 new Section<>(AddressNames.LOADS, Heartbeat::load, NodeLoad::encode, 0));
     }
 
@@ -58,7 +59,8 @@ public final class LegacySender {
         AgentReport report = heartbeat.report();
         previous.flatMap(before -> BriefReport.of(report, before.report()))
                 .ifPresentOrElse(
-                        brief -> reports.sendDelta(brief.encode(), report::encode), () -> reports.send(report.encode()));
+                        brief -> reports.sendDelta(brief.encode(), report::encode),
+                        () -> reports.send(report.encode()));
     }
 
     private final class Section<T> {

@@ -65,7 +65,8 @@ public final class ConnectionManager {
         this.identity = identity;
         this.context = vertx.getOrCreateContext();
         this.router = new MessageRouter(context, processId);
-        context.runOnContext(v -> timers.add(PeriodicTimer.startAligned(vertx, PeriodicTimer.IDLE_INTERVAL_MILLIS, router::tick)));
+        context.runOnContext(
+                v -> timers.add(PeriodicTimer.startAligned(vertx, PeriodicTimer.IDLE_INTERVAL_MILLIS, router::tick)));
     }
 
     /**
@@ -139,7 +140,8 @@ public final class ConnectionManager {
 
     private void keepDialling(Dialer activeDialer) {
         activeDialer.tick();
-        timers.add(PeriodicTimer.start(vertx, () -> activeDialer.isFullyConnected() ? IDLE_DIAL_MILLIS : DIAL_MILLIS, activeDialer::tick));
+        timers.add(PeriodicTimer.start(
+                vertx, () -> activeDialer.isFullyConnected() ? IDLE_DIAL_MILLIS : DIAL_MILLIS, activeDialer::tick));
     }
 
     /**

@@ -180,8 +180,8 @@ final class ControlConnection {
     void onClosed() {
         List<Promise<byte[]>> open = List.copyOf(pendingRequests.values());
         pendingRequests.clear();
-        open.forEach(
-                reply -> reply.tryFail(new RequestFailedException("the connection closed before the reply arrived", true)));
+        open.forEach(reply ->
+                reply.tryFail(new RequestFailedException("the connection closed before the reply arrived", true)));
     }
 
     @Override

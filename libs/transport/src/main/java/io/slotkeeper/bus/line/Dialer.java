@@ -131,7 +131,11 @@ final class Dialer {
                 .onSuccess(socket -> {
                     Optional<SSLSession> session = Optional.ofNullable(socket.sslSession());
                     router.addConnection(
-                            socket, RemotePermissions.ALL, idleTimeoutTicks, processId -> onGreeting(address, attempt, processId), () -> {
+                            socket,
+                            RemotePermissions.ALL,
+                            idleTimeoutTicks,
+                            processId -> onGreeting(address, attempt, processId),
+                            () -> {
                                 // A resumed session would present the old certificate, which may no longer be valid.
                                 session.ifPresent(SSLSession::invalidate);
                                 onClosed(address, attempt);

@@ -34,7 +34,8 @@ final class IncomingSeries {
         if (listeners == null) {
             return Optional.empty();
         }
-        return Optional.of(byConnection.computeIfAbsent(connection, first -> new HashMap<>())
+        return Optional.of(byConnection
+                .computeIfAbsent(connection, first -> new HashMap<>())
                 .computeIfAbsent(message.number(), first -> listeners.get()));
     }
 

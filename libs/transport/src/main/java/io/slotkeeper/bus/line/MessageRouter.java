@@ -257,7 +257,12 @@ final class MessageRouter implements MessageTransport {
      *     keep the connection
      * @param onClosed called when the connection has closed, even if no greeting ever arrived
      */
-    void addConnection(NetSocket socket, RemotePermissions permissions, int idleTimeoutTicks, Predicate<String> onGreeting, Runnable onClosed) {
+    void addConnection(
+            NetSocket socket,
+            RemotePermissions permissions,
+            int idleTimeoutTicks,
+            Predicate<String> onGreeting,
+            Runnable onClosed) {
         ControlConnection connection = new ControlConnection(context, socket, permissions, idleTimeoutTicks);
         connections.add(connection);
         socket.closeHandler(v -> {
@@ -282,7 +287,9 @@ final class MessageRouter implements MessageTransport {
                     onReceived(connection, frame);
                 }
             } else if (frame.kind() != Kind.GREETING || !Arrays.equals(frame.body(), ControlFrame.FORMAT)) {
-                LOG.warn("{} uses an incompatible protocol; agents and coordinators must be at most one release apart", connection);
+                LOG.warn(
+                        "{} uses an incompatible protocol; agents and coordinators must be at most one release apart",
+                        connection);
                 connection.close();
             } else if (!onGreeting.test(frame.address())) {
                 connection.close();
@@ -319,8 +326,8 @@ final class MessageRouter implements MessageTransport {
     private void addRoute(ControlConnection connection, String address) {
         if (connection.servedAddresses().add(address)) {
             List<ControlConnection> known = routes.computeIfAbsent(address, a -> new ArrayList<>());
-            boolean first =
-                    known.stream().noneMatch(other -> other.processId().equals(connection.processId()) && !other.isSilent());
+            boolean first = known.stream()
+                    .noneMatch(other -> other.processId().equals(connection.processId()) && !other.isSilent());
             known.add(connection);
             if (first) {
                 arrived(address);
@@ -336,8 +343,8 @@ final class MessageRouter implements MessageTransport {
         }
         serve(local, frame.body())
                 .onSuccess(answer -> connection.write(ControlFrame.reply(Kind.ANSWER, frame.number(), answer)))
-                .onFailure(
-                        failure -> connection.write(ControlFrame.failure(frame.number(), String.valueOf(failure.getMessage()))));
+                .onFailure(failure ->
+                        connection.write(ControlFrame.failure(frame.number(), String.valueOf(failure.getMessage()))));
     }
 
     private void onDisconnected(ControlConnection connection) {

@@ -64,7 +64,8 @@ public final class PeriodicTimer {
      * @param intervalMillis the interval between ticks; at least 1
      */
     public static PeriodicTimer startAligned(Vertx vertx, long intervalMillis, Runnable task) {
-        PeriodicTimer periodic = new PeriodicTimer(vertx, () -> intervalMillis, task, nextAligned(System.nanoTime(), intervalMillis));
+        PeriodicTimer periodic =
+                new PeriodicTimer(vertx, () -> intervalMillis, task, nextAligned(System.nanoTime(), intervalMillis));
         periodic.schedule();
         return periodic;
     }

@@ -38,7 +38,8 @@ class ClusterIdentityTest {
 
     @Test
     void aCoordinatorCertificateIsValidForAnAgentButNotViceVersa() {
-        assertThat(ClusterIdentity.read(files(agent), ClusterRole.AGENT).expiresAt()).isAfter(Instant.now());
+        assertThat(ClusterIdentity.read(files(agent), ClusterRole.AGENT).expiresAt())
+                .isAfter(Instant.now());
         ClusterIdentity.read(files(coordinator), ClusterRole.AGENT);
         ClusterIdentity.read(files(coordinator), ClusterRole.COORDINATOR);
         assertRefused(files(agent), ClusterRole.COORDINATOR, "OU=slotkeeper-coordinator is required");

@@ -43,7 +43,8 @@ class FramingTest {
 
         NetSocket socket = connect(received::add);
         for (int at = 0; at < all.length(); at += chunkSize) {
-            socket.write(all.getBuffer(at, Math.min(all.length(), at + chunkSize))).await();
+            socket.write(all.getBuffer(at, Math.min(all.length(), at + chunkSize)))
+                    .await();
         }
 
         Awaitility.await().until(() -> received.size() >= sent.size());

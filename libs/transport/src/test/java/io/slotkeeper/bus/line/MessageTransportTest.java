@@ -86,8 +86,8 @@ class MessageTransportTest {
         Awaitility.await().ignoreExceptions().until(() -> request(c1, "a1", "x").equals("x"));
         served.cancel();
         Awaitility.await().untilAsserted(() -> assertThatThrownBy(() -> request(c1, "a1", "x"))
-                .satisfies(failure ->
-                        assertThat(RequestFailedException.isUndelivered(failure)).isTrue()));
+                .satisfies(failure -> assertThat(RequestFailedException.isUndelivered(failure))
+                        .isTrue()));
     }
 
     @Test
@@ -106,8 +106,8 @@ class MessageTransportTest {
         assertThatThrownBy(() -> request(transport, address, "x"))
                 .isInstanceOf(RequestFailedException.class)
                 .hasMessage(message)
-                .satisfies(failure ->
-                        assertThat(RequestFailedException.isUndelivered(failure)).isFalse());
+                .satisfies(failure -> assertThat(RequestFailedException.isUndelivered(failure))
+                        .isFalse());
     }
 
     @Test
@@ -122,8 +122,8 @@ class MessageTransportTest {
         dying.close().await();
         assertThatThrownBy(() -> last.await(5, TimeUnit.SECONDS))
                 .hasMessage("the connection closed before the reply arrived")
-                .satisfies(failure ->
-                        assertThat(RequestFailedException.isUndelivered(failure)).isFalse());
+                .satisfies(failure -> assertThat(RequestFailedException.isUndelivered(failure))
+                        .isFalse());
     }
 
     @Test
@@ -136,7 +136,8 @@ class MessageTransportTest {
 
         ConnectionManager again = new ConnectionManager(vertx());
         assertThat(listen(again, port)).isEqualTo(port);
-        Awaitility.await().atMost(Duration.ofSeconds(5)).ignoreExceptions().until(() -> request(again.transport(), "a1", "?")
+        Awaitility.await().atMost(Duration.ofSeconds(5)).ignoreExceptions().until(() -> request(
+                        again.transport(), "a1", "?")
                 .equals("here"));
     }
 
@@ -218,7 +219,8 @@ class MessageTransportTest {
         return requestWithin(transport, address, payload, 1_000);
     }
 
-    private static String requestWithin(MessageTransport transport, String address, String payload, long timeoutMillis) {
+    private static String requestWithin(
+            MessageTransport transport, String address, String payload, long timeoutMillis) {
         return text(transport.request(address, bytes(payload), timeoutMillis).await());
     }
 

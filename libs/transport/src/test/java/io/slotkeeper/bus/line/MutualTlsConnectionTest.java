@@ -87,7 +87,8 @@ class MutualTlsConnectionTest {
     }
 
     private static boolean answers(MessageTransport transport, String address) {
-        return transport.request(address, PAYLOAD, 500)
+        return transport
+                .request(address, PAYLOAD, 500)
                 .transform(result -> Future.succeededFuture(result.succeeded()))
                 .await();
     }
@@ -108,8 +109,8 @@ class MutualTlsConnectionTest {
 
         Awaitility.await().until(() -> answers(c1.transport(), COMMANDS));
         assertThatThrownBy(() -> a1.request(REQUESTS, PAYLOAD, 1000).await())
-                .satisfies(refused ->
-                        assertThat(RequestFailedException.isUndelivered(refused)).isTrue());
+                .satisfies(refused -> assertThat(RequestFailedException.isUndelivered(refused))
+                        .isTrue());
         assertThat(answers(c1.transport(), AddressNames.term("c2"))).isFalse();
         Awaitility.await().until(() -> answers(c2, REQUESTS));
         a1.send(AddressNames.HTTP, PAYLOAD);
@@ -125,7 +126,9 @@ class MutualTlsConnectionTest {
         SocketAddress address = listen(c1);
         MessageTransport uncertified = connectAs(Optional.empty(), address);
         MessageTransport other = connectAs(foreign, address);
-        Awaitility.await().during(OBSERVATION_TIME).until(() -> !answers(uncertified, REQUESTS) && !answers(other, REQUESTS));
+        Awaitility.await()
+                .during(OBSERVATION_TIME)
+                .until(() -> !answers(uncertified, REQUESTS) && !answers(other, REQUESTS));
         MessageTransport c2 = connectAs(coordinator, address);
         Awaitility.await().until(() -> answers(c2, REQUESTS));
     }
@@ -148,7 +151,9 @@ class MutualTlsConnectionTest {
             Certificates.member(place, "a1", ClusterRole.AGENT.unit());
             ofC1.watch();
             ofA1.watch();
-            Awaitility.await().until(() -> !before.contains(currentCertificate(ofC1)) && !before.contains(currentCertificate(ofA1)));
+            Awaitility.await()
+                    .until(() ->
+                            !before.contains(currentCertificate(ofC1)) && !before.contains(currentCertificate(ofA1)));
             List.copyOf(relayed).forEach(socket -> socket.close().await());
 
             Awaitility.await().until(() -> answers(c1.transport(), COMMANDS));

@@ -41,10 +41,11 @@ public record ClientsBench(
                     .filter(fault -> (fault == ClientFault.LOSS) == lost)
                     .toList();
             if (!now.isEmpty()) {
-                session.with(() -> QuickstartContender.start(layout, lost ? LOSS_DOWNTIME : CRASH_DOWNTIME), cluster -> {
-                    measure(cluster, clients, plain, now, report);
-                    return report;
-                });
+                session.with(
+                        () -> QuickstartContender.start(layout, lost ? LOSS_DOWNTIME : CRASH_DOWNTIME), cluster -> {
+                            measure(cluster, clients, plain, now, report);
+                            return report;
+                        });
             }
         }
         return report;
@@ -60,7 +61,8 @@ public record ClientsBench(
         try (SlotMapSubscription slots =
                         SlotMapSubscription.to(Coordinators.at(cluster.client().coordinators()));
                 ShardFaults shardFaults = new ShardFaults(cluster, slots, layout.shards())) {
-            ApplicationContext context = new ApplicationContext(slots, cluster.addresses(), cluster.topologyPort(), libraries);
+            ApplicationContext context =
+                    new ApplicationContext(slots, cluster.addresses(), cluster.topologyPort(), libraries);
             clients.forEach(client -> client.start(context, plain, applications::add));
             awaitAnswers(applications, WARM_UP_ANSWERS);
             for (ClientFault fault : faults) {
@@ -75,7 +77,8 @@ public record ClientsBench(
         }
     }
 
-    private void injectFault(ShardFaults shard, ClientFault fault, List<Application> applications, ClientsReport report) {
+    private void injectFault(
+            ShardFaults shard, ClientFault fault, List<Application> applications, ClientsReport report) {
         Ballast ballast = Ballast.on(shard.primary(), ballastMebibytes);
         try (ballast) {
             awaitAnswers(applications, ANSWERS_BEFORE);

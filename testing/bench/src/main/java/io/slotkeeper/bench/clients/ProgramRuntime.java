@@ -21,7 +21,8 @@ enum ProgramRuntime {
                     .filter(part ->
                             !Files.exists(Path.of(part.endsWith("*") ? part.substring(0, part.length() - 1) : part)))
                     .findFirst()
-                    .map(part -> "--redisson names '" + part + "', which does not exist: pass the jars of Redisson and its dependencies.");
+                    .map(part -> "--redisson names '" + part
+                            + "', which does not exist: pass the jars of Redisson and its dependencies.");
         }
 
         @Override

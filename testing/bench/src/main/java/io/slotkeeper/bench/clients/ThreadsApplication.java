@@ -19,8 +19,8 @@ final class ThreadsApplication implements Application {
         this.client = client;
         this.writes = OutageMeter.start(
                 WRITERS, PAUSE, (thread, number) -> client.write().set(Application.key(number), name + number));
-        this.reads =
-                OutageMeter.start(READERS, PAUSE, (thread, number) -> client.read().get(Application.key(number)));
+        this.reads = OutageMeter.start(
+                READERS, PAUSE, (thread, number) -> client.read().get(Application.key(number)));
     }
 
     @Override

@@ -39,7 +39,8 @@ record ChildJvm(String name, Process process, Path output, Path errors) implemen
     }
 
     /** Starts {@code slotkeeper args…} with a command prefix that decides where it runs. */
-    static ChildJvm start(List<String> commandPrefix, String name, Path directory, List<String> options, List<String> args) {
+    static ChildJvm start(
+            List<String> commandPrefix, String name, Path directory, List<String> options, List<String> args) {
         List<String> command = new ArrayList<>(commandPrefix);
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.addAll(LauncherOptions.arguments(options));
@@ -50,8 +51,8 @@ record ChildJvm(String name, Process process, Path output, Path errors) implemen
                 .filter(each -> each.name().equalsIgnoreCase(args.get(0)))
                 .findFirst();
 
-        command.addAll(
-                List.of("-cp", server.map(own -> own.resolve(CLASS_PATH)).orElse(CLASS_PATH), "io.slotkeeper.cli.Main"));
+        command.addAll(List.of(
+                "-cp", server.map(own -> own.resolve(CLASS_PATH)).orElse(CLASS_PATH), "io.slotkeeper.cli.Main"));
         command.addAll(args);
         Path output = directory.resolve(name + ".out");
         Path errors = directory.resolve(name + ".err");

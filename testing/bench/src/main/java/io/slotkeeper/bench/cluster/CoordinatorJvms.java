@@ -38,15 +38,16 @@ public final class CoordinatorJvms implements Disposable {
         this.site = site;
         this.flags = List.copyOf(flags);
         this.endpoints = IntStream.rangeClosed(1, Site.CONTROL_HOSTS)
-                .mapToObj(i ->
-                        new Endpoint(i, site.controlHost(i), FreePorts.reserve(), FreePorts.reserve(), FreePorts.reserve()))
+                .mapToObj(i -> new Endpoint(
+                        i, site.controlHost(i), FreePorts.reserve(), FreePorts.reserve(), FreePorts.reserve()))
                 .toList();
     }
 
     /** Starts every coordinator that is not running. */
     public synchronized void start() {
         for (Endpoint endpoint : endpoints) {
-            if (!running.containsKey(endpoint.id()) || !running.get(endpoint.id()).isAlive()) {
+            if (!running.containsKey(endpoint.id())
+                    || !running.get(endpoint.id()).isAlive()) {
                 running.put(
                         endpoint.id(),
                         ChildJvm.start(
@@ -80,7 +81,9 @@ public final class CoordinatorJvms implements Disposable {
 
     /** Returns the value of {@code --seeds}. */
     String seeds() {
-        return endpoints.stream().map(each -> each.host() + ":" + each.cluster()).collect(Collectors.joining(","));
+        return endpoints.stream()
+                .map(each -> each.host() + ":" + each.cluster())
+                .collect(Collectors.joining(","));
     }
 
     /** Returns the addresses for REST and the slot stream. */
@@ -93,7 +96,8 @@ public final class CoordinatorJvms implements Disposable {
     /** Returns the addresses at which the coordinators accept agent connections. */
     public Set<SocketAddress> agentAddresses() {
         return endpoints.stream()
-                .map(each -> SocketAddress.inetSocketAddress(ConnectionManager.controlPortFor(each.cluster()), each.host()))
+                .map(each ->
+                        SocketAddress.inetSocketAddress(ConnectionManager.controlPortFor(each.cluster()), each.host()))
                 .collect(Collectors.toSet());
     }
 

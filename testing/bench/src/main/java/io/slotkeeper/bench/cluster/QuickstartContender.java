@@ -93,7 +93,8 @@ public final class QuickstartContender extends SlotkeeperContender {
         try (RedisProbe probe = new RedisProbe(node)) {
             long pid = Long.parseLong(probe.info("process_id"));
             return ProcessHandle.of(pid)
-                    .orElseThrow(() -> new BenchFailure("The redis-server at " + node + " reports PID " + pid + ", but there is no such process. Is another redis-server on that port?"));
+                    .orElseThrow(() -> new BenchFailure("The redis-server at " + node + " reports PID " + pid
+                            + ", but there is no such process. Is another redis-server on that port?"));
         }
     }
 

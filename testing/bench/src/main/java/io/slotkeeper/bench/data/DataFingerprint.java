@@ -118,7 +118,9 @@ public final class DataFingerprint {
         int differences = 0;
         for (int i = 0; i < values.length; i++) {
             boolean sameExpiry = expiries[i] == after.expiries[i]
-                    || (expiries[i] >= 0 && after.expiries[i] >= 0 && Math.abs(expiries[i] - after.expiries[i]) < TOLERANCE_MILLIS);
+                    || (expiries[i] >= 0
+                            && after.expiries[i] >= 0
+                            && Math.abs(expiries[i] - after.expiries[i]) < TOLERANCE_MILLIS);
             if (values[i] != after.values[i] || !sameExpiry) {
                 differences++;
             }

@@ -21,7 +21,8 @@ import java.util.function.Supplier;
  *
  * @param idleTime the idle time before Slotkeeper's first kill; the other systems have no JVM that could go cold
  */
-public record FailoverBench(BenchSetup layout, LoadShape load, Kills kills, Duration idleTime, Consumer<String> progress) {
+public record FailoverBench(
+        BenchSetup layout, LoadShape load, Kills kills, Duration idleTime, Consumer<String> progress) {
     /** A Redis Cluster election needs a majority of votes among at least three primaries. */
     private static final int NATIVE_NEEDS_SHARDS = 3;
 

@@ -117,7 +117,9 @@ final class FailoverRounds {
     }
 
     private FailoverObserver observer() {
-        return cluster instanceof SlotkeeperContender ours ? new SlotkeeperObserver(ours.client()) : FailoverObserver.NONE;
+        return cluster instanceof SlotkeeperContender ours
+                ? new SlotkeeperObserver(ours.client())
+                : FailoverObserver.NONE;
     }
 
     private void killOnce(int kill, WriteLoad load, FailoverObserver observer) {

@@ -2,8 +2,8 @@ package io.slotkeeper.bench.failover;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.slotkeeper.admin.CoordinatorClient;
-import io.slotkeeper.admin.SlotMapFollower;
 import io.slotkeeper.admin.Json;
+import io.slotkeeper.admin.SlotMapFollower;
 import io.slotkeeper.bench.cluster.Polls;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -130,6 +130,7 @@ public final class FaultBench {
     }
 
     private FaultTarget sentinels(Contender contender, Site site, Duration downAfter) {
-        return new SentinelFaultTarget(SentinelGroup.start(layout, site, downAfter), contender.label(), layout.shards());
+        return new SentinelFaultTarget(
+                SentinelGroup.start(layout, site, downAfter), contender.label(), layout.shards());
     }
 }

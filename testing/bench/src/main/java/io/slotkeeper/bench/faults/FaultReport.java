@@ -22,8 +22,7 @@ import java.util.OptionalDouble;
  * @param kinds the faults, in column order
  * @param results the results by system, in row order
  */
-public record FaultReport(List<BenchFault> kinds, Map<String, Map<BenchFault, FaultResult>> results)
-        implements Report {
+public record FaultReport(List<BenchFault> kinds, Map<String, Map<BenchFault, FaultResult>> results) implements Report {
     private static final String OURS = "slotkeeper";
 
     /** Copies the list. */
@@ -94,8 +93,8 @@ public record FaultReport(List<BenchFault> kinds, Map<String, Map<BenchFault, Fa
             each.skipReason()
                     .ifPresent(reason -> terminal.line(name + ", " + kind.label() + ": not measured here: " + reason));
             each.failure()
-                    .ifPresent(reason ->
-                            terminal.line(terminal.paint(Style.BAD, name + ", " + kind.label() + " FAILED: " + reason)));
+                    .ifPresent(reason -> terminal.line(
+                            terminal.paint(Style.BAD, name + ", " + kind.label() + " FAILED: " + reason)));
         }));
         kinds.forEach(kind ->
                 ratio(kind).ifPresent(value -> terminal.line("ratio for " + kind.label() + ": " + Ratio.text(value))));

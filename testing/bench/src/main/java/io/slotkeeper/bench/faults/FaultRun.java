@@ -89,7 +89,8 @@ record FaultRun(FaultTarget target, Site site, int shards, Consumer<String> prog
 
     /** Describes a failed recovery. Call this before the fault is undone, while the cause is still visible. */
     private String unrecovered(List<WriteLoad> loads) {
-        return "no recovery within " + RECOVERY_TIMEOUT.toSeconds() + " s; failed attempts by shard: " + loads.stream().map(load -> load.history().errors()).toList() + ". " + target.outputTail();
+        return "no recovery within " + RECOVERY_TIMEOUT.toSeconds() + " s; failed attempts by shard: "
+                + loads.stream().map(load -> load.history().errors()).toList() + ". " + target.outputTail();
     }
 
     private WriteLoadOptions load(int shard) {

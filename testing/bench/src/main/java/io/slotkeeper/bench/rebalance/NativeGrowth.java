@@ -54,8 +54,8 @@ final class NativeGrowth implements GrowingCluster {
         LocalRedisGroup joining = null;
         try {
             RedisServerOptions template = cluster.servers().get(0).options();
-            joining =
-                    LocalRedisGroup.start(layout.binary(), 1 + layout.replicas(), options -> template.extraLines().stream()
+            joining = LocalRedisGroup.start(
+                    layout.binary(), 1 + layout.replicas(), options -> template.extraLines().stream()
                             .reduce(options.withSyncGuard(false), RedisServerOptions::withLine, (a, b) -> b));
             return new NativeGrowth(redisCli, pipeline, cluster, joining);
         } catch (RuntimeException e) {

@@ -18,7 +18,12 @@ import java.util.function.Consumer;
  * @param window the duration of the measurement without failures
  */
 public record ScaleBench(
-        List<Integer> sizes, int maxConnections, int subscribers, Duration window, int kills, Consumer<String> progress) {
+        List<Integer> sizes,
+        int maxConnections,
+        int subscribers,
+        Duration window,
+        int kills,
+        Consumer<String> progress) {
 
     /** Measures the sizes one after the other, each with new coordinators. */
     public Report run(BenchSession session) {
@@ -26,7 +31,9 @@ public record ScaleBench(
         for (int i = 0; i < sizes.size(); i++) {
             boolean withManySubscribers = i == sizes.size() - 1 && subscribers > Site.CONTROL_HOSTS;
             rows.addAll(run(
-                    session, sizes.get(i) / 2, withManySubscribers ? List.of(Site.CONTROL_HOSTS, subscribers) : List.of(Site.CONTROL_HOSTS)));
+                    session,
+                    sizes.get(i) / 2,
+                    withManySubscribers ? List.of(Site.CONTROL_HOSTS, subscribers) : List.of(Site.CONTROL_HOSTS)));
         }
         return new ScaleReport(rows);
     }
@@ -37,13 +44,15 @@ public record ScaleBench(
                 () -> new CoordinatorJvms(Site.loopback(shards, 2 * shards), List.of("--adopt")), coordinators -> {
                     coordinators.start();
                     ScaleRun.awaitLeader(coordinators);
-                    return session.with(() -> new SimulatedAgents(shards, maxConnections, coordinators.agentAddresses()), agents -> {
-                        ScaleRun run = new ScaleRun(coordinators, agents, shards);
-                        run.adopt();
-                        return subscriberCounts.stream()
-                                .map(size -> measure(session, run, size))
-                                .toList();
-                    });
+                    return session.with(
+                            () -> new SimulatedAgents(shards, maxConnections, coordinators.agentAddresses()),
+                            agents -> {
+                                ScaleRun run = new ScaleRun(coordinators, agents, shards);
+                                run.adopt();
+                                return subscriberCounts.stream()
+                                        .map(size -> measure(session, run, size))
+                                        .toList();
+                            });
                 });
     }
 

@@ -119,7 +119,8 @@ final class ScaleRun {
                 rest,
                 Distribution.ofNanos(commandNanos),
                 Distribution.ofNanos(frames),
-                new ScaleReport.Problems(agents.lateLeases() - lateBefore, agents.falseFailovers(), subscribers.faultCount()));
+                new ScaleReport.Problems(
+                        agents.lateLeases() - lateBefore, agents.falseFailovers(), subscribers.faultCount()));
     }
 
     private ScaleReport.IdleStats rest(Duration window) {

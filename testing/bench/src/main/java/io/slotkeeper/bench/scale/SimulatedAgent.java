@@ -3,26 +3,26 @@ package io.slotkeeper.bench.scale;
 import io.slotkeeper.bus.Heartbeats;
 import io.slotkeeper.bus.line.MessageTransport;
 import io.slotkeeper.core.protocol.AddressNames;
+import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.AgentIdentity;
 import io.slotkeeper.core.protocol.AgentLeaseStatus;
 import io.slotkeeper.core.protocol.AgentReport;
 import io.slotkeeper.core.protocol.CommandReply;
 import io.slotkeeper.core.protocol.DataReport;
+import io.slotkeeper.core.protocol.ExternalAddressReport;
 import io.slotkeeper.core.protocol.FeatureLevel;
-import io.slotkeeper.core.protocol.GuardedCommand;
 import io.slotkeeper.core.protocol.GuardStatus;
+import io.slotkeeper.core.protocol.GuardedCommand;
 import io.slotkeeper.core.protocol.Heartbeat;
 import io.slotkeeper.core.protocol.KillReason;
 import io.slotkeeper.core.protocol.LeaseGrant;
 import io.slotkeeper.core.protocol.LeaseTiming;
-import io.slotkeeper.core.protocol.ReplicationHistory;
 import io.slotkeeper.core.protocol.NodeCondition;
 import io.slotkeeper.core.protocol.NodeLoad;
 import io.slotkeeper.core.protocol.NodeProblem;
-import io.slotkeeper.core.protocol.ReportedNodeState;
-import io.slotkeeper.core.protocol.AgentCommand;
-import io.slotkeeper.core.protocol.ExternalAddressReport;
 import io.slotkeeper.core.protocol.ProcessState;
+import io.slotkeeper.core.protocol.ReplicationHistory;
+import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.vertx.core.Future;
 import java.util.Map;
 import java.util.Optional;
@@ -60,7 +60,8 @@ final class SimulatedAgent {
         void onLateLease();
     }
 
-    SimulatedAgent(SimulatedCluster cluster, int node, AgentIdentity identity, MessageTransport lines, Listener listener) {
+    SimulatedAgent(
+            SimulatedCluster cluster, int node, AgentIdentity identity, MessageTransport lines, Listener listener) {
         this.cluster = cluster;
         this.node = node;
         this.identity = identity;
@@ -95,7 +96,8 @@ final class SimulatedAgent {
         AgentReport report = buildReport();
         String name = identity.name();
         if (readsData) {
-            ReplicationHistory history = ReplicationHistory.parse(view.replicationId().substring(0, 12) + ":" + view.offset() + ":0");
+            ReplicationHistory history =
+                    ReplicationHistory.parse(view.replicationId().substring(0, 12) + ":" + view.offset() + ":0");
             data = Optional.of(new DataReport(
                     name,
                     view.runId(),

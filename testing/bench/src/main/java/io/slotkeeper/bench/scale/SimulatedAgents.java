@@ -102,7 +102,8 @@ final class SimulatedAgents implements Disposable, SimulatedAgent.Listener {
             reported.complete(System.nanoTime());
             agents.get(cluster.primaryOf(shard)).report();
         });
-        return ServerLifecycle.awaitStart(reported.thenCombine(commandArrived, Failover::new), "The successor of a dead primary", TIMEOUT);
+        return ServerLifecycle.awaitStart(
+                reported.thenCombine(commandArrived, Failover::new), "The successor of a dead primary", TIMEOUT);
     }
 
     /** Brings the crashed nodes back as replicas. */
@@ -113,7 +114,8 @@ final class SimulatedAgents implements Disposable, SimulatedAgent.Listener {
     @Override
     public void onPromoted(int node) {
         Optional.ofNullable(awaited.remove(node / 2))
-                .ifPresentOrElse(commandArrived -> commandArrived.complete(System.nanoTime()), falseFailovers::incrementAndGet);
+                .ifPresentOrElse(
+                        commandArrived -> commandArrived.complete(System.nanoTime()), falseFailovers::incrementAndGet);
     }
 
     @Override

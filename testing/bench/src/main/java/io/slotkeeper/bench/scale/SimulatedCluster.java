@@ -2,12 +2,12 @@ package io.slotkeeper.bench.scale;
 
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.plan.SlotSplit;
-import io.slotkeeper.core.protocol.TopologyAnomalies;
 import io.slotkeeper.core.protocol.NodeConfig;
 import io.slotkeeper.core.protocol.NodeRole;
-import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.slotkeeper.core.protocol.ReplicaRequirement;
+import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.slotkeeper.core.protocol.ResumePoint;
+import io.slotkeeper.core.protocol.TopologyAnomalies;
 import io.slotkeeper.core.protocol.ViewDigest;
 import io.slotkeeper.core.slot.SlotRange;
 import io.slotkeeper.core.slot.SlotSet;

@@ -40,8 +40,7 @@ public final class CpuLimits implements Disposable {
             enter(pid);
         } catch (IOException e) {
             throw new BenchFailure(
-                    "Cannot set CPU limits: " + e + ". --cpu-limit needs Linux, root and writable cgroups.",
-                    e);
+                    "Cannot set CPU limits: " + e + ". --cpu-limit needs Linux, root and writable cgroups.", e);
         }
     }
 

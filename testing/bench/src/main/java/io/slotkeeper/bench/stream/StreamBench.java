@@ -42,7 +42,8 @@ public record StreamBench(BenchSetup layout, int subscribers, int changes, Consu
             cluster.awaitHealthy();
             DeliveryTimes delivery = change(cluster.client(), "s" + (i % layout.shards() + 1), connected);
             deliveries.add(delivery);
-            progress.accept("change " + (i + 1) + " of " + changes + ": the last of " + subscribers + " subscribers received it after " + Distribution.text(delivery.last() / 1e6) + " ms");
+            progress.accept("change " + (i + 1) + " of " + changes + ": the last of " + subscribers
+                    + " subscribers received it after " + Distribution.text(delivery.last() / 1e6) + " ms");
         }
         return new StreamReport(subscribers, deliveries, connected.faultCount(), connected.faults());
     }

@@ -36,7 +36,8 @@ final class SubscriberVerticle extends VerticleBase {
 
     @Override
     public Future<?> start() {
-        client = vertx.createWebSocketClient(new WebSocketClientOptions().setMaxConnections(size + MAX_PENDING_CONNECTS));
+        client = vertx.createWebSocketClient(
+                new WebSocketClientOptions().setMaxConnections(size + MAX_PENDING_CONNECTS));
         for (int i = 0; i < MAX_PENDING_CONNECTS; i++) {
             connectNext();
         }
@@ -78,7 +79,8 @@ final class SubscriberVerticle extends VerticleBase {
 
         void follow(WebSocket socket) {
             socket.textMessageHandler(this::received);
-            socket.closeHandler(closed -> subscribers.addFault("A subscriber was closed: " + socket.closeReason() + "."));
+            socket.closeHandler(
+                    closed -> subscribers.addFault("A subscriber was closed: " + socket.closeReason() + "."));
         }
 
         private void received(String frame) {

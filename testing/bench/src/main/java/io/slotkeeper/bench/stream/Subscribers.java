@@ -50,9 +50,11 @@ public final class Subscribers implements Disposable {
         Subscribers subscribers = new Subscribers(size);
         AtomicInteger places = new AtomicInteger();
         try {
-            subscribers.vertx
+            subscribers
+                    .vertx
                     .deployVerticle(
-                            () -> new SubscriberVerticle(subscribers, coordinators, since, share(size, places.getAndIncrement())),
+                            () -> new SubscriberVerticle(
+                                    subscribers, coordinators, since, share(size, places.getAndIncrement())),
                             new DeploymentOptions().setInstances(EVENT_LOOPS))
                     .toCompletionStage()
                     .toCompletableFuture()

@@ -81,7 +81,8 @@ public final class ImportBench {
         }
     }
 
-    private Variant measureImport(ProcessesContender cluster, HostAndPort source, BenchDirectory directory, List<String> notes) {
+    private Variant measureImport(
+            ProcessesContender cluster, HostAndPort source, BenchDirectory directory, List<String> notes) {
         try (SourceLoad load = new SourceLoad(source, "ours", CLIENTS)) {
             Distribution idle = idle(load);
             progress.accept("slotkeeper import");

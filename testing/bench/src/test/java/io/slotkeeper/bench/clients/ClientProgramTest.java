@@ -77,7 +77,8 @@ class ClientProgramTest {
     private Application start() {
         ProgramLibraries libraries = new ProgramLibraries(Optional.of(modules), Optional.empty());
         assertThat(ClientProgram.IOREDIS.findProblem(libraries)).isEmpty();
-        assertThat(ClientProgram.NODE_REDIS.findProblem(libraries).orElseThrow()).contains("has no redis");
+        assertThat(ClientProgram.NODE_REDIS.findProblem(libraries).orElseThrow())
+                .contains("has no redis");
         return ClientProgram.IOREDIS.run(NOWHERE, libraries);
     }
 }

@@ -4,9 +4,9 @@ import static io.slotkeeper.simulation.machine.InvariantViolation.require;
 
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.map.Shard;
+import io.slotkeeper.core.protocol.FencingToken;
 import io.slotkeeper.core.protocol.Guard;
 import io.slotkeeper.core.protocol.ReportedNodeState;
-import io.slotkeeper.core.protocol.FencingToken;
 import io.slotkeeper.core.record.ApplyOutcome;
 import io.slotkeeper.core.record.ClusterState;
 import io.slotkeeper.core.record.Election;
@@ -109,7 +109,8 @@ public final class DataInvariants implements FakeRedisCluster.Listener, CheckedC
     @Override
     public void onTakeover(FakeNode node, FakeNode former) {
         Guard guard = promotions.get(node.id);
-        Election election = guard == null ? null : elections.get(key(guard.shard(), FencingToken.counter(guard.epoch())));
+        Election election =
+                guard == null ? null : elections.get(key(guard.shard(), FencingToken.counter(guard.epoch())));
         require(
                 election != null && election.candidate().equals(node.id),
                 () -> nameOf(node) + " is promoted without a committed election");
@@ -119,7 +120,8 @@ public final class DataInvariants implements FakeRedisCluster.Listener, CheckedC
 
     @Override
     public void onSlotsLost(FakeNode node, FakeNode winner) {
-        cluster.trace(() -> nameOf(node) + " loses slots " + node.slots.intersect(winner.slots) + " to " + nameOf(winner) + ": config epoch " + node.configEpoch + " against " + winner.configEpoch);
+        cluster.trace(() -> nameOf(node) + " loses slots " + node.slots.intersect(winner.slots) + " to "
+                + nameOf(winner) + ": config epoch " + node.configEpoch + " against " + winner.configEpoch);
         cluster.invariants().movedKeys().checkNotWonBack(node, winner);
     }
 
@@ -130,13 +132,16 @@ public final class DataInvariants implements FakeRedisCluster.Listener, CheckedC
 
     @Override
     public void onStarted(FakeNode node, boolean lostWrites, boolean duringOtherFault) {
-        cluster.trace(() -> nameOf(node) + " has started with " + node.data + "; its previous process had " + node.dataAtExit);
+        cluster.trace(() ->
+                nameOf(node) + " has started with " + node.data + "; its previous process had " + node.dataAtExit);
         checker.onStart(node, lostWrites, duringOtherFault);
     }
 
     @Override
     public void onOverwrite(FakeNode primary, FakeNode replica) {
-        cluster.trace(() -> "a full sync replaces " + replica.data + " on " + nameOf(replica) + " with " + primary.data + " from " + nameOf(primary) + "; replication histories [" + replica.history.text() + "] and [" + primary.history.text() + "]");
+        cluster.trace(() -> "a full sync replaces " + replica.data + " on " + nameOf(replica) + " with " + primary.data
+                + " from " + nameOf(primary) + "; replication histories [" + replica.history.text() + "] and ["
+                + primary.history.text() + "]");
         checker.onOverwrite(primary, replica);
     }
 

@@ -2,25 +2,25 @@ package io.slotkeeper.simulation.cluster;
 
 import io.slotkeeper.core.detect.HeartbeatPacer;
 import io.slotkeeper.core.lease.DataTracker;
+import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.AgentIdentity;
 import io.slotkeeper.core.protocol.AgentReport;
+import io.slotkeeper.core.protocol.CommandType;
 import io.slotkeeper.core.protocol.DataReport;
-import io.slotkeeper.core.protocol.PeerLeaseRequest;
 import io.slotkeeper.core.protocol.FeatureLevel;
 import io.slotkeeper.core.protocol.Guard;
-import io.slotkeeper.core.protocol.GuardedCommand;
 import io.slotkeeper.core.protocol.GuardStatus;
+import io.slotkeeper.core.protocol.GuardedCommand;
 import io.slotkeeper.core.protocol.Heartbeat;
 import io.slotkeeper.core.protocol.NodeCondition;
 import io.slotkeeper.core.protocol.NodeProblem;
-import io.slotkeeper.core.protocol.ReportedNodeState;
-import io.slotkeeper.core.protocol.AgentCommand;
-import io.slotkeeper.core.protocol.CommandType;
+import io.slotkeeper.core.protocol.PeerLeaseRequest;
 import io.slotkeeper.core.protocol.ProcessState;
+import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.slotkeeper.simulation.machine.FakeProcess;
 import io.slotkeeper.simulation.machine.VirtualTime;
-import io.slotkeeper.simulation.redis.FakeNode;
 import io.slotkeeper.simulation.redis.FakeAgentCommands;
+import io.slotkeeper.simulation.redis.FakeNode;
 import io.slotkeeper.simulation.redis.FakeRedisCluster;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -277,6 +277,7 @@ public final class FakeAgent {
 
     /** Makes the agent remember this fencing token, as if it had received commands from another coordinator group. */
     public void highestTerm(long fencingToken) {
-        executor.validate(new GuardedCommand(1, new Guard(fencingToken, "", 0, Long.MAX_VALUE), new AgentCommand.Report()));
+        executor.validate(
+                new GuardedCommand(1, new Guard(fencingToken, "", 0, Long.MAX_VALUE), new AgentCommand.Report()));
     }
 }

@@ -2,13 +2,13 @@ package io.slotkeeper.simulation.cluster;
 
 import io.slotkeeper.core.context.ControlEvent;
 import io.slotkeeper.core.context.Effect;
+import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.CommandReply;
+import io.slotkeeper.core.protocol.CommandType;
 import io.slotkeeper.core.protocol.GuardedCommand;
 import io.slotkeeper.core.protocol.Heartbeat;
 import io.slotkeeper.core.protocol.LeaseGrant;
 import io.slotkeeper.core.protocol.LeaseTiming;
-import io.slotkeeper.core.protocol.AgentCommand;
-import io.slotkeeper.core.protocol.CommandType;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.Optional;
@@ -97,7 +97,8 @@ public final class FakeBus {
     }
 
     /** Starts a command. A command that has to wait is validated when it arrives, and again after the wait. */
-    private void begin(Requester sender, FakeAgent agent, GuardedCommand command, Reaction reaction, long waitUntilNanos) {
+    private void begin(
+            Requester sender, FakeAgent agent, GuardedCommand command, Reaction reaction, long waitUntilNanos) {
         boolean waits = reaction.isExecuted() && agent.mustWait(command);
         if (waits && agent.executor().validate(command).isEmpty()) {
             awaitAndFinish(sender, agent, command, reaction, waitUntilNanos);
@@ -106,7 +107,8 @@ public final class FakeBus {
         }
     }
 
-    private void awaitAndFinish(Requester sender, FakeAgent agent, GuardedCommand command, Reaction reaction, long waitUntilNanos) {
+    private void awaitAndFinish(
+            Requester sender, FakeAgent agent, GuardedCommand command, Reaction reaction, long waitUntilNanos) {
         if (agent.mustWait(command) && cluster.nanos() < waitUntilNanos) {
             agent.process().after(WAIT_MICROS, () -> awaitAndFinish(sender, agent, command, reaction, waitUntilNanos));
         } else {

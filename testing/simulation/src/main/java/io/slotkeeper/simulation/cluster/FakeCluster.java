@@ -8,8 +8,8 @@ import io.slotkeeper.core.map.ShardState;
 import io.slotkeeper.core.map.SlotMap;
 import io.slotkeeper.core.options.ControlOptions;
 import io.slotkeeper.core.protocol.AgentIdentity;
-import io.slotkeeper.core.protocol.FeatureLevel;
 import io.slotkeeper.core.protocol.CommandType;
+import io.slotkeeper.core.protocol.FeatureLevel;
 import io.slotkeeper.core.protocol.Presence;
 import io.slotkeeper.core.request.Request;
 import io.slotkeeper.simulation.loss.Exemption;
@@ -114,7 +114,8 @@ public class FakeCluster {
     }
 
     FakeCoordinator addCoordinator(ControlOptions coordinatorOptions, long clockOffsetNanos) {
-        FakeCoordinator coordinator = new FakeCoordinator("c" + (coordinators.size() + 1), this, coordinatorOptions, clockOffsetNanos);
+        FakeCoordinator coordinator =
+                new FakeCoordinator("c" + (coordinators.size() + 1), this, coordinatorOptions, clockOffsetNanos);
         coordinators.add(coordinator);
         return coordinator;
     }
@@ -151,8 +152,8 @@ public class FakeCluster {
                 bus.report(agent);
             }
         });
-        agent.process()
-                .every(firstReportMicros, CPU_LIMIT_CHECK_MICROS, () -> agent.guard().reportCpuLimitChange());
+        agent.process().every(firstReportMicros, CPU_LIMIT_CHECK_MICROS, () -> agent.guard()
+                .reportCpuLimitChange());
         return agent;
     }
 

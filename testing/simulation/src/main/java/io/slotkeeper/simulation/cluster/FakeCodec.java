@@ -1,11 +1,11 @@
 package io.slotkeeper.simulation.cluster;
 
 import io.slotkeeper.core.protocol.CommandReply;
-import io.slotkeeper.core.protocol.PeerLeaseRequest;
 import io.slotkeeper.core.protocol.GuardedCommand;
 import io.slotkeeper.core.protocol.Heartbeat;
 import io.slotkeeper.core.protocol.HeartbeatReader;
 import io.slotkeeper.core.protocol.LeaseGrant;
+import io.slotkeeper.core.protocol.PeerLeaseRequest;
 import io.slotkeeper.core.record.RecordCodec;
 import io.slotkeeper.core.record.SlotMapRecord;
 import java.util.HashMap;

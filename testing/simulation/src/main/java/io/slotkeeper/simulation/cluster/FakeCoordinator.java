@@ -9,8 +9,8 @@ import io.slotkeeper.core.options.ControlOptions;
 import io.slotkeeper.core.protocol.AgentReport;
 import io.slotkeeper.core.protocol.CommandReply;
 import io.slotkeeper.core.protocol.Heartbeat;
-import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.slotkeeper.core.protocol.ProcessState;
+import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.slotkeeper.core.record.ElectionKind;
 import io.slotkeeper.core.record.PrimaryElected;
 import io.slotkeeper.simulation.machine.FakeProcess;
@@ -165,7 +165,8 @@ public final class FakeCoordinator implements Effect.Handler {
         if (ignoredPrimaries.isEmpty()) {
             return false;
         }
-        String shard = report.nodeState().map(view -> ignoredPrimaries.get(view.id())).orElse(null);
+        String shard =
+                report.nodeState().map(view -> ignoredPrimaries.get(view.id())).orElse(null);
         return shard != null
                 && report.process() != ProcessState.GONE
                 && cluster.consensus().state().map().shard(shard).isPresent()
@@ -177,7 +178,8 @@ public final class FakeCoordinator implements Effect.Handler {
         if (effect.record() instanceof PrimaryElected elected
                 && elected.election().kind() == ElectionKind.FAILOVER
                 && cluster.has(Flaw.PRIMARY_NOT_RECHECKED)) {
-            ignoredPrimaries.put(elected.election().oldPrimary(), elected.election().shard());
+            ignoredPrimaries.put(
+                    elected.election().oldPrimary(), elected.election().shard());
         }
         cluster.dataInvariants().onProposed(this, effect.record());
         cluster.consensus().propose(this, effect.record());

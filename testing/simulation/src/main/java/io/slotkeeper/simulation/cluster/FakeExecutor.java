@@ -1,18 +1,18 @@
 package io.slotkeeper.simulation.cluster;
 
+import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.CommandGuard;
 import io.slotkeeper.core.protocol.CommandReply;
 import io.slotkeeper.core.protocol.CommandReply.Result;
 import io.slotkeeper.core.protocol.GuardedCommand;
-import io.slotkeeper.core.protocol.MoveStats;
 import io.slotkeeper.core.protocol.MoveProblem;
+import io.slotkeeper.core.protocol.MoveStats;
 import io.slotkeeper.core.protocol.NodeRole;
-import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.Presence;
 import io.slotkeeper.core.protocol.SlotCommand;
 import io.slotkeeper.core.slot.SlotSet;
-import io.slotkeeper.simulation.redis.FakeNode;
 import io.slotkeeper.simulation.redis.FakeAgentCommands;
+import io.slotkeeper.simulation.redis.FakeNode;
 import io.slotkeeper.simulation.redis.FakeRedisCluster;
 import java.util.Map;
 import java.util.Optional;
@@ -82,7 +82,13 @@ final class FakeExecutor {
         Result reported = reaction.forcedResult().orElse(result);
         long offset = reported == Result.DONE ? offset(command.command()) : -1;
         return new CommandReply(
-                command.id(), reported, text(command.command(), reported), offset, 1, stats(command.command()), agent.report());
+                command.id(),
+                reported,
+                text(command.command(), reported),
+                offset,
+                1,
+                stats(command.command()),
+                agent.report());
     }
 
     private Map<String, Long> stats(AgentCommand command) {
@@ -90,7 +96,8 @@ final class FakeExecutor {
             case MOVE_KEYS, COPY_SLOTS, PURGE_SLOTS, RESTORE_KEYS, MIGRATE_SLOTS -> new MoveStats(0, 0, 0, 0).toMap();
             case COUNT_KEYS -> Map.of(SlotCommand.CountKeys.KEYS, 0L, SlotCommand.CountKeys.ATOMIC, 1L);
             case DISCLOSE -> node().localConfigStats;
-            case LOOK -> Map.of(Presence.STAT, probe((AgentCommand.ProbeNode) command).number());
+            case LOOK ->
+                Map.of(Presence.STAT, probe((AgentCommand.ProbeNode) command).number());
             case SETTLE_SLOTS -> {
                 SlotCommand.SettleSlots settle = (SlotCommand.SettleSlots) command;
                 SlotSet owned = cluster.redis().node(settle.target()).slots;
@@ -106,7 +113,9 @@ final class FakeExecutor {
 
     private String text(AgentCommand command, Result result) {
         if (result == Result.DONE) {
-            return command instanceof AgentCommand.ReadLocalConfig ? node().localConfig.toText() : "";
+            return command instanceof AgentCommand.ReadLocalConfig
+                    ? node().localConfig.toText()
+                    : "";
         }
         return command instanceof SlotCommand.CopySlots slots && copy.isTargetOutOfMemory(slots)
                 ? MoveProblem.TARGET_OUT_OF_MEMORY.message("the target has no room for more keys")

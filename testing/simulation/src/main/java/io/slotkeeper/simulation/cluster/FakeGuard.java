@@ -6,17 +6,17 @@ import io.slotkeeper.core.lease.LeaseEvent;
 import io.slotkeeper.core.lease.LeaseKeeper;
 import io.slotkeeper.core.lease.PeerLeaseGranter;
 import io.slotkeeper.core.map.NodeId;
+import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.AgentLeaseStatus;
-import io.slotkeeper.core.protocol.PeerLeaseReply;
-import io.slotkeeper.core.protocol.PeerLeaseRequest;
-import io.slotkeeper.core.protocol.LeasePeer;
 import io.slotkeeper.core.protocol.Guard;
 import io.slotkeeper.core.protocol.KillReason;
 import io.slotkeeper.core.protocol.LeaseGrant;
+import io.slotkeeper.core.protocol.LeasePeer;
 import io.slotkeeper.core.protocol.LeaseTiming;
 import io.slotkeeper.core.protocol.NodeRole;
+import io.slotkeeper.core.protocol.PeerLeaseReply;
+import io.slotkeeper.core.protocol.PeerLeaseRequest;
 import io.slotkeeper.core.protocol.ReportedNodeState;
-import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.ViewDigest;
 import io.slotkeeper.simulation.redis.FakeNode;
 import java.util.List;
@@ -46,7 +46,8 @@ final class FakeGuard {
     FakeGuard(FakeCluster cluster, FakeAgent agent) {
         this.cluster = cluster;
         this.agent = agent;
-        this.peerLeases = new PeerLeaseGranter(agent.clockNanos() - (cluster.has(Flaw.PROMISE_FORGOTTEN) ? LONG_AGO_NANOS : 0));
+        this.peerLeases =
+                new PeerLeaseGranter(agent.clockNanos() - (cluster.has(Flaw.PROMISE_FORGOTTEN) ? LONG_AGO_NANOS : 0));
     }
 
     /** Disables this guard because the agent process has exited. */
@@ -116,7 +117,8 @@ final class FakeGuard {
         long grace = keeper.pauseGraceNanos();
         FakeNode node = agent.node();
         if (grace > 0 && node.up && node.role == NodeRole.PRIMARY) {
-            node.pausedUntilNanos = cluster.nanos() + grace + (millis + AgentCommand.PauseWrites.SERVER_MARGIN_MILLIS) * 1_000_000;
+            node.pausedUntilNanos =
+                    cluster.nanos() + grace + (millis + AgentCommand.PauseWrites.SERVER_MARGIN_MILLIS) * 1_000_000;
         }
         step(new LeaseEvent.WritesPaused(agent.clockNanos() + millis * 1_000_000, grace));
     }
@@ -231,11 +233,13 @@ final class FakeGuard {
     /** Answers another agent's request for a peer lease. */
     void onPeerLeaseRequest(PeerLeaseRequest request, FakeGuard requester) {
         PeerLeaseReply reply = peerLeases.answer(request, agent.lastView(), agent.dataMemory(), agent.clockNanos());
-        cluster.trace(() -> requester.agent.name() + " asks " + agent.name() + " for a peer lease for " + request.runId() + ": " + (reply.granted() ? "granted" : "refused"));
+        cluster.trace(() -> requester.agent.name() + " asks " + agent.name() + " for a peer lease for "
+                + request.runId() + ": " + (reply.granted() ? "granted" : "refused"));
         if (reply.granted()) {
             cluster.faultTriggers().fire(FaultTriggers.Event.PROMISE, agent);
         }
-        cluster.network().send(agent.name(), requester.agent.name(), () -> requester.agent
+        cluster.network().send(agent.name(), requester.agent.name(), () -> requester
+                .agent
                 .process()
                 .run(() -> requester.step(new LeaseEvent.PeerReplied(reply.round(), reply.node(), reply.granted()))));
     }

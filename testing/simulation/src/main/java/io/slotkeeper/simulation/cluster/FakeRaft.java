@@ -154,7 +154,8 @@ public final class FakeRaft implements FakeConsensus {
     public void propose(FakeCoordinator proposer, SlotMapRecord record) {
         RaftMember member = members.get(proposer);
         if (!member.isLeader()) {
-            proposer.process().after(1, () -> proposer.step(failed(record, "this coordinator is no longer the leader")));
+            proposer.process()
+                    .after(1, () -> proposer.step(failed(record, "this coordinator is no longer the leader")));
             return;
         }
         pendingProposals.get(proposer).add(record);
@@ -250,7 +251,8 @@ public final class FakeRaft implements FakeConsensus {
                 append(log.get(i));
             }
             if (!committed.get(i).equals(log.get(i))) {
-                throw new InvariantViolation("a committed record was replaced: at index " + i + ", " + member.coordinator().name() + " has " + log.get(i) + " instead of " + committed.get(i));
+                throw new InvariantViolation("a committed record was replaced: at index " + i + ", "
+                        + member.coordinator().name() + " has " + log.get(i) + " instead of " + committed.get(i));
             }
         }
     }

@@ -1,13 +1,13 @@
 package io.slotkeeper.simulation.cluster;
 
+import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.CommandReply.Result;
 import io.slotkeeper.core.protocol.CopyStep;
-import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.SlotCommand;
 import io.slotkeeper.core.slot.SlotSet;
 import io.slotkeeper.simulation.machine.VirtualTime;
-import io.slotkeeper.simulation.redis.FakeNode;
 import io.slotkeeper.simulation.redis.FakeAgentCommands;
+import io.slotkeeper.simulation.redis.FakeNode;
 import io.slotkeeper.simulation.redis.FakeRedisCluster;
 
 /**

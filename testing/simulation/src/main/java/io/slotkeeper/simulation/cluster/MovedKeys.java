@@ -5,8 +5,8 @@ import static io.slotkeeper.simulation.machine.InvariantViolation.require;
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.map.SlotMap;
 import io.slotkeeper.core.operation.SlotBatch;
-import io.slotkeeper.core.protocol.CopyStep;
 import io.slotkeeper.core.protocol.AgentCommand;
+import io.slotkeeper.core.protocol.CopyStep;
 import io.slotkeeper.core.protocol.SlotCommand;
 import io.slotkeeper.core.slot.SlotSet;
 import io.slotkeeper.simulation.redis.FakeNode;
@@ -47,7 +47,8 @@ final class MovedKeys {
         Set<NodeId> reached = holders.computeIfAbsent(slots, unknown -> new HashSet<>());
         reached.add(target);
         FakeRedisCluster redis = cluster.redis();
-        Runnable replicate = () -> redis.reachableReplicas(redis.node(target)).forEach(replica -> reached.add(replica.id));
+        Runnable replicate =
+                () -> redis.reachableReplicas(redis.node(target)).forEach(replica -> reached.add(replica.id));
         if (confirmed) {
             replicate.run();
         } else {
@@ -66,7 +67,9 @@ final class MovedKeys {
                         && batch.move().slots().equals(purge.slots()));
         require(
                 !isCutOver || holders.getOrDefault(purge.slots(), Set.of()).contains(purge.owner()),
-                () -> "the last copies of moved keys are deleted: " + cluster.nameOf(cluster.redis().node(purge.owner())) + " never received the keys of slots " + purge.slots());
+                () -> "the last copies of moved keys are deleted: "
+                        + cluster.nameOf(cluster.redis().node(purge.owner())) + " never received the keys of slots "
+                        + purge.slots());
     }
 
     /**
@@ -89,6 +92,7 @@ final class MovedKeys {
                         .isPresent();
         require(
                 !back || lost.isEmpty(),
-                () -> cluster.nameOf(winner) + " wins slots " + lost + " back from " + cluster.nameOf(loser) + ", which already holds their keys");
+                () -> cluster.nameOf(winner) + " wins slots " + lost + " back from " + cluster.nameOf(loser)
+                        + ", which already holds their keys");
     }
 }

@@ -40,7 +40,8 @@ public final class Comparison {
             String where = step == 0
                     ? "at the beginning"
                     : "after step " + step + ", " + schedule.steps().get(step - 1);
-            return schedule + "\nthe states differ " + where + ":\n" + IntStream.range(0, simulated.size()).mapToObj(this::line).collect(Collectors.joining("\n"));
+            return schedule + "\nthe states differ " + where + ":\n"
+                    + IntStream.range(0, simulated.size()).mapToObj(this::line).collect(Collectors.joining("\n"));
         }
 
         private String line(int index) {
@@ -86,7 +87,9 @@ public final class Comparison {
                     return Optional.empty();
                 }
             }
-            return difference.isPresent() ? difference : checkStable(schedule.steps().size());
+            return difference.isPresent()
+                    ? difference
+                    : checkStable(schedule.steps().size());
         }
 
         /**

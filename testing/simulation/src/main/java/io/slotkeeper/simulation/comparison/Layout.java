@@ -18,6 +18,7 @@ public record Layout(int nodes, int shards, boolean appendOnly) {
 
     @Override
     public String toString() {
-        return nodes + " nodes, " + shards + (shards == 1 ? " shard" : " shards") + (appendOnly ? ", AOF" : ", RDB only");
+        return nodes + " nodes, " + shards + (shards == 1 ? " shard" : " shards")
+                + (appendOnly ? ", AOF" : ", RDB only");
     }
 }

@@ -32,12 +32,19 @@ final class ShortNames {
     private static String describe(ServerState node, List<Optional<ServerState>> all, Map<String, String> names) {
         ServerState.History history = node.history();
         String role = node.primary().isEmpty()
-                ? "primary, replicas online " + node.replicas().online() + ", waiting " + node.replicas().waiting() : "replica of " + node.primary().getAsInt() + (node.link().up() ? ", link up" : ", link down") + (node.link().synced() ? ", synced" : "") + (node.link().copying() ? ", in full sync" : "");
+                ? "primary, replicas online " + node.replicas().online() + ", waiting "
+                        + node.replicas().waiting()
+                : "replica of " + node.primary().getAsInt() + (node.link().up() ? ", link up" : ", link down")
+                        + (node.link().synced() ? ", synced" : "")
+                        + (node.link().copying() ? ", in full sync" : "");
         String known = node.known().entrySet().stream()
                 .sorted(Map.Entry.comparingByKey())
                 .map(other -> other.getKey() + other.getValue())
                 .collect(Collectors.joining(" "));
-        return role + "; process " + name(history.runId(), 'p', names) + ", history " + name(history.id(), 'h', names) + (history.former().isEmpty() ? "" : " after " + name(history.former(), 'h', names)) + ", offset rank " + rank(history, all) + ", writes " + node.writes() + ", epoch " + node.configEpoch() + ", knows " + known + ", slot owners " + node.owners();
+        return role + "; process " + name(history.runId(), 'p', names) + ", history " + name(history.id(), 'h', names)
+                + (history.former().isEmpty() ? "" : " after " + name(history.former(), 'h', names)) + ", offset rank "
+                + rank(history, all) + ", writes " + node.writes() + ", epoch " + node.configEpoch() + ", knows "
+                + known + ", slot owners " + node.owners();
     }
 
     private static String name(String id, char kind, Map<String, String> names) {

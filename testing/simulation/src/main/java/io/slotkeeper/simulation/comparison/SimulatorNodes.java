@@ -116,7 +116,8 @@ final class SimulatorNodes implements Nodes {
         return Optional.of(new ServerState(
                 node.listedPrimary().map(nodes::numberOf).map(OptionalInt::of).orElse(OptionalInt.empty()),
                 node.role() == NodeRole.PRIMARY
-                        ? new ServerState.Replicas(nodes.countOnlineReplicas(number), nodes.countSyncingReplicas(number))
+                        ? new ServerState.Replicas(
+                                nodes.countOnlineReplicas(number), nodes.countSyncingReplicas(number))
                         : new ServerState.Replicas(0, 0),
                 new ServerState.Link(node.link.up, node.isSynced(), node.link.inFullSync),
                 new ServerState.History(node.runId(), node.replicationId(), node.formerReplicationId(), node.offset()),

@@ -54,7 +54,8 @@ final class LossReports {
                     0,
                     estimateNanos.getOrDefault(election, Long.MIN_VALUE)));
         } else if (record instanceof DecisionRecorded decision && LOSS_CODES.contains(decision.code())) {
-            reports.add(new LossReport(decision.shard(), nanos, nodesIn(decision.text(), before), LossReport.UNKNOWN, nanos));
+            reports.add(new LossReport(
+                    decision.shard(), nanos, nodesIn(decision.text(), before), LossReport.UNKNOWN, nanos));
         }
     }
 

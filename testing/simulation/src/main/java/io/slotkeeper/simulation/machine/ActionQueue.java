@@ -48,7 +48,9 @@ final class ActionQueue {
         Runnable last = actions[size];
         actions[size] = null;
         int at = 0;
-        for (int child = firstChild(at); child < size && !isBefore(nanos, sequenceNumber, child); child = firstChild(at)) {
+        for (int child = firstChild(at);
+                child < size && !isBefore(nanos, sequenceNumber, child);
+                child = firstChild(at)) {
             move(child, at);
             at = child;
         }

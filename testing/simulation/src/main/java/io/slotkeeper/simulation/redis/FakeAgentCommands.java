@@ -1,13 +1,13 @@
 package io.slotkeeper.simulation.redis;
 
 import io.slotkeeper.core.driver.cluster.Takeover;
+import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.CommandReply.Result;
 import io.slotkeeper.core.protocol.NodeConfig;
 import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.protocol.OpenSlotGroup;
-import io.slotkeeper.core.protocol.AgentCommand;
-import io.slotkeeper.core.protocol.SlotStateChange;
 import io.slotkeeper.core.protocol.SlotCommand;
+import io.slotkeeper.core.protocol.SlotStateChange;
 import io.slotkeeper.core.slot.SlotSet;
 import io.slotkeeper.simulation.machine.VirtualTime;
 import java.util.List;
@@ -21,7 +21,9 @@ public final class FakeAgentCommands {
         return switch (command.type()) {
             case CONFIGURE -> configure(node);
             case SURVEY ->
-                node.known.stream().allMatch(((AgentCommand.CheckMembers) command).members()::contains) ? Result.DONE : Result.FAILED;
+                node.known.stream().allMatch(((AgentCommand.CheckMembers) command).members()::contains)
+                        ? Result.DONE
+                        : Result.FAILED;
             case RELEASE -> release((AgentCommand.Release) command, node);
             case MEET ->
                 done(() -> ((AgentCommand.Meet) command).peers().forEach(peer -> redis.commands()
@@ -232,7 +234,8 @@ public final class FakeAgentCommands {
         }
         // Redis never shortens a pause.
         node.pausedUntilNanos = Math.max(
-                node.pausedUntilNanos, time.nanos() + (command.millis() + AgentCommand.PauseWrites.SERVER_MARGIN_MILLIS) * 1_000_000);
+                node.pausedUntilNanos,
+                time.nanos() + (command.millis() + AgentCommand.PauseWrites.SERVER_MARGIN_MILLIS) * 1_000_000);
         return Result.DONE;
     }
 
@@ -273,7 +276,9 @@ public final class FakeAgentCommands {
      */
     private static boolean hasReceived(FakeNode node, AgentCommand.Promote command) {
         return command.minOffset() <= 0
-                || (node.link.up && node.replicationId.equals(command.expectedData()) && node.offset >= command.minOffset());
+                || (node.link.up
+                        && node.replicationId.equals(command.expectedData())
+                        && node.offset >= command.minOffset());
     }
 
     private static Result resume(AgentCommand.ResumeWrites command, FakeNode node) {

@@ -25,7 +25,11 @@ public final class FakeDisk {
     public void save(FakeNode node) {
         boolean hasReplicationId = node.role == NodeRole.PRIMARY ? node.hasBacklog() : node.link.canPartialResync;
         rdb = new DataFile(
-                node.data, node.keys, hasReplicationId ? node.replicationId : "", hasReplicationId ? node.offset : 0, node.history);
+                node.data,
+                node.keys,
+                hasReplicationId ? node.replicationId : "",
+                hasReplicationId ? node.offset : 0,
+                node.history);
         rdbSlots = node.role == NodeRole.PRIMARY || node.primarySlots == null ? node.slots : node.primarySlots;
     }
 

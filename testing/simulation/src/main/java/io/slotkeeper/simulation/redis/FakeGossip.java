@@ -212,9 +212,13 @@ final class FakeGossip {
         }
         for (FakeNode other : all) {
             if (receivesFrom(node, other)) {
-                long senderEpoch = other.listedRole() == NodeRole.PRIMARY ? announcedEpoch(other) : NodeStateBuilder.claimedEpoch(other);
+                long senderEpoch = other.listedRole() == NodeRole.PRIMARY
+                        ? announcedEpoch(other)
+                        : NodeStateBuilder.claimedEpoch(other);
                 node.seenEpochs.merge(other.id, senderEpoch, Math::max);
-                long current = unannounced(other).map(FakeNode.Unannounced::currentEpoch).orElse(other.currentEpoch);
+                long current = unannounced(other)
+                        .map(FakeNode.Unannounced::currentEpoch)
+                        .orElse(other.currentEpoch);
                 node.currentEpoch = Math.max(node.currentEpoch, Math.max(current, senderEpoch));
                 resolveCollision(node, other);
                 tables.onGossip(node, other);
@@ -270,7 +274,10 @@ final class FakeGossip {
                 long epoch = third.seenEpoch(owner.id);
                 SlotSet claimed = third.seenSlots.getOrDefault(owner.id, SlotSet.empty());
                 boolean isNew = epoch > Math.max(configEpoch, listener.seenEpoch(owner.id));
-                if (isNew && claimed.intersects(slots) && receivesFrom(listener, third) && receivesFrom(third, listener)) {
+                if (isNew
+                        && claimed.intersects(slots)
+                        && receivesFrom(listener, third)
+                        && receivesFrom(third, listener)) {
                     listener.seenEpochs.put(owner.id, epoch);
                     tables.recordClaim(listener, owner.id, claimed);
                     listener.seenPrimaries.add(owner.id);

@@ -1,11 +1,11 @@
 package io.slotkeeper.simulation.redis;
 
 import io.slotkeeper.core.map.NodeId;
-import io.slotkeeper.core.protocol.NodeLocalConfig;
-import io.slotkeeper.core.protocol.ReplicationHistory;
 import io.slotkeeper.core.protocol.NodeConfig;
+import io.slotkeeper.core.protocol.NodeLocalConfig;
 import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.protocol.OpenSlotGroup;
+import io.slotkeeper.core.protocol.ReplicationHistory;
 import io.slotkeeper.core.protocol.ResumePoint;
 import io.slotkeeper.core.protocol.SyncGuard;
 import io.slotkeeper.core.slot.SlotSet;

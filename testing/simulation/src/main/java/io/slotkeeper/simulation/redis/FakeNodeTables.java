@@ -113,7 +113,8 @@ final class FakeNodeTables {
         }
         if (node.known.size() < all.size()) {
             all.stream()
-                    .filter(other -> sender.known.contains(other.id) && !other.addressTaken && !isBanned(node, other.id))
+                    .filter(other ->
+                            sender.known.contains(other.id) && !other.addressTaken && !isBanned(node, other.id))
                     .forEach(other -> node.known.add(other.id));
         }
     }
@@ -134,7 +135,9 @@ final class FakeNodeTables {
     void onNewReplica(FakeNode node, FakeNode sender) {
         boolean misled =
                 node.role == NodeRole.REPLICA && node.seenPrimaries.contains(sender.id) && !node.follows(sender);
-        if (misled && release.promotesOnGossip() && node.seenEpoch(sender.id) <= NodeStateBuilder.claimedEpoch(sender)) {
+        if (misled
+                && release.promotesOnGossip()
+                && node.seenEpoch(sender.id) <= NodeStateBuilder.claimedEpoch(sender)) {
             node.listedAsPrimary = true;
             node.configEpoch = NodeStateBuilder.claimedEpoch(sender);
         }

@@ -175,7 +175,9 @@ public final class FakeRedisCluster {
     private int countGoodReplicas(FakeNode primary) {
         int count = 0;
         for (FakeNode n : all) {
-            if (n.up && FakeReplication.isLinked(n, primary) && time.nanos() - n.link.lastAckNanos <= MAX_REPLICA_LAG_NANOS) {
+            if (n.up
+                    && FakeReplication.isLinked(n, primary)
+                    && time.nanos() - n.link.lastAckNanos <= MAX_REPLICA_LAG_NANOS) {
                 count++;
             }
         }

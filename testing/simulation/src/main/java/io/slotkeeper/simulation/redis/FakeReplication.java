@@ -1,8 +1,8 @@
 package io.slotkeeper.simulation.redis;
 
 import io.slotkeeper.core.map.NodeId;
-import io.slotkeeper.core.protocol.ReplicationHistory;
 import io.slotkeeper.core.protocol.NodeRole;
+import io.slotkeeper.core.protocol.ReplicationHistory;
 import io.slotkeeper.simulation.machine.VirtualTime;
 import java.util.List;
 import java.util.Map;
@@ -148,7 +148,9 @@ final class FakeReplication {
                 boolean sends = !primaryDown && !primary.hung && connected.test(replica, primary);
                 if (!replica.hung && (primaryDown || sends)) {
                     replicate(replica, primary);
-                } else if (sends && isConnected(replica, primary) && (replica.link.up || tryFullSync(replica, primary))) {
+                } else if (sends
+                        && isConnected(replica, primary)
+                        && (replica.link.up || tryFullSync(replica, primary))) {
                     send(replica, primary);
                 }
             }

@@ -1,10 +1,10 @@
 package io.slotkeeper.simulation.redis;
 
 import io.slotkeeper.core.map.NodeId;
-import io.slotkeeper.core.protocol.TopologyAnomalies;
 import io.slotkeeper.core.protocol.NodeRole;
-import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.slotkeeper.core.protocol.ReplicaRequirement;
+import io.slotkeeper.core.protocol.ReportedNodeState;
+import io.slotkeeper.core.protocol.TopologyAnomalies;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiPredicate;
@@ -96,6 +96,8 @@ final class NodeStateBuilder {
                 lost.add(other.id);
             }
         }
-        return lost.isEmpty() && node.openSlots.isEmpty() ? TopologyAnomalies.NONE : new TopologyAnomalies(node.openSlots, lost);
+        return lost.isEmpty() && node.openSlots.isEmpty()
+                ? TopologyAnomalies.NONE
+                : new TopologyAnomalies(node.openSlots, lost);
     }
 }

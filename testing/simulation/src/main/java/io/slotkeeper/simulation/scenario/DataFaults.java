@@ -98,7 +98,10 @@ final class DataFaults {
         FakeAgent agent = storm.primary(fault.first());
         FakeNode node = agent.node();
         node.stallFullSyncs(true);
-        storm.scheduleEnd(fault.durationMillis(), "full syncs from " + agent.name() + " resume", () -> node.stallFullSyncs(false));
+        storm.scheduleEnd(
+                fault.durationMillis(),
+                "full syncs from " + agent.name() + " resume",
+                () -> node.stallFullSyncs(false));
         return "full syncs from " + agent.name() + " stall";
     }
 
@@ -106,7 +109,10 @@ final class DataFaults {
         FakeAgent agent = storm.primary(fault.first());
         FakeNode node = agent.node();
         node.diskFull = true;
-        storm.scheduleEnd(fault.durationMillis(), "the disk of " + agent.name() + " has free space again", () -> node.diskFull = false);
+        storm.scheduleEnd(
+                fault.durationMillis(),
+                "the disk of " + agent.name() + " has free space again",
+                () -> node.diskFull = false);
         return "the disk of " + agent.name() + " is full";
     }
 }

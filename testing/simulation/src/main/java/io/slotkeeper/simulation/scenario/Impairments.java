@@ -55,7 +55,8 @@ record Impairments(
     public String toString() {
         return String.format(
                 Locale.ROOT,
-                "clock drift up to %.2f %%, %.0f %% of messages lost, %.0f %% duplicated, %.0f %% up to %d ms late, jitter %d us," + " replication lag %d ms",
+                "clock drift up to %.2f %%, %.0f %% of messages lost, %.0f %% duplicated, %.0f %% up to %d ms late, jitter %d us,"
+                        + " replication lag %d ms",
                 clockDrift * 100,
                 loss * 100,
                 duplicates * 100,

@@ -13,8 +13,11 @@ final class Minimiser {
     static final int MAX_RUNS = 400;
     private static final long TIMEOUT_NANOS = 30_000_000_000L;
 
-    private static final List<UnaryOperator<Impairments>> SIMPLIFICATIONS =
-            List.of(impairments -> Impairments.NONE, Impairments::withoutLoss, Impairments::withoutDuplicates, Impairments::withoutDelays);
+    private static final List<UnaryOperator<Impairments>> SIMPLIFICATIONS = List.of(
+            impairments -> Impairments.NONE,
+            Impairments::withoutLoss,
+            Impairments::withoutDuplicates,
+            Impairments::withoutDelays);
 
     private final Predicate<Scenario> fails;
     private final long beganNanos = System.nanoTime();

@@ -134,7 +134,10 @@ final class NodeFaults {
 
     static String freeze(Storm storm, FakeAgent agent, Fault fault) {
         agent.node().link.frozen = true;
-        storm.scheduleEnd(fault.durationMillis(), "replication to " + agent.name() + " resumes", () -> agent.node().link.frozen = false);
+        storm.scheduleEnd(
+                fault.durationMillis(),
+                "replication to " + agent.name() + " resumes",
+                () -> agent.node().link.frozen = false);
         return "the node of " + agent.name() + " receives no replication stream";
     }
 }

@@ -131,8 +131,9 @@ final class ProcessFaults {
         FakeCoordinator coordinator = storm.coordinator(fault.first());
         long micros = 1000 + fault.second() % SLOWEST_DISK_MICROS;
         storm.raft().setDiskLatency(coordinator, micros);
-        storm.scheduleEnd(fault.durationMillis(), "the disk of " + coordinator.name() + " is fast again", () -> storm.raft()
-                .setDiskLatency(coordinator, FakeRaft.DISK_MICROS));
+        storm.scheduleEnd(
+                fault.durationMillis(), "the disk of " + coordinator.name() + " is fast again", () -> storm.raft()
+                        .setDiskLatency(coordinator, FakeRaft.DISK_MICROS));
         return "the disk of " + coordinator.name() + " takes " + micros / 1000 + " ms for a write";
     }
 
@@ -148,7 +149,8 @@ final class ProcessFaults {
         String shard = fault.second() % 2 == 0 ? Maintenance.CLUSTER : storm.shard(fault.first());
         long millis = MIN_MAINTENANCE_MILLIS + fault.durationMillis() / 2;
         storm.cluster().request(new MaintenanceRequest.Pause(shard, millis, ""));
-        return "the operator pauses failovers of " + (shard.isEmpty() ? "all shards" : shard) + " for " + millis + " ms";
+        return "the operator pauses failovers of " + (shard.isEmpty() ? "all shards" : shard) + " for " + millis
+                + " ms";
     }
 
     /** Drains a node. {@link RecoveryPhase} undoes the drain at the end. */

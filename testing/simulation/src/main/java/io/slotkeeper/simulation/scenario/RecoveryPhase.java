@@ -234,7 +234,8 @@ final class RecoveryPhase {
                 .operations()
                 .current()
                 .filter(operation -> operation.state() == OperationState.PAUSED)
-                .ifPresent(operation -> cluster.request(new OperationRequest.Control(operation.id(), Action.RESUME, 0)));
+                .ifPresent(
+                        operation -> cluster.request(new OperationRequest.Control(operation.id(), Action.RESUME, 0)));
     }
 
     /**
@@ -312,7 +313,8 @@ final class RecoveryPhase {
                 millis);
         require(
                 writable,
-                () -> "a shard accepts no writes " + millis + " ms after the last fault: " + cluster.map().shards().stream()
+                () -> "a shard accepts no writes " + millis + " ms after the last fault: "
+                        + cluster.map().shards().stream()
                                 .filter(s -> !isWritable(s))
                                 .map(this::describe)
                                 .toList());
@@ -363,7 +365,8 @@ final class RecoveryPhase {
                 READY_MILLIS);
         require(
                 ready,
-                () -> "the cluster is not healthy " + READY_MILLIS + " ms after the last fault: " + status() + cluster.consensus().state().operations());
+                () -> "the cluster is not healthy " + READY_MILLIS + " ms after the last fault: " + status()
+                        + cluster.consensus().state().operations());
     }
 
     private boolean repairAndCheckHealthy(ClusterOverview status) {

@@ -58,7 +58,11 @@ record Scenario(long seed, Setup setup, List<Fault> faults) {
             at += random.nextInt(4) == 0 ? random.nextInt(4 * spacing) : random.nextInt(spacing);
             FaultKind kind = kinds.get(random.nextInt(kinds.size()));
             faults.add(new Fault(
-                    kind.isSetUpAtStart() ? 0 : at, kind, random.nextInt(SPREAD), random.nextInt(SPREAD), duration(random)));
+                    kind.isSetUpAtStart() ? 0 : at,
+                    kind,
+                    random.nextInt(SPREAD),
+                    random.nextInt(SPREAD),
+                    duration(random)));
         }
         // These values are drawn last, so that they do not change the earlier draws of any seed.
         boolean strict = random.nextInt(STRICT_ONE_IN) == 0;
@@ -94,7 +98,11 @@ record Scenario(long seed, Setup setup, List<Fault> faults) {
             long at = random.nextInt((int) endMillis + 1);
             FaultKind kind = kinds.get(random.nextInt(kinds.size()));
             faults.add(new Fault(
-                    kind.isSetUpAtStart() ? 0 : at, kind, random.nextInt(SPREAD), random.nextInt(SPREAD), duration(random)));
+                    kind.isSetUpAtStart() ? 0 : at,
+                    kind,
+                    random.nextInt(SPREAD),
+                    random.nextInt(SPREAD),
+                    duration(random)));
         }
         return faults;
     }

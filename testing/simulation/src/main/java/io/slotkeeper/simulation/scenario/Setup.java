@@ -102,7 +102,8 @@ record Setup(
     public String toString() {
         return String.format(
                 Locale.ROOT,
-                "%s, %d shards with %d replicas, %d coordinators, %d zones, partitioned primaries are %s, write safety %s, slots are %s; %s," + " a leader without a quorum steps down after %d ms",
+                "%s, %d shards with %d replicas, %d coordinators, %d zones, partitioned primaries are %s, write safety %s, slots are %s; %s,"
+                        + " a leader without a quorum steps down after %d ms",
                 release,
                 shards,
                 replicas,

@@ -62,7 +62,8 @@ final class SlotFaults {
                             ? Action.RESUME
                             : fault.first() % 2 == 0 ? Action.PAUSE : Action.ABORT;
                     storm.cluster().request(new OperationRequest.Control(operation.id(), action, 0));
-                    return "the operator asks to " + action.name().toLowerCase(Locale.ROOT) + " operation " + operation.id();
+                    return "the operator asks to " + action.name().toLowerCase(Locale.ROOT) + " operation "
+                            + operation.id();
                 })
                 .findFirst()
                 .orElse("");

@@ -2,11 +2,11 @@ package io.slotkeeper.simulation.scenario;
 
 import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.record.Maintenance;
-import io.slotkeeper.simulation.cluster.FaultTriggers;
 import io.slotkeeper.simulation.cluster.FakeAgent;
 import io.slotkeeper.simulation.cluster.FakeCluster;
 import io.slotkeeper.simulation.cluster.FakeCoordinator;
 import io.slotkeeper.simulation.cluster.FakeRaft;
+import io.slotkeeper.simulation.cluster.FaultTriggers;
 import io.slotkeeper.simulation.cluster.Flaw;
 import io.slotkeeper.simulation.loss.Exemption;
 import io.slotkeeper.simulation.machine.FakeNetwork;
@@ -97,7 +97,11 @@ public final class Storm {
                 ? 0
                 : scenario.faults().get(scenario.faults().size() - 1).atMillis();
         cluster.run(last
-                + scenario.faults().stream().mapToLong(Fault::durationMillis).max().orElse(0) / 2);
+                + scenario.faults().stream()
+                                .mapToLong(Fault::durationMillis)
+                                .max()
+                                .orElse(0)
+                        / 2);
         endAllFaults();
         new RecoveryPhase(cluster).run();
     }

@@ -31,7 +31,8 @@ final class TriggeredFaults {
             agent.stop();
             agent.restartAfter(MIN_RESTART_MILLIS + fault.durationMillis() % SOON_MILLIS);
             Fault longer = fault.withDuration(CUT_OFF_MILLIS);
-            return "the agent " + agent.name() + " restarts after granting a peer lease" + agent.node()
+            return "the agent " + agent.name() + " restarts after granting a peer lease"
+                    + agent.node()
                             .primary
                             .flatMap(storm.cluster()::agentOf)
                             .map(primary -> "; " + NetworkFaults.isolate(storm, primary.name(), longer))

@@ -15,7 +15,8 @@ class BlockedReplicaScenarioTest {
         StagedCluster cluster = StagedCluster.formed(1, 2);
         cluster.delayNext(CommandType.PROMOTE, 100);
         cluster.crash(cluster.primaryOf("s1"));
-        assertThat(cluster.runUntil(() -> !cluster.sent(AgentCommand.Promote.class).isEmpty(), 1000))
+        assertThat(cluster.runUntil(
+                        () -> !cluster.sent(AgentCommand.Promote.class).isEmpty(), 1000))
                 .isTrue();
         FakeAgent blocked =
                 cluster.agent(cluster.sent(AgentCommand.Promote.class).get(0).agent());

@@ -75,7 +75,8 @@ class BrokenLinkScenarioTest {
         write();
 
         assertThat(plan(connected).loss()).startsWith("The replica had all writes");
-        assertThat(plan(disconnected).loss()).contains("had been disconnected from its primary for", "bytes", "are lost");
+        assertThat(plan(disconnected).loss())
+                .contains("had been disconnected from its primary for", "bytes", "are lost");
         assertThat(cluster.primaryOf("s1")).as("a dry run changes nothing").isEqualTo(primary);
     }
 

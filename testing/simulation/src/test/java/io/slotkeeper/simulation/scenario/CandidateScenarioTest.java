@@ -6,9 +6,9 @@ import io.slotkeeper.core.operation.OperationKind;
 import io.slotkeeper.core.options.ControlOptions;
 import io.slotkeeper.core.options.MigrationOptions;
 import io.slotkeeper.core.plan.ClusterSettings;
-import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.CommandType;
+import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.protocol.SlotCommand;
 import io.slotkeeper.simulation.cluster.FakeAgent;
 import io.slotkeeper.simulation.cluster.Reaction;
@@ -27,7 +27,8 @@ class CandidateScenarioTest {
     void aCandidateThatRestartsEmptyWhilePromoteIsInFlightIsNotPromoted() {
         cluster.delayNext(CommandType.PROMOTE, 20);
         cluster.crash(old);
-        assertThat(cluster.runUntil(() -> !cluster.sent(AgentCommand.Promote.class).isEmpty(), 50))
+        assertThat(cluster.runUntil(
+                        () -> !cluster.sent(AgentCommand.Promote.class).isEmpty(), 50))
                 .isTrue();
         cluster.coordinators().forEach(each -> each.process().pause(50));
         cluster.restartUnnoticed(replica, true);
@@ -45,7 +46,8 @@ class CandidateScenarioTest {
     void aCandidateThatRestartsWithItsDataIsNotExcluded() {
         cluster.delayNext(CommandType.PROMOTE, 20);
         cluster.restartUnnoticed(old, true);
-        assertThat(cluster.runUntil(() -> !cluster.sent(AgentCommand.Promote.class).isEmpty(), 500))
+        assertThat(cluster.runUntil(
+                        () -> !cluster.sent(AgentCommand.Promote.class).isEmpty(), 500))
                 .isTrue();
         cluster.restartUnnoticed(replica, false);
 

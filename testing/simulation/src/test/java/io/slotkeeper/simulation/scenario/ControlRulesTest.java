@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slotkeeper.core.context.Effect;
 import io.slotkeeper.core.overview.ClusterOverview;
-import io.slotkeeper.core.protocol.NodeProblem;
 import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.CommandType;
+import io.slotkeeper.core.protocol.NodeProblem;
 import io.slotkeeper.core.protocol.SlotCommand;
 import io.slotkeeper.core.record.ClusterInitialized;
 import io.slotkeeper.core.record.ElectionKind;
@@ -57,7 +57,9 @@ class ControlRulesTest {
         old.stop();
         cluster.crash(old);
         cluster.run(1150);
-        assertThat(elections(cluster)).as("elections while the lease may be valid").isZero();
+        assertThat(elections(cluster))
+                .as("elections while the lease may be valid")
+                .isZero();
         cluster.run(500);
 
         assertThat(elections(cluster)).isEqualTo(1);
@@ -100,13 +102,15 @@ class ControlRulesTest {
     @Test
     void secondAgentWithATakenNameIsDismissed() {
         StagedCluster cluster = StagedCluster.formed(1, 1);
-        FakeAgent duplicate = cluster.addAgent("a1", "other", cluster.agent("a2").node());
+        FakeAgent duplicate =
+                cluster.addAgent("a1", "other", cluster.agent("a2").node());
         cluster.run(2000);
 
         assertThat(duplicate.isRunning()).isFalse();
         assertThat(cluster.agent("a1").isRunning()).isTrue();
         assertThat(dismissals(cluster)).containsOnly("AGENT_NAME_TAKEN");
-        assertThat(eventCodes(cluster).stream().filter("AGENT_NAME_TAKEN"::equals)).hasSize(1);
+        assertThat(eventCodes(cluster).stream().filter("AGENT_NAME_TAKEN"::equals))
+                .hasSize(1);
     }
 
     @Test
@@ -333,7 +337,8 @@ class ControlRulesTest {
 
     @Test
     void sameEventsGiveSameEffects() {
-        assertThat(runScenario().leader().effects()).isEqualTo(runScenario().leader().effects());
+        assertThat(runScenario().leader().effects())
+                .isEqualTo(runScenario().leader().effects());
     }
 
     private static StagedCluster runScenario() {
@@ -362,7 +367,9 @@ class ControlRulesTest {
     }
 
     private static List<String> eventCodes(StagedCluster cluster) {
-        return cluster.effects(Effect.ReportEvent.class).map(Effect.ReportEvent::code).toList();
+        return cluster.effects(Effect.ReportEvent.class)
+                .map(Effect.ReportEvent::code)
+                .toList();
     }
 
     private static List<String> dismissals(StagedCluster cluster) {

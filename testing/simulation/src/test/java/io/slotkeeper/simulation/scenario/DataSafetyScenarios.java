@@ -11,8 +11,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.slotkeeper.core.operation.Operation;
 import io.slotkeeper.core.operation.OperationKind;
 import io.slotkeeper.core.operation.OperationState;
-import io.slotkeeper.core.protocol.ReplicationHistory;
 import io.slotkeeper.core.protocol.AgentCommand;
+import io.slotkeeper.core.protocol.ReplicationHistory;
 import io.slotkeeper.core.protocol.SlotCommand;
 import io.slotkeeper.core.slot.SlotSet;
 import io.slotkeeper.simulation.cluster.FakeAgent;
@@ -117,10 +117,11 @@ final class DataSafetyScenarios {
         replica.link.authFails = true;
         replica.link.disconnect();
 
-        await(
-                cluster,
-                "the status reports the broken link",
-                () -> cluster.leader().loop().overview(cluster.now()).text().contains("has received no replication data"));
+        await(cluster, "the status reports the broken link", () -> cluster.leader()
+                .loop()
+                .overview(cluster.now())
+                .text()
+                .contains("has received no replication data"));
     }
 
     /** The target crashes as soon as it owns the slots. Its replica lags, and is promoted before the source deletes its leftover keys. */

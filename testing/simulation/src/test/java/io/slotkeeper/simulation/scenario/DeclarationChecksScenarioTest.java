@@ -6,10 +6,10 @@ import io.slotkeeper.core.options.ControlOptions;
 import io.slotkeeper.core.options.ForeignChangePolicy;
 import io.slotkeeper.core.options.Policies;
 import io.slotkeeper.core.plan.ClusterSettings;
-import io.slotkeeper.core.protocol.NodeLocalConfig;
+import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.Declared;
 import io.slotkeeper.core.protocol.NodeCondition;
-import io.slotkeeper.core.protocol.AgentCommand;
+import io.slotkeeper.core.protocol.NodeLocalConfig;
 import io.slotkeeper.core.request.MaintenanceRequest;
 import io.slotkeeper.core.request.MaintenanceResult;
 import io.slotkeeper.core.request.Result;
@@ -118,8 +118,11 @@ class DeclarationChecksScenarioTest {
     }
 
     private static void setUsedMemory(FakeAgent agent, long mebibytes) {
-        agent.node().localConfigStats =
-                Map.of(AgentCommand.ReadLocalConfig.USED_MEMORY, mebibytes << 20, AgentCommand.ReadLocalConfig.USERS_LISTED, 1L);
+        agent.node().localConfigStats = Map.of(
+                AgentCommand.ReadLocalConfig.USED_MEMORY,
+                mebibytes << 20,
+                AgentCommand.ReadLocalConfig.USERS_LISTED,
+                1L);
     }
 
     private static void setUserRules(FakeAgent agent, String rules) {

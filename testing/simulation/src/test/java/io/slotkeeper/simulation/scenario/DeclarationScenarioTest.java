@@ -6,15 +6,15 @@ import io.slotkeeper.core.options.ControlOptions;
 import io.slotkeeper.core.options.ForeignChangePolicy;
 import io.slotkeeper.core.options.Policies;
 import io.slotkeeper.core.plan.ClusterSettings;
-import io.slotkeeper.core.protocol.NodeLocalConfig;
-import io.slotkeeper.core.protocol.Declared;
-import io.slotkeeper.core.protocol.NodeCondition;
 import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.CommandType;
+import io.slotkeeper.core.protocol.Declared;
+import io.slotkeeper.core.protocol.NodeCondition;
+import io.slotkeeper.core.protocol.NodeLocalConfig;
 import io.slotkeeper.core.record.HistoryEntry;
-import io.slotkeeper.core.request.ManagementAction;
 import io.slotkeeper.core.request.MaintenanceRequest;
 import io.slotkeeper.core.request.MaintenanceResult;
+import io.slotkeeper.core.request.ManagementAction;
 import io.slotkeeper.core.request.RefusalCode;
 import io.slotkeeper.core.request.Result;
 import io.slotkeeper.simulation.cluster.FakeAgent;
@@ -71,12 +71,16 @@ class DeclarationScenarioTest {
 
         agents().forEach(agent -> reportRevision(agent, 1, Map.of()));
         cluster.run(10_000);
-        assertThat(cluster.sent(AgentCommand.Declare.class)).as("all nodes are up to date").hasSize(3);
+        assertThat(cluster.sent(AgentCommand.Declare.class))
+                .as("all nodes are up to date")
+                .hasSize(3);
 
         FakeAgent replica = cluster.replicasOf("s1").get(0);
         reportRevision(replica, 0, Map.of());
         cluster.run(1000);
-        assertThat(cluster.sent(AgentCommand.Declare.class)).as("the replica has restarted").hasSize(4);
+        assertThat(cluster.sent(AgentCommand.Declare.class))
+                .as("the replica has restarted")
+                .hasSize(4);
         reportRevision(replica, 1, Map.of("setting:maxclients", "4000"));
         cluster.run(5000);
         assertThat(cluster.sent(AgentCommand.Declare.class)).hasSizeGreaterThan(4);
@@ -176,8 +180,9 @@ class DeclarationScenarioTest {
                 "primaryauth",
                 "slave-announce-ip")) {
             MaintenanceRequest request = new MaintenanceRequest.Declare("setting:" + name, Optional.of("1"), false);
-            assertThat(submit(request)).isInstanceOfSatisfying(Result.Refused.class, refused -> assertThat(refused.text())
-                    .contains(name, "cannot be managed: "));
+            assertThat(submit(request))
+                    .isInstanceOfSatisfying(Result.Refused.class, refused -> assertThat(refused.text())
+                            .contains(name, "cannot be managed: "));
         }
     }
 
@@ -186,8 +191,8 @@ class DeclarationScenarioTest {
     void adoptionDeclaresWhatAllNodesHaveInCommon() {
         StagedCluster running = StagedCluster.unmanaged(1, 1);
         for (FakeAgent agent : running.agents()) {
-            agent.node().localConfig =
-                    new NodeLocalConfig(new TreeMap<>(Map.of("user:app", "on ~* +@all", "setting:maxmemory", agent.name())));
+            agent.node().localConfig = new NodeLocalConfig(
+                    new TreeMap<>(Map.of("user:app", "on ~* +@all", "setting:maxmemory", agent.name())));
             agent.reportCondition(condition(agent).withDeclared(0, "", Map.of()));
         }
         long id = running.requestManagement(ManagementAction.ADOPT, false);
@@ -195,7 +200,9 @@ class DeclarationScenarioTest {
         assertThat(running.runUntil(() -> declaredIn(running).value("user:app").isPresent(), 5000))
                 .isTrue();
         assertThat(running.managementAnswer(id)).hasValueSatisfying(answer -> assertThat(answer.toString())
-                .contains("managed for all current and future nodes: ACL user 'app'", "Left unmanaged (different between nodes, or not manageable): setting maxmemory"));
+                .contains(
+                        "managed for all current and future nodes: ACL user 'app'",
+                        "Left unmanaged (different between nodes, or not manageable): setting maxmemory"));
         running.run(5000);
         assertThat(declaredIn(running).values()).containsOnlyKeys("user:app");
     }

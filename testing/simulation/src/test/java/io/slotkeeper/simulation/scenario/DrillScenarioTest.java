@@ -3,10 +3,10 @@ package io.slotkeeper.simulation.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.slotkeeper.core.protocol.DrillFault;
-import io.slotkeeper.core.protocol.DrillPermission;
 import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.CommandType;
+import io.slotkeeper.core.protocol.DrillFault;
+import io.slotkeeper.core.protocol.DrillPermission;
 import io.slotkeeper.core.record.HistoryEntry;
 import io.slotkeeper.core.request.DrillRequest;
 import io.slotkeeper.core.request.DrillResult;
@@ -92,7 +92,8 @@ class DrillScenarioTest {
                     case SHARD -> "s1";
                     case LEADER -> "";
                 };
-        assertThat(started(new DrillRequest(fault, target, 1000, true)).dryRun()).isTrue();
+        assertThat(started(new DrillRequest(fault, target, 1000, true)).dryRun())
+                .isTrue();
 
         cluster.run(2000);
         assertThat(countDrillEvents()).isZero();

@@ -3,9 +3,9 @@ package io.slotkeeper.simulation.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slotkeeper.core.map.ShardState;
-import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.CommandType;
+import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.record.ElectionAborted;
 import io.slotkeeper.core.record.PrimaryActivated;
 import io.slotkeeper.core.record.PrimaryElected;
@@ -26,7 +26,8 @@ class FailoverFaultsScenarioTest {
         FakeAgent first = cluster.replicasOf("s1").get(0);
         first.scheduleReaction(CommandType.PROMOTE, Reaction.LOST);
         cluster.crash(cluster.primaryOf("s1"));
-        assertThat(cluster.runUntil(() -> !cluster.sent(AgentCommand.Promote.class).isEmpty(), 50))
+        assertThat(cluster.runUntil(
+                        () -> !cluster.sent(AgentCommand.Promote.class).isEmpty(), 50))
                 .isTrue();
 
         cluster.crash(first);
@@ -45,7 +46,8 @@ class FailoverFaultsScenarioTest {
         FakeAgent replica = cluster.replicasOf("s1").get(0);
         replica.scheduleReaction(CommandType.PROMOTE, Reaction.LOST);
         cluster.crash(primary);
-        assertThat(cluster.runUntil(() -> !cluster.sent(AgentCommand.Promote.class).isEmpty(), 50))
+        assertThat(cluster.runUntil(
+                        () -> !cluster.sent(AgentCommand.Promote.class).isEmpty(), 50))
                 .isTrue();
         cluster.loseLeader();
         cluster.restartUnnoticed(replica, true);
@@ -114,7 +116,8 @@ class FailoverFaultsScenarioTest {
         FakeAgent old = cluster.primaryOf("s1");
         old.scheduleReaction(CommandType.FENCE, Reaction.LOST);
         cluster.restartUnnoticed(old, true);
-        assertThat(cluster.runUntil(() -> !cluster.sent(AgentCommand.Fence.class).isEmpty(), 200))
+        assertThat(cluster.runUntil(
+                        () -> !cluster.sent(AgentCommand.Fence.class).isEmpty(), 200))
                 .isTrue();
 
         cluster.run(1);
@@ -133,7 +136,8 @@ class FailoverFaultsScenarioTest {
         candidate.scheduleReaction(CommandType.PROMOTE, Reaction.UNDONE_AND_UNKNOWN);
         old.scheduleReaction(CommandType.FENCE, Reaction.FAIL);
         cluster.crash(old);
-        assertThat(cluster.runUntil(() -> !cluster.sent(AgentCommand.Promote.class).isEmpty(), 100))
+        assertThat(cluster.runUntil(
+                        () -> !cluster.sent(AgentCommand.Promote.class).isEmpty(), 100))
                 .isTrue();
 
         cluster.start(old, false);
@@ -149,7 +153,8 @@ class FailoverFaultsScenarioTest {
         FakeAgent candidate = cluster.replicasOf("s1").get(0);
         candidate.scheduleReaction(CommandType.PROMOTE, Reaction.LOST);
         cluster.crash(cluster.primaryOf("s1"));
-        assertThat(cluster.runUntil(() -> !cluster.sent(AgentCommand.Promote.class).isEmpty(), 100))
+        assertThat(cluster.runUntil(
+                        () -> !cluster.sent(AgentCommand.Promote.class).isEmpty(), 100))
                 .isTrue();
 
         cluster.changeLeader();
@@ -164,7 +169,8 @@ class FailoverFaultsScenarioTest {
         FakeAgent old = cluster.primaryOf("s1");
         old.scheduleReaction(CommandType.FENCE, Reaction.LOST);
         cluster.restartUnnoticed(old, true);
-        assertThat(cluster.runUntil(() -> !cluster.sent(AgentCommand.Fence.class).isEmpty(), 200))
+        assertThat(cluster.runUntil(
+                        () -> !cluster.sent(AgentCommand.Fence.class).isEmpty(), 200))
                 .isTrue();
 
         cluster.changeLeader();

@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.slotkeeper.core.context.Effect;
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.map.ShardState;
+import io.slotkeeper.core.protocol.AgentCommand;
+import io.slotkeeper.core.protocol.CommandType;
 import io.slotkeeper.core.protocol.FormerPrimary;
 import io.slotkeeper.core.protocol.LeaseTiming;
 import io.slotkeeper.core.protocol.NodeRole;
-import io.slotkeeper.core.protocol.AgentCommand;
-import io.slotkeeper.core.protocol.CommandType;
 import io.slotkeeper.core.record.ElectionKind;
 import io.slotkeeper.core.record.HistoryEntry;
 import io.slotkeeper.core.record.PrimaryActivated;
@@ -65,7 +65,9 @@ class FailoverScenarioTest {
         assertThat(lastPromotion(cluster).code()).isEqualTo("PRIMARY_CRASHED");
         cluster.run(5000);
         assertThat(cluster.shard("s1").primary().id()).isEqualTo(replica.node().id());
-        assertThat(former.node().slots().isEmpty()).as("the new node is a spare").isTrue();
+        assertThat(former.node().slots().isEmpty())
+                .as("the new node is a spare")
+                .isTrue();
     }
 
     @Test
@@ -76,7 +78,8 @@ class FailoverScenarioTest {
         cluster.crash(cluster.primaryOf("s2"));
         cluster.run(29);
         assertThat(cluster.sent(AgentCommand.Promote.class)).isEmpty();
-        assertThat(cluster.runUntil(() -> !cluster.sent(AgentCommand.Promote.class).isEmpty(), 10))
+        assertThat(cluster.runUntil(
+                        () -> !cluster.sent(AgentCommand.Promote.class).isEmpty(), 10))
                 .isTrue();
 
         assertThat(cluster.shard("s2").state()).isEqualTo(ShardState.FAILING_OVER);
@@ -208,7 +211,8 @@ class FailoverScenarioTest {
         assertThat(cluster.runUntil(() -> cluster.isActive("s1", 3), 2000)).isTrue();
 
         assertThat((cluster.nanos() - first) / 1_000_000).isBetween(1000L, 1150L);
-        assertThat(cluster.effects(Effect.ReportEvent.class)).anyMatch(n -> n.code().equals("MIN_INTERVAL"));
+        assertThat(cluster.effects(Effect.ReportEvent.class))
+                .anyMatch(n -> n.code().equals("MIN_INTERVAL"));
     }
 
     @Test

@@ -167,7 +167,8 @@ class ForgottenOwnerScenarioTest {
         cluster.run(6000);
 
         assertThat(highestEpoch()).isEqualTo(before);
-        assertThat(cluster.effects(Effect.ReportEvent.class).filter(event -> event.text().contains("BUMP_EPOCH")))
+        assertThat(cluster.effects(Effect.ReportEvent.class)
+                        .filter(event -> event.text().contains("BUMP_EPOCH")))
                 .isEmpty();
     }
 
@@ -215,8 +216,8 @@ class ForgottenOwnerScenarioTest {
     }
 
     private void failAllMeetCommands() {
-        cluster.agents()
-                .forEach(agent -> IntStream.range(0, 100).forEach(i -> agent.scheduleReaction(CommandType.MEET, Reaction.FAIL)));
+        cluster.agents().forEach(agent -> IntStream.range(0, 100)
+                .forEach(i -> agent.scheduleReaction(CommandType.MEET, Reaction.FAIL)));
         cluster.run(1000);
     }
 

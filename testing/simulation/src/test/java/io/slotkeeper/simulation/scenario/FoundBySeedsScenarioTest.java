@@ -2,9 +2,9 @@ package io.slotkeeper.simulation.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.CommandType;
+import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.record.ElectionKind;
 import io.slotkeeper.core.request.PromotionRequest;
 import io.slotkeeper.core.slot.SlotSet;
@@ -57,7 +57,8 @@ class FoundBySeedsScenarioTest {
         StagedCluster cluster = StagedCluster.formed(1, 2, true);
         FakeAgent old = cluster.primaryOf("s1");
         cluster.isolateFromCoordinators(old);
-        assertThat(cluster.runUntil(() -> !cluster.sent(AgentCommand.Promote.class).isEmpty(), 4000))
+        assertThat(cluster.runUntil(
+                        () -> !cluster.sent(AgentCommand.Promote.class).isEmpty(), 4000))
                 .isTrue();
         cluster.healNetwork();
         old.process().pause(2500);
@@ -75,7 +76,8 @@ class FoundBySeedsScenarioTest {
         FakeAgent old = cluster.primaryOf("s1");
         cluster.replicasOf("s1").get(0).scheduleReaction(CommandType.PROMOTE, Reaction.LOST);
         request(cluster, ElectionKind.FAILOVER, 1000);
-        assertThat(cluster.runUntil(() -> !cluster.sent(AgentCommand.Promote.class).isEmpty(), 100))
+        assertThat(cluster.runUntil(
+                        () -> !cluster.sent(AgentCommand.Promote.class).isEmpty(), 100))
                 .isTrue();
         cluster.restartUnnoticed(old, false);
         old.stop();
@@ -179,7 +181,8 @@ class FoundBySeedsScenarioTest {
         FakeAgent old = cluster.primaryOf("s1");
         cluster.delayNext(CommandType.UNFENCE, 300);
         old.node().fenced = true;
-        assertThat(cluster.runUntil(() -> !cluster.sent(AgentCommand.Unfence.class).isEmpty(), 500))
+        assertThat(cluster.runUntil(
+                        () -> !cluster.sent(AgentCommand.Unfence.class).isEmpty(), 500))
                 .isTrue();
         cluster.replicasOf("s1").get(0).scheduleReaction(CommandType.PROMOTE, Reaction.LOST);
         request(cluster, ElectionKind.FAILOVER, 1000);
@@ -199,7 +202,8 @@ class FoundBySeedsScenarioTest {
         FakeAgent old = cluster.primaryOf("s1");
         List<FakeAgent> replicas = cluster.replicasOf("s1");
         cluster.isolateFromCoordinators(old);
-        assertThat(cluster.runUntil(() -> !cluster.sent(AgentCommand.Promote.class).isEmpty(), 4000))
+        assertThat(cluster.runUntil(
+                        () -> !cluster.sent(AgentCommand.Promote.class).isEmpty(), 4000))
                 .isTrue();
         cluster.stopProcess(old);
         cluster.redis().clientWrites(old.node());
@@ -220,7 +224,8 @@ class FoundBySeedsScenarioTest {
         FakeAgent old = cluster.primaryOf("s1");
         cluster.delayNext(CommandType.PROMOTE, 1900);
         cluster.crash(old);
-        assertThat(cluster.runUntil(() -> !cluster.sent(AgentCommand.Promote.class).isEmpty(), 100))
+        assertThat(cluster.runUntil(
+                        () -> !cluster.sent(AgentCommand.Promote.class).isEmpty(), 100))
                 .isTrue();
         old.process().pause(6000);
         cluster.start(old, false);
@@ -242,7 +247,8 @@ class FoundBySeedsScenarioTest {
         FakeAgent candidate = cluster.replicasOf("s1").get(0);
         cluster.delayNext(CommandType.PROMOTE, 1900);
         cluster.crash(old);
-        assertThat(cluster.runUntil(() -> !cluster.sent(AgentCommand.Promote.class).isEmpty(), 100))
+        assertThat(cluster.runUntil(
+                        () -> !cluster.sent(AgentCommand.Promote.class).isEmpty(), 100))
                 .isTrue();
         cluster.start(old, false);
         cluster.run(50);

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.slotkeeper.core.map.SlotMove;
 import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.CommandType;
-import io.slotkeeper.core.protocol.SlotStateChange;
 import io.slotkeeper.core.protocol.SlotCommand;
+import io.slotkeeper.core.protocol.SlotStateChange;
 import io.slotkeeper.core.slot.SlotSet;
 import io.slotkeeper.simulation.cluster.FakeAgent;
 import io.slotkeeper.simulation.cluster.Reaction;
@@ -82,7 +82,8 @@ class HalfMovedSlotScenarioTest {
 
     @ParameterizedTest
     @CsvSource({"REDIS_7_2, 0, 2", "REDIS_8, 1, 0"})
-    void aTargetThatMayHideKeysIsSetToImportingBeforeItsKeyCountIsTrusted(Release release, int setSlotCommands, int closeCommands) {
+    void aTargetThatMayHideKeysIsSetToImportingBeforeItsKeyCountIsTrusted(
+            Release release, int setSlotCommands, int closeCommands) {
         StagedCluster cluster = StagedCluster.formed(3, 1);
         cluster.redis().release(release);
         cluster.openSlot(7, cluster.primaryOf("s1"), cluster.primaryOf("s2"), 0);
@@ -124,7 +125,9 @@ class HalfMovedSlotScenarioTest {
         cluster.run(500);
         clearSlotStates(cluster);
 
-        assertThat(slotStatesAfterACrash(cluster, "s2")).extracting(SlotStateChange::slots).containsExactly(SlotSet.parse("7"));
+        assertThat(slotStatesAfterACrash(cluster, "s2"))
+                .extracting(SlotStateChange::slots)
+                .containsExactly(SlotSet.parse("7"));
     }
 
     @Test
@@ -171,10 +174,13 @@ class HalfMovedSlotScenarioTest {
     private static List<SlotStateChange> slotStatesAfterACrash(StagedCluster cluster, String shard) {
         cluster.run(1200);
         cluster.crash(cluster.primaryOf(shard));
-        assertThat(cluster.runUntil(() -> !cluster.sent(AgentCommand.Promote.class).isEmpty(), 5000))
+        assertThat(cluster.runUntil(
+                        () -> !cluster.sent(AgentCommand.Promote.class).isEmpty(), 5000))
                 .isTrue();
-        return ((AgentCommand.Promote)
-                        cluster.sent(AgentCommand.Promote.class).get(0).command().command())
+        return ((AgentCommand.Promote) cluster.sent(AgentCommand.Promote.class)
+                        .get(0)
+                        .command()
+                        .command())
                 .slotStates();
     }
 }

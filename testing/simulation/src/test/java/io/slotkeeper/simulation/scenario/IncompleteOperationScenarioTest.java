@@ -1,8 +1,8 @@
 package io.slotkeeper.simulation.scenario;
 
 import static io.slotkeeper.simulation.scenario.OperationHelpers.accepted;
-import static io.slotkeeper.simulation.scenario.OperationHelpers.request;
 import static io.slotkeeper.simulation.scenario.OperationHelpers.addSpare;
+import static io.slotkeeper.simulation.scenario.OperationHelpers.request;
 import static io.slotkeeper.simulation.scenario.OperationHelpers.state;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -10,8 +10,8 @@ import io.slotkeeper.core.operation.Operation;
 import io.slotkeeper.core.operation.OperationKind;
 import io.slotkeeper.core.operation.OperationState;
 import io.slotkeeper.core.operation.OperationStatus;
-import io.slotkeeper.core.protocol.NodeProblem;
 import io.slotkeeper.core.protocol.CommandType;
+import io.slotkeeper.core.protocol.NodeProblem;
 import io.slotkeeper.simulation.cluster.FakeAgent;
 import io.slotkeeper.simulation.cluster.Reaction;
 import io.slotkeeper.simulation.cluster.StagedCluster;
@@ -51,20 +51,23 @@ class IncompleteOperationScenarioTest {
     void aRemovedNodeRunsButCannotBeUsed() {
         replica.problem(NodeProblem.DATA_WITHOUT_SLOTS);
         cluster.run(1000);
-        assertThat(runToEnd(OperationKind.REMOVE_REPLICA, "", replica.name()).code()).isEqualTo("NODE_NOT_RETIRED");
+        assertThat(runToEnd(OperationKind.REMOVE_REPLICA, "", replica.name()).code())
+                .isEqualTo("NODE_NOT_RETIRED");
     }
 
     @Test
     void aRemovedNodeIsDown() {
         cluster.crash(replica);
         cluster.run(3000);
-        assertThat(runToEnd(OperationKind.REMOVE_REPLICA, "", replica.name()).code()).isEqualTo("NODE_UNREACHABLE");
+        assertThat(runToEnd(OperationKind.REMOVE_REPLICA, "", replica.name()).code())
+                .isEqualTo("NODE_UNREACHABLE");
     }
 
     @Test
     void aMemberDoesNotForgetTheRemovedNode() {
         failAlways(cluster.primaryOf("s2"), CommandType.FORGET);
-        assertThat(runToEnd(OperationKind.REMOVE_REPLICA, "", replica.name()).code()).isEqualTo("NODES_DISAGREE");
+        assertThat(runToEnd(OperationKind.REMOVE_REPLICA, "", replica.name()).code())
+                .isEqualTo("NODES_DISAGREE");
     }
 
     @ParameterizedTest
@@ -73,7 +76,8 @@ class IncompleteOperationScenarioTest {
         FakeAgent first = addSpare(cluster);
         FakeAgent failing = addSpare(cluster);
         failAlways(failing, CommandType.FOLLOW);
-        OperationStatus status = runToEnd(kind, kind == OperationKind.ADD_SHARD ? "" : "s1", first.name(), failing.name());
+        OperationStatus status =
+                runToEnd(kind, kind == OperationKind.ADD_SHARD ? "" : "s1", first.name(), failing.name());
         assertThat(status.state()).isEqualTo(OperationState.ABORTED);
         assertThat(status.text()).contains(failing.name(), "has not joined");
     }

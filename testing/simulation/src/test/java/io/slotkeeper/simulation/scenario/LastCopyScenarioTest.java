@@ -1,10 +1,10 @@
 package io.slotkeeper.simulation.scenario;
 
 import static io.slotkeeper.simulation.scenario.OperationHelpers.accepted;
+import static io.slotkeeper.simulation.scenario.OperationHelpers.addSpare;
 import static io.slotkeeper.simulation.scenario.OperationHelpers.awaitEnd;
 import static io.slotkeeper.simulation.scenario.OperationHelpers.refused;
 import static io.slotkeeper.simulation.scenario.OperationHelpers.request;
-import static io.slotkeeper.simulation.scenario.OperationHelpers.addSpare;
 import static io.slotkeeper.simulation.scenario.OperationHelpers.state;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -149,7 +149,8 @@ class LastCopyScenarioTest {
     @Test
     void aQueuedRemovalIsCheckedAgainWhenItStarts() {
         Operation before = accepted(
-                cluster, request(OperationKind.ADD_REPLICA, "s2", addSpare(cluster).name()));
+                cluster,
+                request(OperationKind.ADD_REPLICA, "s2", addSpare(cluster).name()));
         accepted(cluster, control(before, OperationRequest.Action.PAUSE));
         Operation queued = accepted(cluster, removal());
         cluster.crash(primary);

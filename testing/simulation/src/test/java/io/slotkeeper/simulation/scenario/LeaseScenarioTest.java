@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.slotkeeper.core.context.Effect;
-import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.CommandType;
+import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.record.ElectionKind;
 import io.slotkeeper.core.request.PromotionRequest;
 import io.slotkeeper.simulation.cluster.FakeAgent;
@@ -59,7 +59,8 @@ class LeaseScenarioTest {
 
         assertThat(cluster.write(old, 1)).isTrue();
         assertThat(cluster.primaryOf("s1")).isEqualTo(old);
-        assertThat(cluster.effects(Effect.ReportEvent.class).map(Effect.ReportEvent::code)).contains("PARTITION_POLICY");
+        assertThat(cluster.effects(Effect.ReportEvent.class).map(Effect.ReportEvent::code))
+                .contains("PARTITION_POLICY");
     }
 
     @Test
@@ -168,7 +169,8 @@ class LeaseScenarioTest {
 
     @Test
     void executingACommandFromADeposedLeaderViolatesAnInvariant() {
-        assertThatThrownBy(() -> deliverPromoteFromDeposedLeader(Flaw.STALE_TERM_OBEYED)).hasMessageContaining("accept");
+        assertThatThrownBy(() -> deliverPromoteFromDeposedLeader(Flaw.STALE_TERM_OBEYED))
+                .hasMessageContaining("accept");
     }
 
     /**
@@ -184,7 +186,8 @@ class LeaseScenarioTest {
         List<FakeAgent> replicas = cluster.replicasOf("s1");
         cluster.delayNext(CommandType.PROMOTE, 1900);
         cluster.crash(crashed);
-        assertThat(cluster.runUntil(() -> !cluster.sent(AgentCommand.Promote.class).isEmpty(), 1000))
+        assertThat(cluster.runUntil(
+                        () -> !cluster.sent(AgentCommand.Promote.class).isEmpty(), 1000))
                 .isTrue();
         cluster.changeLeaderUnnoticed();
         assertThat(cluster.runUntil(() -> cluster.primaryOf("s1") != crashed && cluster.allActive(), 500))

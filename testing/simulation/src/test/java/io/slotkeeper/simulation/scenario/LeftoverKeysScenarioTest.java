@@ -113,7 +113,8 @@ class LeftoverKeysScenarioTest {
     }
 
     private static void setSlotState(FakeAgent agent, Direction direction, FakeAgent peer, int slot) {
-        agent.node().openSlots = List.of(new OpenSlotGroup(direction, peer.node().id(), SlotSet.of(SlotRange.of(slot))));
+        agent.node().openSlots =
+                List.of(new OpenSlotGroup(direction, peer.node().id(), SlotSet.of(SlotRange.of(slot))));
     }
 
     private List<Effect.Send> purges() {

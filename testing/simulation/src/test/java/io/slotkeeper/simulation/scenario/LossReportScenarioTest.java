@@ -3,8 +3,8 @@ package io.slotkeeper.simulation.scenario;
 import static io.slotkeeper.simulation.scenario.FlawFixture.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.protocol.CommandType;
+import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.record.DecisionRecorded;
 import io.slotkeeper.core.record.ElectionKind;
 import io.slotkeeper.core.record.HistoryEntry;

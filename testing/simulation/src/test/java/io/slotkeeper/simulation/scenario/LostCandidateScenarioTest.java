@@ -4,9 +4,9 @@ import static io.slotkeeper.simulation.scenario.FoundBySeedsScenarioTest.request
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slotkeeper.core.context.Effect;
-import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.CommandType;
+import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.record.ElectionAborted;
 import io.slotkeeper.core.record.ElectionKind;
 import io.slotkeeper.simulation.cluster.FakeAgent;
@@ -108,7 +108,8 @@ class LostCandidateScenarioTest {
         FakeAgent third = cluster.replicasOf("s1").get(1);
         candidate.scheduleReaction(CommandType.PROMOTE, Reaction.LOST);
         request(cluster, ElectionKind.SWITCHOVER, 1000);
-        assertThat(cluster.runUntil(() -> !cluster.sent(AgentCommand.Promote.class).isEmpty(), 100))
+        assertThat(cluster.runUntil(
+                        () -> !cluster.sent(AgentCommand.Promote.class).isEmpty(), 100))
                 .isTrue();
         cluster.changeLeader();
         cluster.crashTogether(List.of(old, candidate));

@@ -2,9 +2,9 @@ package io.slotkeeper.simulation.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.CommandType;
+import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.record.ElectionKind;
 import io.slotkeeper.core.request.MaintenanceRequest;
 import io.slotkeeper.core.request.PromotionRequest;
@@ -220,7 +220,9 @@ class LostSuccessorScenarioTest {
         assertThat(cluster.acceptsWrites(successor)).isTrue();
 
         cluster.request(new PromotionRequest(ElectionKind.FAILOVER, "s1", Optional.of(successor.name()), 1000));
-        assertThat(cluster.runUntil(cluster::isHealthy, 20_000)).as(cluster::trace).isTrue();
+        assertThat(cluster.runUntil(cluster::isHealthy, 20_000))
+                .as(cluster::trace)
+                .isTrue();
         assertThat(former.node().keys()).isEqualTo(before + 5);
     }
 

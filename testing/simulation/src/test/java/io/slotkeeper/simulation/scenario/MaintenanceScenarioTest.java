@@ -69,7 +69,8 @@ class MaintenanceScenarioTest {
         cluster.run(20_000);
         assertThat(cluster.primaryOf("s1")).isEqualTo(old);
         assertThat(codes(cluster)).contains("MAINTENANCE_PAUSE");
-        assertThat(cluster.effects(Effect.ReportEvent.class).map(Effect.ReportEvent::code)).contains("MAINTENANCE_PAUSE");
+        assertThat(cluster.effects(Effect.ReportEvent.class).map(Effect.ReportEvent::code))
+                .contains("MAINTENANCE_PAUSE");
         assertThat(cluster.leader().loop().overview(cluster.now()).pauses())
                 .singleElement()
                 .satisfies(pause -> assertThat(pause.remainingMillis()).isBetween(570_000L, 590_000L));
@@ -180,7 +181,8 @@ class MaintenanceScenarioTest {
         cluster.run(50_000);
         assertThat(cluster.sent(AgentCommand.Follow.class)).hasSize(before);
 
-        assertThat(cluster.runUntil(() -> cluster.sent(AgentCommand.Follow.class).size() > before, 12_000))
+        assertThat(cluster.runUntil(
+                        () -> cluster.sent(AgentCommand.Follow.class).size() > before, 12_000))
                 .isTrue();
     }
 
@@ -208,7 +210,8 @@ class MaintenanceScenarioTest {
         assertThat(refusal(cluster, new MaintenanceRequest.Resume("s9"))).isEqualTo(RefusalCode.UNKNOWN_SHARD);
         assertThat(done(cluster, new MaintenanceRequest.Resume("s1")).text()).contains("no pause");
         done(cluster, pause(Maintenance.CLUSTER, 60_000));
-        assertThat(done(cluster, new MaintenanceRequest.Resume("s1")).text()).contains("the cluster-wide pause is still in effect");
+        assertThat(done(cluster, new MaintenanceRequest.Resume("s1")).text())
+                .contains("the cluster-wide pause is still in effect");
     }
 
     @Test
@@ -247,7 +250,8 @@ class MaintenanceScenarioTest {
     @Test
     void drainIsRefusedWhenNoReplicaCouldTakeOver() {
         StagedCluster withoutReplicas = StagedCluster.formed(1, 0);
-        assertThat(refusal(withoutReplicas, drain(withoutReplicas.primaryOf("s1")))).isEqualTo(RefusalCode.NO_ELIGIBLE_REPLICA);
+        assertThat(refusal(withoutReplicas, drain(withoutReplicas.primaryOf("s1"))))
+                .isEqualTo(RefusalCode.NO_ELIGIBLE_REPLICA);
 
         StagedCluster cluster = StagedCluster.formed(1, 1);
         FakeAgent primary = cluster.primaryOf("s1");

@@ -5,16 +5,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.slotkeeper.core.context.Effect;
 import io.slotkeeper.core.map.ShardState;
 import io.slotkeeper.core.overview.ClusterOverview;
-import io.slotkeeper.core.protocol.NodeConfig;
 import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.CommandType;
 import io.slotkeeper.core.protocol.FencingToken;
-import io.slotkeeper.core.record.ManagementMode;
+import io.slotkeeper.core.protocol.NodeConfig;
 import io.slotkeeper.core.record.HistoryEntry;
 import io.slotkeeper.core.record.Maintenance;
-import io.slotkeeper.core.request.ManagementResult;
-import io.slotkeeper.core.request.ManagementAction;
+import io.slotkeeper.core.record.ManagementMode;
 import io.slotkeeper.core.request.MaintenanceRequest;
+import io.slotkeeper.core.request.ManagementAction;
+import io.slotkeeper.core.request.ManagementResult;
 import io.slotkeeper.core.request.RefusalCode;
 import io.slotkeeper.core.request.Result;
 import io.slotkeeper.core.slot.SlotSet;
@@ -234,7 +234,8 @@ class ManagementModeScenarioTest {
         StagedCluster open = StagedCluster.unmanaged(3, 1);
         open.openSlot(7, open.agent("a1"), open.agent("a2"), 0);
         open.run(300);
-        assertThat(refused(open)).contains("(a1) has slot 7 in the MIGRATING state", "(a2) has slot 7 in the IMPORTING state");
+        assertThat(refused(open))
+                .contains("(a1) has slot 7 in the MIGRATING state", "(a2) has slot 7 in the IMPORTING state");
 
         StagedCluster disagreeing = StagedCluster.unmanaged(3, 1);
         disagreeing.agent("a1").node().own(SlotSet.parse("0-5459"));
@@ -268,7 +269,8 @@ class ManagementModeScenarioTest {
         cluster.agents().forEach(FakeAgent::stop);
         cluster.run(3000);
 
-        assertThat(refused(cluster, ManagementAction.OBSERVE)).contains("(a1) has an agent that has stopped sending heartbeats");
+        assertThat(refused(cluster, ManagementAction.OBSERVE))
+                .contains("(a1) has an agent that has stopped sending heartbeats");
     }
 
     @Test
@@ -277,7 +279,8 @@ class ManagementModeScenarioTest {
         cluster.agent("a2").stop();
         cluster.run(3000);
 
-        assertThat(refused(cluster, ManagementAction.OBSERVE)).contains("(a2) has an agent that has stopped sending heartbeats");
+        assertThat(refused(cluster, ManagementAction.OBSERVE))
+                .contains("(a2) has an agent that has stopped sending heartbeats");
         assertThat(cluster.map().shards()).isEmpty();
     }
 
@@ -292,7 +295,8 @@ class ManagementModeScenarioTest {
 
         cluster.start(late, false);
 
-        assertThat(cluster.runUntil(() -> cluster.managementAnswer(id).isPresent(), 1000)).isTrue();
+        assertThat(cluster.runUntil(() -> cluster.managementAnswer(id).isPresent(), 1000))
+                .isTrue();
         assertThat(cluster.managementAnswer(id)).containsInstanceOf(ManagementResult.Accepted.class);
         assertThat(cluster.replicasOf("s1")).contains(late);
     }
@@ -328,7 +332,8 @@ class ManagementModeScenarioTest {
 
     private static String accepted(StagedCluster cluster, ManagementAction action, boolean dryRun) {
         long id = cluster.requestManagement(action, dryRun);
-        assertThat(cluster.runUntil(() -> cluster.managementAnswer(id).isPresent(), 1000)).isTrue();
+        assertThat(cluster.runUntil(() -> cluster.managementAnswer(id).isPresent(), 1000))
+                .isTrue();
         return ((ManagementResult.Accepted) cluster.managementAnswer(id).orElseThrow()).text();
     }
 
@@ -338,7 +343,8 @@ class ManagementModeScenarioTest {
 
     private static String refused(StagedCluster cluster, ManagementAction action) {
         long id = cluster.requestManagement(action, false);
-        assertThat(cluster.runUntil(() -> cluster.managementAnswer(id).isPresent(), 3000)).isTrue();
+        assertThat(cluster.runUntil(() -> cluster.managementAnswer(id).isPresent(), 3000))
+                .isTrue();
         Result.Refused refused = (Result.Refused) cluster.managementAnswer(id).orElseThrow();
         assertThat(refused.code()).isEqualTo(RefusalCode.ADOPTION_REFUSED);
         return refused.text();

@@ -1,11 +1,11 @@
 package io.slotkeeper.simulation.scenario;
 
 import static io.slotkeeper.simulation.scenario.OperationHelpers.accepted;
+import static io.slotkeeper.simulation.scenario.OperationHelpers.addSpare;
 import static io.slotkeeper.simulation.scenario.OperationHelpers.answer;
 import static io.slotkeeper.simulation.scenario.OperationHelpers.awaitEnd;
 import static io.slotkeeper.simulation.scenario.OperationHelpers.refused;
 import static io.slotkeeper.simulation.scenario.OperationHelpers.request;
-import static io.slotkeeper.simulation.scenario.OperationHelpers.addSpare;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slotkeeper.core.map.Node;
@@ -86,7 +86,8 @@ class MembershipScenarioTest {
 
         assertThat(cluster.operationAnswer(id)).get().isInstanceOfSatisfying(Result.Refused.class, refused -> {
             assertThat(refused.code()).isEqualTo(RefusalCode.NOT_ENOUGH_NODES);
-            assertThat(refused.text()).endsWith(silent.name() + " could be used, but the node or its agent does not respond");
+            assertThat(refused.text())
+                    .endsWith(silent.name() + " could be used, but the node or its agent does not respond");
         });
         assertThat(cluster.log().state().operations().all()).isEmpty();
     }
@@ -175,7 +176,9 @@ class MembershipScenarioTest {
         lostNode.restart();
         cluster.start(lostNode, false);
         assertThat(cluster.runUntil(
-                        () -> lostNode.node().known.size() == 1 && lostNode.node().keys() == 0, 20_000))
+                        () -> lostNode.node().known.size() == 1
+                                && lostNode.node().keys() == 0,
+                        20_000))
                 .isTrue();
         assertThat(cluster.map().shardOf(id)).isEmpty();
     }
@@ -261,7 +264,10 @@ class MembershipScenarioTest {
                 .isEqualTo(RefusalCode.UNKNOWN_NODE);
         assertThat(refused(
                         cluster,
-                        request(OperationKind.REMOVE_REPLICA, "", addSpare(cluster).name())))
+                        request(
+                                OperationKind.REMOVE_REPLICA,
+                                "",
+                                addSpare(cluster).name())))
                 .isEqualTo(RefusalCode.NOT_A_REPLICA);
     }
 
@@ -335,7 +341,8 @@ class MembershipScenarioTest {
         FakeAgent leaving = withPolicy.replicasOf("s2").get(0);
         accepted(withPolicy, request(OperationKind.REMOVE_REPLICA, "", leaving.name()));
         assertThat(withPolicy.runUntil(
-                        () -> withPolicy.map()
+                        () -> withPolicy
+                                .map()
                                 .shardOf(surplus.node().id())
                                 .filter(shard -> shard.id().equals("s2"))
                                 .isPresent(),

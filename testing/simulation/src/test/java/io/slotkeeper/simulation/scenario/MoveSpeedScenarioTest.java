@@ -6,9 +6,9 @@ import io.slotkeeper.core.context.Effect;
 import io.slotkeeper.core.operation.MoveSettings;
 import io.slotkeeper.core.operation.OperationKind;
 import io.slotkeeper.core.plan.Placement;
+import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.CopyStep;
 import io.slotkeeper.core.protocol.MoveLimits;
-import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.SlotCommand;
 import io.slotkeeper.core.request.OperationRequest;
 import io.slotkeeper.core.slot.SlotSet;
@@ -50,7 +50,9 @@ class MoveSpeedScenarioTest {
                         () -> recipientsOf(cluster, SlotCommand.SetSlots.class).containsAll(others), 5000))
                 .isTrue();
         assertThat(cluster.runUntil(
-                        () -> recipientsOf(cluster, SlotCommand.PurgeSlots.class).contains(source), 20))
+                        () -> recipientsOf(cluster, SlotCommand.PurgeSlots.class)
+                                .contains(source),
+                        20))
                 .isTrue();
     }
 

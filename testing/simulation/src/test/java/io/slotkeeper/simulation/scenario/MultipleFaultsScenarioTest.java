@@ -35,7 +35,9 @@ class MultipleFaultsScenarioTest {
         long request = cluster.request(new PromotionRequest(ElectionKind.SWITCHOVER, "s1", Optional.empty(), 1000));
         cluster.run(2000);
 
-        assertThat(cluster.primaryOf("s1")).as("the node with the 5 acknowledged keys").isEqualTo(primary);
+        assertThat(cluster.primaryOf("s1"))
+                .as("the node with the 5 acknowledged keys")
+                .isEqualTo(primary);
         assertThat(refusal(cluster, request)).isEqualTo(RefusalCode.NO_ELIGIBLE_REPLICA);
         assertThat(refusal(
                         cluster,
@@ -96,7 +98,8 @@ class MultipleFaultsScenarioTest {
         StagedCluster cluster = StagedCluster.formed(1, 2);
         List<FakeAgent> replicas = cluster.replicasOf("s1");
         cluster.crash(cluster.primaryOf("s1"));
-        assertThat(cluster.runUntil(() -> !cluster.sent(AgentCommand.Promote.class).isEmpty(), 50))
+        assertThat(cluster.runUntil(
+                        () -> !cluster.sent(AgentCommand.Promote.class).isEmpty(), 50))
                 .isTrue();
 
         cluster.stopAndLeave(replicas.get(0));
@@ -111,7 +114,8 @@ class MultipleFaultsScenarioTest {
         FakeAgent first = cluster.replicasOf("s1").get(0);
         first.scheduleReaction(CommandType.PROMOTE, Reaction.LOST);
         cluster.crash(cluster.primaryOf("s1"));
-        assertThat(cluster.runUntil(() -> !cluster.sent(AgentCommand.Promote.class).isEmpty(), 50))
+        assertThat(cluster.runUntil(
+                        () -> !cluster.sent(AgentCommand.Promote.class).isEmpty(), 50))
                 .isTrue();
 
         cluster.crash(first);
@@ -131,7 +135,8 @@ class MultipleFaultsScenarioTest {
         FakeAgent first = cluster.replicasOf("s1").get(0);
         first.scheduleReaction(CommandType.PROMOTE, Reaction.LOST);
         cluster.crash(cluster.primaryOf("s1"));
-        assertThat(cluster.runUntil(() -> !cluster.sent(AgentCommand.Promote.class).isEmpty(), 50))
+        assertThat(cluster.runUntil(
+                        () -> !cluster.sent(AgentCommand.Promote.class).isEmpty(), 50))
                 .isTrue();
 
         repeat(first, CommandType.REPORT, Reaction.DONE_BUT_REPLY_LOST, 3);
@@ -149,7 +154,8 @@ class MultipleFaultsScenarioTest {
         first.scheduleReaction(CommandType.PROMOTE, Reaction.LOST);
         cluster.log().failNext(ElectionAborted.class::isInstance, false);
         cluster.crash(cluster.primaryOf("s1"));
-        assertThat(cluster.runUntil(() -> !cluster.sent(AgentCommand.Promote.class).isEmpty(), 50))
+        assertThat(cluster.runUntil(
+                        () -> !cluster.sent(AgentCommand.Promote.class).isEmpty(), 50))
                 .isTrue();
         cluster.crash(first);
         cluster.run(5);
@@ -167,7 +173,8 @@ class MultipleFaultsScenarioTest {
         FakeAgent old = cluster.primaryOf("s1");
         old.scheduleReaction(CommandType.FENCE, Reaction.LOST);
         long request = cluster.request(new PromotionRequest(ElectionKind.FAILOVER, "s1", Optional.empty(), 1000));
-        assertThat(cluster.runUntil(() -> !cluster.sent(AgentCommand.Fence.class).isEmpty(), 50))
+        assertThat(cluster.runUntil(
+                        () -> !cluster.sent(AgentCommand.Fence.class).isEmpty(), 50))
                 .isTrue();
 
         cluster.hang(old, true);

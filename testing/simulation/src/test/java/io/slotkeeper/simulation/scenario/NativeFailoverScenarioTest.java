@@ -88,7 +88,9 @@ class NativeFailoverScenarioTest {
 
         assertThat(cluster.primaryOf("s1")).isEqualTo(winner);
         assertThat(cluster.acceptsWrites(winner)).isTrue();
-        assertThat(winner.node().syncHeld).as("full syncs from the winner are blocked").isFalse();
+        assertThat(winner.node().syncHeld)
+                .as("full syncs from the winner are blocked")
+                .isFalse();
         cluster.start(former, false);
         cluster.run(15_000);
         assertHealthyWithAllKeys(cluster);
@@ -121,7 +123,8 @@ class NativeFailoverScenarioTest {
         cluster.run(5000);
     }
 
-    private static void promoteWithDelayedGossip(StagedCluster cluster, FakeAgent winner, long millis, Runnable meanwhile) {
+    private static void promoteWithDelayedGossip(
+            StagedCluster cluster, FakeAgent winner, long millis, Runnable meanwhile) {
         cluster.run(5000);
         FakeAgent former = cluster.primaryOf("s1");
         cluster.agents().stream().filter(other -> !other.equals(former)).forEach(other -> cluster.network()

@@ -50,7 +50,8 @@ class NewAddressesScenarioTest {
 
     private void assertHeals() {
         assertThat(cluster.runUntil(
-                        () -> cluster.agents().stream().allMatch(cluster::isFullyConnected) && cluster.isHealthy(), 25_000))
+                        () -> cluster.agents().stream().allMatch(cluster::isFullyConnected) && cluster.isHealthy(),
+                        25_000))
                 .isTrue();
     }
 }

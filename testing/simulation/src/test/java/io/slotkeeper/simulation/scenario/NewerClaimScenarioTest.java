@@ -3,9 +3,9 @@ package io.slotkeeper.simulation.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slotkeeper.core.context.Effect;
-import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.CommandType;
+import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.record.ElectionKind;
 import io.slotkeeper.core.request.PromotionRequest;
 import io.slotkeeper.simulation.cluster.FakeAgent;
@@ -101,8 +101,7 @@ class NewerClaimScenarioTest {
         assertThat(cluster.runUntil(() -> promoted(cluster).size() == 2, 100)).isTrue();
         FakeAgent unseen = promoted(cluster).get(0);
         String shard = cluster.map().shardOf(unseen.node().id()).orElseThrow().id();
-        assertThat(unseen.node().configEpoch)
-                .isEqualTo(promoted(cluster).get(1).node().configEpoch);
+        assertThat(unseen.node().configEpoch).isEqualTo(promoted(cluster).get(1).node().configEpoch);
         cluster.crash(unseen);
         assertThat(cluster.runUntil(() -> cluster.primaryOf(shard) != unseen && cluster.allActive(), 8000))
                 .isTrue();
@@ -152,14 +151,16 @@ class NewerClaimScenarioTest {
         FakeAgent unseen = crashAndFailOver(cluster, "s1");
         cluster.crash(unseen);
         List<FakeAgent> replicas = cluster.replicasOf("s2");
-        replicas.forEach(
-                replica -> cluster.agents().stream().filter(other -> other != replica).forEach(other -> cluster.network()
-                        .cutBothWays(replica.name(), other.name())));
+        replicas.forEach(replica -> cluster.agents().stream()
+                .filter(other -> other != replica)
+                .forEach(other -> cluster.network().cutBothWays(replica.name(), other.name())));
         FakeAgent successor = crashAndFailOver(cluster, "s2");
         assertThat(successor.node().configEpoch).isEqualTo(unseen.node().configEpoch);
 
         assertThat(cluster.runUntil(
-                        () -> replicas.get(0).node().configEpoch == replicas.get(1).node().configEpoch, 500))
+                        () -> replicas.get(0).node().configEpoch
+                                == replicas.get(1).node().configEpoch,
+                        500))
                 .isFalse();
         assertThat(cluster.sent(AgentCommand.BumpEpoch.class)).isNotEmpty();
     }

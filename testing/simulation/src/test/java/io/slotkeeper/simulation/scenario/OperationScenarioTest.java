@@ -1,11 +1,11 @@
 package io.slotkeeper.simulation.scenario;
 
 import static io.slotkeeper.simulation.scenario.OperationHelpers.accepted;
+import static io.slotkeeper.simulation.scenario.OperationHelpers.addSpare;
 import static io.slotkeeper.simulation.scenario.OperationHelpers.answer;
 import static io.slotkeeper.simulation.scenario.OperationHelpers.awaitEnd;
 import static io.slotkeeper.simulation.scenario.OperationHelpers.refused;
 import static io.slotkeeper.simulation.scenario.OperationHelpers.request;
-import static io.slotkeeper.simulation.scenario.OperationHelpers.addSpare;
 import static io.slotkeeper.simulation.scenario.OperationHelpers.state;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -13,16 +13,16 @@ import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.map.ShardState;
 import io.slotkeeper.core.map.SlotMap;
 import io.slotkeeper.core.operation.MoveSettings;
-import io.slotkeeper.core.operation.SlotBatch;
 import io.slotkeeper.core.operation.Operation;
 import io.slotkeeper.core.operation.OperationKind;
 import io.slotkeeper.core.operation.OperationState;
+import io.slotkeeper.core.operation.SlotBatch;
 import io.slotkeeper.core.plan.Placement;
-import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.protocol.AgentCommand;
+import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.protocol.SlotStateChange;
-import io.slotkeeper.core.request.ManagementAction;
 import io.slotkeeper.core.request.MaintenanceRequest;
+import io.slotkeeper.core.request.ManagementAction;
 import io.slotkeeper.core.request.OperationRequest;
 import io.slotkeeper.core.request.RefusalCode;
 import io.slotkeeper.core.request.Result;
@@ -87,7 +87,8 @@ class OperationScenarioTest {
      */
     @ParameterizedTest
     @CsvSource({"false, false, 0", "true, false, 1", "false, true, 0", "true, true, 1"})
-    void theSuccessorOfASourceGetsSlotStatesOnlyIfKeysMayHaveLeft(boolean manual, boolean anotherLeader, int slotStates) {
+    void theSuccessorOfASourceGetsSlotStatesOnlyIfKeysMayHaveLeft(
+            boolean manual, boolean anotherLeader, int slotStates) {
         StagedCluster cluster = StagedCluster.formed(2, 1);
         FakeAgent source = cluster.primaryOf("s1");
         if (manual) {
@@ -115,7 +116,9 @@ class OperationScenarioTest {
         cluster.isolate(cluster.primaryOf("s2"));
         cluster.changeLeader();
 
-        assertThat(slotStatesOfSuccessor(cluster, "s1")).extracting(SlotStateChange::kind).containsExactly(SlotStateChange.Kind.MIGRATING);
+        assertThat(slotStatesOfSuccessor(cluster, "s1"))
+                .extracting(SlotStateChange::kind)
+                .containsExactly(SlotStateChange.Kind.MIGRATING);
     }
 
     private static void awaitBatch(StagedCluster cluster) {
@@ -193,7 +196,8 @@ class OperationScenarioTest {
         cluster.run(1000);
         assertThat(state(cluster, joining).isLive()).isTrue();
         long release = cluster.requestManagement(ManagementAction.RELEASE, false);
-        assertThat(cluster.runUntil(() -> cluster.managementAnswer(release).isPresent(), 1000)).isTrue();
+        assertThat(cluster.runUntil(() -> cluster.managementAnswer(release).isPresent(), 1000))
+                .isTrue();
         assertThat(cluster.managementAnswer(release).orElseThrow())
                 .isInstanceOfSatisfying(Result.Refused.class, refusal -> assertThat(refusal.code())
                         .isEqualTo(RefusalCode.OPERATION_IN_PROGRESS));

@@ -47,7 +47,8 @@ class ReconcileScenarioTest {
                 .containsExactly(from.name(), to.name());
         cluster.run(1500);
         assertThat(texts(cluster, "OPEN_SLOT_CLOSED"))
-                .anyMatch(text -> text.contains("Slot 7 was left in the IMPORTING or MIGRATING state without an operation"));
+                .anyMatch(text ->
+                        text.contains("Slot 7 was left in the IMPORTING or MIGRATING state without an operation"));
         assertThat(cluster.isReady()).isTrue();
     }
 
@@ -65,7 +66,8 @@ class ReconcileScenarioTest {
         cluster.keepFormerSlotOwner(viewer, some, "s1", "s2");
         assertThat(cluster.listsFormerSlotOwner(viewer)).isTrue();
 
-        assertThat(cluster.runUntil(() -> !cluster.listsFormerSlotOwner(viewer), 10_000)).isTrue();
+        assertThat(cluster.runUntil(() -> !cluster.listsFormerSlotOwner(viewer), 10_000))
+                .isTrue();
         cluster.run(10_000);
         assertThat(cluster.primaryOf("s2").node().slots()).isEqualTo(owned);
         assertThat(texts(cluster, "OLD_VIEW")).hasSize(1);
@@ -256,7 +258,8 @@ class ReconcileScenarioTest {
 
         assertThat(cluster.runUntil(() -> node.slots.contains(6), 5000)).isTrue();
         cluster.run(500);
-        assertThat(texts(cluster, "FOREIGN_CHANGE")).anyMatch(text -> text.contains("had lost slots that no other node owned"));
+        assertThat(texts(cluster, "FOREIGN_CHANGE"))
+                .anyMatch(text -> text.contains("had lost slots that no other node owned"));
     }
 
     @Test
@@ -282,7 +285,8 @@ class ReconcileScenarioTest {
         cluster.changeAddress(moved, "10.9.9.9");
         assertThat(cluster.runUntil(() -> cluster.nodeOf(moved).host().equals("10.9.9.9"), 1000))
                 .isTrue();
-        assertThat(cluster.runUntil(() -> cluster.isFullyConnected(moved), 5000)).isTrue();
+        assertThat(cluster.runUntil(() -> cluster.isFullyConnected(moved), 5000))
+                .isTrue();
         cluster.run(500);
 
         assertThat(texts(cluster, "ADDRESS_CHANGED")).isNotEmpty();
@@ -296,7 +300,8 @@ class ReconcileScenarioTest {
         cluster.run(1000);
 
         assertThat(texts(cluster, "WRONG_PRIMARY"))
-                .anyMatch(text -> text.contains("was not replicating from the primary of its shard. That was corrected"));
+                .anyMatch(
+                        text -> text.contains("was not replicating from the primary of its shard. That was corrected"));
     }
 
     @Test
@@ -310,7 +315,10 @@ class ReconcileScenarioTest {
         cluster.run(60_000);
 
         assertThat(cluster.sent(AgentCommand.Follow.class).size()).isBetween(10, 22);
-        assertThat(texts(cluster, "REPAIR_REPEATED")).singleElement().asString().contains("FOLLOW has not helped after 8 attempts");
+        assertThat(texts(cluster, "REPAIR_REPEATED"))
+                .singleElement()
+                .asString()
+                .contains("FOLLOW has not helped after 8 attempts");
     }
 
     private static boolean noSlotIsOpen(FakeAgent... agents) {

@@ -3,11 +3,11 @@ package io.slotkeeper.simulation.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slotkeeper.core.protocol.NodeProblem;
-import io.slotkeeper.core.record.ManagementMode;
 import io.slotkeeper.core.record.Maintenance;
-import io.slotkeeper.core.request.ManagementResult;
-import io.slotkeeper.core.request.ManagementAction;
+import io.slotkeeper.core.record.ManagementMode;
 import io.slotkeeper.core.request.MaintenanceRequest;
+import io.slotkeeper.core.request.ManagementAction;
+import io.slotkeeper.core.request.ManagementResult;
 import io.slotkeeper.core.request.Result;
 import io.slotkeeper.simulation.cluster.FakeAgent;
 import io.slotkeeper.simulation.cluster.StagedCluster;
@@ -53,7 +53,9 @@ class ReleaseScenarioTest {
         cluster.restartCoordinators();
         cluster.run(2000);
 
-        assertThat(refusal()).contains("no agent is sending heartbeats for " + cluster.nodeOf(primary).label());
+        assertThat(refusal())
+                .contains("no agent is sending heartbeats for "
+                        + cluster.nodeOf(primary).label());
     }
 
     @Test
@@ -91,7 +93,8 @@ class ReleaseScenarioTest {
 
     private void release() {
         assertThat(answer()).isInstanceOf(ManagementResult.Accepted.class);
-        assertThat(cluster.runUntil(() -> mode() == ManagementMode.OBSERVING, 3000)).isTrue();
+        assertThat(cluster.runUntil(() -> mode() == ManagementMode.OBSERVING, 3000))
+                .isTrue();
         cluster.run(10_000);
     }
 
@@ -104,7 +107,8 @@ class ReleaseScenarioTest {
 
     private ManagementResult answer() {
         long id = cluster.requestManagement(ManagementAction.RELEASE, false);
-        assertThat(cluster.runUntil(() -> cluster.managementAnswer(id).isPresent(), 1000)).isTrue();
+        assertThat(cluster.runUntil(() -> cluster.managementAnswer(id).isPresent(), 1000))
+                .isTrue();
         return cluster.managementAnswer(id).orElseThrow();
     }
 

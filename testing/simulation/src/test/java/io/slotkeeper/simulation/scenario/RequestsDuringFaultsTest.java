@@ -1,16 +1,16 @@
 package io.slotkeeper.simulation.scenario;
 
-import static io.slotkeeper.simulation.scenario.OperationHelpers.request;
 import static io.slotkeeper.simulation.scenario.OperationHelpers.addSpare;
+import static io.slotkeeper.simulation.scenario.OperationHelpers.request;
 import static io.slotkeeper.simulation.scenario.ShardFaults.ID;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slotkeeper.core.decide.PendingReplicas;
 import io.slotkeeper.core.operation.OperationKind;
 import io.slotkeeper.core.record.ElectionKind;
-import io.slotkeeper.core.request.ManagementRequest;
-import io.slotkeeper.core.request.ManagementAction;
 import io.slotkeeper.core.request.MaintenanceRequest;
+import io.slotkeeper.core.request.ManagementAction;
+import io.slotkeeper.core.request.ManagementRequest;
 import io.slotkeeper.core.request.PromotionRequest;
 import io.slotkeeper.core.request.Request;
 import io.slotkeeper.core.slot.SlotSet;
@@ -91,7 +91,10 @@ class RequestsDuringFaultsTest {
         return Stream.of(
                 of(older, new Host(Server.HEALTHY, Agent.STOPPED), RequestKind.NONE_FOR_LONG),
                 of(older, new Host(Server.RESTARTED, Agent.WRONG_PASSWORD), RequestKind.NONE_FOR_LONG),
-                of(new Host(Server.DOWN_AND_EMPTY, Agent.HEALTHY), new Host(Server.HUNG, Agent.HEALTHY), RequestKind.RELEASE));
+                of(
+                        new Host(Server.DOWN_AND_EMPTY, Agent.HEALTHY),
+                        new Host(Server.HUNG, Agent.HEALTHY),
+                        RequestKind.RELEASE));
     }
 
     private static Case of(Host primary, Host replica, RequestKind kind) {
@@ -156,7 +159,11 @@ class RequestsDuringFaultsTest {
      * its own.
      */
     private void chooseTheReplicaIfAsked() {
-        if (cluster.leader().loop().overview(cluster.now()).text().contains("may each hold writes that the other lacks")) {
+        if (cluster.leader()
+                .loop()
+                .overview(cluster.now())
+                .text()
+                .contains("may each hold writes that the other lacks")) {
             cluster.request(new PromotionRequest(ElectionKind.FAILOVER, ID, Optional.empty(), 5000));
         }
     }

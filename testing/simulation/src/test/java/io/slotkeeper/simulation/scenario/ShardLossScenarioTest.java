@@ -62,7 +62,9 @@ class ShardLossScenarioTest {
         cluster.crashTogether(lost);
         cluster.run(300_000);
         assertThat(cluster.shard("s1").slots()).isEqualTo(slots);
-        assertThat(cluster.isReady()).as("ready although the shard is unavailable").isFalse();
+        assertThat(cluster.isReady())
+                .as("ready although the shard is unavailable")
+                .isFalse();
         assertThat(cluster.leader().loop().overview(cluster.now()).text()).contains("`slotkeeper reassign s1`");
 
         lost.forEach(agent -> cluster.start(agent, false));
@@ -107,7 +109,9 @@ class ShardLossScenarioTest {
                         .contains("without their keys"));
         assertThat(cluster.runUntil(() -> reportsExternalChange(cluster) || areSlotsClaimed(cluster), 3000))
                 .isTrue();
-        assertThat(status(cluster)).as("the reassignment is not an external change").doesNotContain("outside Slotkeeper");
+        assertThat(status(cluster))
+                .as("the reassignment is not an external change")
+                .doesNotContain("outside Slotkeeper");
         assertThat(cluster.map().coversAllSlots()).isTrue();
         assertThat(cluster.isReady()).isTrue();
     }
@@ -133,7 +137,8 @@ class ShardLossScenarioTest {
         assertThat(reassign(cluster)).isInstanceOf(MaintenanceResult.Done.class);
         cluster.run(3000);
         assertThat(status(cluster)).contains("`slotkeeper remove-shard s1`").doesNotContain("heartbeats");
-        assertThat(runToEnd(cluster, OperationKind.REMOVE_SHARD, "s1", Map.of())).isEqualTo(OperationState.DONE);
+        assertThat(runToEnd(cluster, OperationKind.REMOVE_SHARD, "s1", Map.of()))
+                .isEqualTo(OperationState.DONE);
 
         cluster.run(10_000);
         assertThat(cluster.leader().loop().overview(cluster.now()).nodes()).hasSize(4);
@@ -159,7 +164,8 @@ class ShardLossScenarioTest {
         assertThat(cluster.runUntil(() -> areSlotsClaimed(cluster), 3000)).isTrue();
         assertThat(cluster.isReady()).isTrue();
         assertThat(status(cluster)).contains("`slotkeeper remove-shard s1`").doesNotContain("reassign");
-        assertThat(runToEnd(cluster, OperationKind.REMOVE_SHARD, "s1", Map.of())).isEqualTo(OperationState.DONE);
+        assertThat(runToEnd(cluster, OperationKind.REMOVE_SHARD, "s1", Map.of()))
+                .isEqualTo(OperationState.DONE);
         cluster.run(3000);
         assertThat(status(cluster)).isEqualTo("The shard is serving clients.");
     }
@@ -240,8 +246,10 @@ class ShardLossScenarioTest {
         assertThat(cluster.runUntil(
                         () -> areSlotsClaimed(cluster) && cluster.shard("s1").state() == ShardState.LOST, 15_000))
                 .isTrue();
-        assertThat(runToEnd(cluster, OperationKind.REBALANCE, "", Map.of("s2", 2.0))).isEqualTo(OperationState.DONE);
-        assertThat(runToEnd(cluster, OperationKind.REMOVE_SHARD, "s1", Map.of())).isEqualTo(OperationState.DONE);
+        assertThat(runToEnd(cluster, OperationKind.REBALANCE, "", Map.of("s2", 2.0)))
+                .isEqualTo(OperationState.DONE);
+        assertThat(runToEnd(cluster, OperationKind.REMOVE_SHARD, "s1", Map.of()))
+                .isEqualTo(OperationState.DONE);
         assertThat(cluster.map().shard("s1")).isEmpty();
         assertThat(cluster.map().coversAllSlots()).isTrue();
     }

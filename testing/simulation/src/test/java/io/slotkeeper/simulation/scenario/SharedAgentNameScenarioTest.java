@@ -1,9 +1,9 @@
 package io.slotkeeper.simulation.scenario;
 
 import static io.slotkeeper.simulation.scenario.OperationHelpers.accepted;
+import static io.slotkeeper.simulation.scenario.OperationHelpers.addSpare;
 import static io.slotkeeper.simulation.scenario.OperationHelpers.awaitEnd;
 import static io.slotkeeper.simulation.scenario.OperationHelpers.request;
-import static io.slotkeeper.simulation.scenario.OperationHelpers.addSpare;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slotkeeper.core.operation.OperationKind;

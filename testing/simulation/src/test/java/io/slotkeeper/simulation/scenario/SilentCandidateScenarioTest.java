@@ -2,9 +2,9 @@ package io.slotkeeper.simulation.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.CommandType;
+import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.record.ElectionKind;
 import io.slotkeeper.core.record.HistoryEntry;
 import io.slotkeeper.core.request.PromotionRequest;
@@ -58,7 +58,9 @@ class SilentCandidateScenarioTest {
         assertThat(cluster.write(old, 7)).isTrue();
 
         cluster.healNetwork();
-        assertThat(cluster.runUntil(cluster::isHealthy, 20_000)).as(cluster::trace).isTrue();
+        assertThat(cluster.runUntil(cluster::isHealthy, 20_000))
+                .as(cluster::trace)
+                .isTrue();
         assertThat(cluster.primaryOf("s1").node().keys()).isEqualTo(107);
     }
 
@@ -142,7 +144,8 @@ class SilentCandidateScenarioTest {
     }
 
     private void awaitPromoteCommand() {
-        assertThat(cluster.runUntil(() -> !cluster.sent(AgentCommand.Promote.class).isEmpty(), 4000))
+        assertThat(cluster.runUntil(
+                        () -> !cluster.sent(AgentCommand.Promote.class).isEmpty(), 4000))
                 .isTrue();
         assertThat(cluster.sent(AgentCommand.Promote.class).get(0).agent()).isEqualTo(candidate.name());
         cluster.run(1);

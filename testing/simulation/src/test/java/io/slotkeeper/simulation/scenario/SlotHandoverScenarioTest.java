@@ -2,10 +2,10 @@ package io.slotkeeper.simulation.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.slotkeeper.core.operation.SlotBatch;
 import io.slotkeeper.core.operation.Operation;
 import io.slotkeeper.core.operation.OperationKind;
 import io.slotkeeper.core.operation.OperationState;
+import io.slotkeeper.core.operation.SlotBatch;
 import io.slotkeeper.core.protocol.CommandType;
 import io.slotkeeper.core.protocol.SlotCommand;
 import io.slotkeeper.simulation.cluster.FakeAgent;
@@ -68,7 +68,9 @@ class SlotHandoverScenarioTest {
     @Test
     void theNewOwnerIsNotAnnouncedUntilItsDataIsVerifiedAfterARestart() {
         FakeAgent target = cluster.primaryOf("s2");
-        List.of("s1", "s2").forEach(shard -> cluster.replicasOf(shard).get(0).scheduleReaction(CommandType.SET_SLOTS, Reaction.FAIL));
+        List.of("s1", "s2")
+                .forEach(shard ->
+                        cluster.replicasOf(shard).get(0).scheduleReaction(CommandType.SET_SLOTS, Reaction.FAIL));
         Operation move = OperationHelpers.accepted(cluster, OperationHelpers.request(OperationKind.MOVE, "s2"));
         await(() -> announcements(target) > 0, 20_000);
         long sent = announcements(target);

@@ -3,9 +3,9 @@ package io.slotkeeper.simulation.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slotkeeper.core.operation.MoveSettings;
-import io.slotkeeper.core.operation.SlotBatch;
 import io.slotkeeper.core.operation.Operation;
 import io.slotkeeper.core.operation.OperationKind;
+import io.slotkeeper.core.operation.SlotBatch;
 import io.slotkeeper.core.plan.Placement;
 import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.CommandType;
@@ -80,7 +80,8 @@ class SlotsGivenAwayScenarioTest {
 
         cluster.crash(cluster.primaryOf("s2"));
 
-        assertThat(cluster.runUntil(() -> !cluster.sent(AgentCommand.Promote.class).isEmpty(), 50))
+        assertThat(cluster.runUntil(
+                        () -> !cluster.sent(AgentCommand.Promote.class).isEmpty(), 50))
                 .isTrue();
         assertThat(((AgentCommand.Promote) cluster.sent(AgentCommand.Promote.class)
                                 .get(0)

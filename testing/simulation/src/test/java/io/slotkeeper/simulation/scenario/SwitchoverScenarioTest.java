@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slotkeeper.core.context.Effect;
 import io.slotkeeper.core.map.ShardState;
+import io.slotkeeper.core.protocol.AgentCommand;
+import io.slotkeeper.core.protocol.CommandType;
 import io.slotkeeper.core.protocol.FormerPrimary;
 import io.slotkeeper.core.protocol.LeaseTiming;
 import io.slotkeeper.core.protocol.NodeRole;
-import io.slotkeeper.core.protocol.AgentCommand;
-import io.slotkeeper.core.protocol.CommandType;
 import io.slotkeeper.core.record.ElectionAborted;
 import io.slotkeeper.core.record.ElectionKind;
 import io.slotkeeper.core.record.PrimaryElected;
@@ -122,7 +122,8 @@ class SwitchoverScenarioTest {
     void aPrimaryThatRestartedMeanwhileKeepsWhatItsReplicaDoesNotHave() {
         cluster.delayNext(CommandType.PAUSE_WRITES, 100);
         long request = cluster.request(SWITCHOVER);
-        assertThat(cluster.runUntil(() -> !cluster.sent(AgentCommand.PauseWrites.class).isEmpty(), 50))
+        assertThat(cluster.runUntil(
+                        () -> !cluster.sent(AgentCommand.PauseWrites.class).isEmpty(), 50))
                 .isTrue();
         cluster.network().cutBothWays(old.name(), replica.name());
         assertThat(cluster.write("s1", 7)).isTrue();
@@ -148,7 +149,11 @@ class SwitchoverScenarioTest {
 
         long clockAhead = replica.clockNanos() - cluster.nanos();
         long pauseEndsOnAgentsClock = pausedAt + clockAhead + 1_000_000_000L;
-        assertThat(cluster.sent(AgentCommand.Promote.class).get(0).command().guard().notAfterNanos())
+        assertThat(cluster.sent(AgentCommand.Promote.class)
+                        .get(0)
+                        .command()
+                        .guard()
+                        .notAfterNanos())
                 .isBetween(pauseEndsOnAgentsClock - 55_000_000L, pauseEndsOnAgentsClock - 50_000_000L);
     }
 
@@ -242,7 +247,8 @@ class SwitchoverScenarioTest {
     void newLeaderAbortsASwitchoverDuringThePause(Reaction reaction) {
         old.scheduleReaction(CommandType.PAUSE_WRITES, reaction);
         cluster.request(SWITCHOVER);
-        assertThat(cluster.runUntil(() -> !cluster.sent(AgentCommand.PauseWrites.class).isEmpty(), 50))
+        assertThat(cluster.runUntil(
+                        () -> !cluster.sent(AgentCommand.PauseWrites.class).isEmpty(), 50))
                 .isTrue();
 
         cluster.changeLeader();
@@ -258,7 +264,8 @@ class SwitchoverScenarioTest {
     void newLeaderResolvesASwitchoverDuringThePromotion(Reaction reaction) {
         replica.scheduleReaction(CommandType.PROMOTE, reaction);
         cluster.request(SWITCHOVER);
-        assertThat(cluster.runUntil(() -> !cluster.sent(AgentCommand.Promote.class).isEmpty(), 50))
+        assertThat(cluster.runUntil(
+                        () -> !cluster.sent(AgentCommand.Promote.class).isEmpty(), 50))
                 .isTrue();
         cluster.run(1);
 
@@ -343,9 +350,9 @@ class SwitchoverScenarioTest {
                         .filter(ElectionAborted.class::isInstance)
                         .map(record -> ((ElectionAborted) record).code()))
                 .containsExactly(abort);
-        assertThat(cluster.sent(AgentCommand.ResumeWrites.class))
-                .last()
-                .satisfies(sent -> assertThat(sent.command().command()).isEqualTo(new AgentCommand.ResumeWrites(false)));
+        assertThat(cluster.sent(AgentCommand.ResumeWrites.class)).last().satisfies(sent -> assertThat(
+                        sent.command().command())
+                .isEqualTo(new AgentCommand.ResumeWrites(false)));
         assertThat(cluster.primaryOf("s1")).isEqualTo(old);
         assertThat(cluster.allActive()).isTrue();
         assertThat(cluster.write("s1", 1)).as("writable again").isTrue();
@@ -354,8 +361,9 @@ class SwitchoverScenarioTest {
     private List<AgentCommand> commands() {
         return cluster.effects(Effect.Send.class)
                 .map(send -> send.command().command())
-                .filter(o ->
-                        o instanceof AgentCommand.PauseWrites || o instanceof AgentCommand.Promote || o instanceof AgentCommand.ResumeWrites)
+                .filter(o -> o instanceof AgentCommand.PauseWrites
+                        || o instanceof AgentCommand.Promote
+                        || o instanceof AgentCommand.ResumeWrites)
                 .toList();
     }
 }

@@ -4,10 +4,10 @@ import static io.slotkeeper.simulation.scenario.OperationHelpers.refused;
 import static io.slotkeeper.simulation.scenario.OperationHelpers.request;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.slotkeeper.core.request.RefusalCode;
 import io.slotkeeper.core.context.Effect;
 import io.slotkeeper.core.operation.OperationKind;
 import io.slotkeeper.core.request.ManagementAction;
+import io.slotkeeper.core.request.RefusalCode;
 import io.slotkeeper.core.request.Result;
 import io.slotkeeper.simulation.cluster.FakeAgent;
 import io.slotkeeper.simulation.cluster.StagedCluster;
@@ -106,11 +106,11 @@ class UnknownNodeStateScenarioTest {
 
         long id = cluster.requestManagement(ManagementAction.RELEASE, false);
 
-        assertThat(cluster.runUntil(() -> cluster.managementAnswer(id).isPresent(), 1000)).isTrue();
+        assertThat(cluster.runUntil(() -> cluster.managementAnswer(id).isPresent(), 1000))
+                .isTrue();
         assertThat(cluster.managementAnswer(id).orElseThrow())
-                .isInstanceOfSatisfying(
-                        Result.Refused.class,
-                        refusal -> assertThat(refusal.text()).contains("is unknown"));
+                .isInstanceOfSatisfying(Result.Refused.class, refusal -> assertThat(refusal.text())
+                        .contains("is unknown"));
     }
 
     /** The coordinators restart too, so the new leader has no earlier heartbeat from the replica's agent. */

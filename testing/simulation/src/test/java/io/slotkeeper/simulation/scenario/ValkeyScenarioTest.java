@@ -10,9 +10,9 @@ import io.slotkeeper.core.context.ForgetBlacklist;
 import io.slotkeeper.core.operation.Operation;
 import io.slotkeeper.core.operation.OperationKind;
 import io.slotkeeper.core.operation.OperationState;
-import io.slotkeeper.core.protocol.OpenSlotGroup;
 import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.CommandType;
+import io.slotkeeper.core.protocol.OpenSlotGroup;
 import io.slotkeeper.core.protocol.SlotCommand;
 import io.slotkeeper.core.record.ElectionKind;
 import io.slotkeeper.core.request.MaintenanceRequest;
@@ -143,7 +143,9 @@ class ValkeyScenarioTest {
         cluster.start(former, false);
         cluster.run(1000);
 
-        assertThat(cluster.sent(AgentCommand.Retire.class)).as("the leader has tried to reset the node").isNotEmpty();
+        assertThat(cluster.sent(AgentCommand.Retire.class))
+                .as("the leader has tried to reset the node")
+                .isNotEmpty();
         assertThat(cluster.sent(AgentCommand.DropSlotClaims.class)).isEmpty();
         assertThat(former.node().slots()).isEqualTo(moved);
     }
@@ -190,7 +192,8 @@ class ValkeyScenarioTest {
             cluster.run(2000);
         }
 
-        assertThat(cluster.effects(Effect.ReportEvent.class).filter(event -> event.code().equals("NODE_MISSING")))
+        assertThat(cluster.effects(Effect.ReportEvent.class)
+                        .filter(event -> event.code().equals("NODE_MISSING")))
                 .hasSize(1);
     }
 

@@ -2,8 +2,8 @@ package io.slotkeeper.simulation.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.slotkeeper.core.protocol.NodeCondition;
 import io.slotkeeper.core.protocol.AgentCommand;
+import io.slotkeeper.core.protocol.NodeCondition;
 import io.slotkeeper.core.protocol.WriteObstacle;
 import io.slotkeeper.core.record.HistoryEntry;
 import io.slotkeeper.core.record.Maintenance;
@@ -28,7 +28,9 @@ class WriteReliefScenarioTest {
         assertThat(cluster.isReady()).isFalse();
         assertThat(cluster.runUntil(() -> !cluster.primaryOf("s1").equals(old), 4000))
                 .isTrue();
-        assertThat(cluster.sent(AgentCommand.PauseWrites.class)).as("a switchover").isNotEmpty();
+        assertThat(cluster.sent(AgentCommand.PauseWrites.class))
+                .as("a switchover")
+                .isNotEmpty();
         cluster.run(1000);
         assertThat(cluster.isReady()).isTrue();
         assertThat(cluster.log().state().history())
@@ -37,7 +39,9 @@ class WriteReliefScenarioTest {
 
         reportObstacle(cluster.primaryOf("s1"), Optional.of(obstacle));
         cluster.run(60_000);
-        assertThat(cluster.primaryOf("s1")).as("the old primary has the same problem").isNotEqualTo(old);
+        assertThat(cluster.primaryOf("s1"))
+                .as("the old primary has the same problem")
+                .isNotEqualTo(old);
         assertThat(cluster.leader().loop().overview(cluster.now()).text()).contains(obstacle.text(), obstacle.remedy());
 
         reportObstacle(old, Optional.empty());

@@ -89,7 +89,8 @@ final class Switch {
 
     long cutIn(Host receiver) {
         long begin = System.nanoTime();
-        Shell.run(List.of("tc", "-n", namespace, "qdisc", "replace", "dev", port(receiver), "root", "pfifo", "limit", "0"));
+        Shell.run(List.of(
+                "tc", "-n", namespace, "qdisc", "replace", "dev", port(receiver), "root", "pfifo", "limit", "0"));
         return begin;
     }
 

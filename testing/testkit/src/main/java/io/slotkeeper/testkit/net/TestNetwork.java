@@ -76,7 +76,8 @@ public final class TestNetwork implements AutoCloseable {
                 .filter(name -> !name.matches("[a-z0-9]{1,8}") || name.equals(OUTSIDE) || name.equals("switch"))
                 .findAny()
                 .ifPresent(name -> {
-                    throw new IllegalArgumentException("'" + name + "' is not a valid host name: use 1 to 8 lower-case" + " letters and digits, but not 'switch' or '" + OUTSIDE + "'.");
+                    throw new IllegalArgumentException("'" + name + "' is not a valid host name: use 1 to 8 lower-case"
+                            + " letters and digits, but not 'switch' or '" + OUTSIDE + "'.");
                 });
     }
 

@@ -7,9 +7,9 @@ import io.slotkeeper.core.driver.ShardDriver;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.map.ShardState;
+import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.protocol.ReportedNodeState;
-import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.record.Election;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -46,10 +46,15 @@ public final class ClusterShardDriver implements ShardDriver {
      */
     @Override
     public Optional<String> switchoverObstacle(ShardView view, ObservedNode replica) {
-        int known = view.primary().reportedState().map(ReportedNodeState::knownNodes).orElse(0);
-        boolean unknown = replica.reportedState().filter(v -> v.knownNodes() > known).isPresent() && known < nodesThatAreUp();
+        int known = view.primary()
+                .reportedState()
+                .map(ReportedNodeState::knownNodes)
+                .orElse(0);
+        boolean unknown =
+                replica.reportedState().filter(v -> v.knownNodes() > known).isPresent() && known < nodesThatAreUp();
         return unknown || context.isBlacklisted(replica.node())
-                ? Optional.of("its primary may have forgotten it (CLUSTER FORGET); the two nodes meet again within a minute")
+                ? Optional.of(
+                        "its primary may have forgotten it (CLUSTER FORGET); the two nodes meet again within a minute")
                 : Optional.empty();
     }
 

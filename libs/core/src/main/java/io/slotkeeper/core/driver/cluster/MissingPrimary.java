@@ -30,7 +30,9 @@ final class MissingPrimary {
 
     private static boolean mayServe(ShardView view, ObservedNode node) {
         if (node.isUp()) {
-            return node.reportedState().filter(v -> !v.slots().isEmpty() && !v.fenced()).isPresent();
+            return node.reportedState()
+                    .filter(v -> !v.slots().isEmpty() && !v.fenced())
+                    .isPresent();
         }
         return !node.isDown() && !(node.agentLost() && hasLostToReplica(view) && !hasReplica(view, node));
     }

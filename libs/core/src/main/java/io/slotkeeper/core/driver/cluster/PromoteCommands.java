@@ -8,11 +8,11 @@ import io.slotkeeper.core.context.SlotClaim;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.operation.SlotBatch;
+import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.Capability;
 import io.slotkeeper.core.protocol.FormerPrimary;
 import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.protocol.ReportedNodeState;
-import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.SlotStateChange;
 import io.slotkeeper.core.record.Election;
 import io.slotkeeper.core.record.ElectionKind;
@@ -72,8 +72,10 @@ final class PromoteCommands {
 
     private List<SlotStateChange> slotStates(Shard shard, Node candidate) {
         SlotSet claimed = stillClaimed(shard);
-        List<SlotStateChange> slotStates = new ArrayList<>(OpenSlots.slotStatesOf(context.state(), shard.id(), candidate.id()));
-        slotStates.removeIf(mark -> mark.slots().intersects(claimed) || mark.slots().intersects(context.slotsWithNoKeysMoved()));
+        List<SlotStateChange> slotStates =
+                new ArrayList<>(OpenSlots.slotStatesOf(context.state(), shard.id(), candidate.id()));
+        slotStates.removeIf(
+                mark -> mark.slots().intersects(claimed) || mark.slots().intersects(context.slotsWithNoKeysMoved()));
         if (context.heartbeats().hasCapability(candidate, Capability.VALKEY_CLUSTER)) {
             // Valkey keeps the copied keys of these slots only while the slots are IMPORTING.
             OpenSlots.importingStatesOf(context.state(), claimed).forEach(slotStates::add);
@@ -142,9 +144,11 @@ final class PromoteCommands {
                         .equals(shard.id()));
         boolean followsAbortedElection = election.epoch() > shard.epoch() + 1;
         view.nodes().filter(node -> !node.id().equals(candidate.id())).forEach(node -> {
-            long claim = node.reportedState().map(ReportedNodeState::configEpoch).orElse(0L);
+            long claim =
+                    node.reportedState().map(ReportedNodeState::configEpoch).orElse(0L);
             boolean shared = context.claims().sharesEpoch(view, node)
-                    || (node.id().equals(election.oldPrimary()) && (isEpochOfOtherPrimary(shard, claim) || mayCollide(node, claim)));
+                    || (node.id().equals(election.oldPrimary())
+                            && (isEpochOfOtherPrimary(shard, claim) || mayCollide(node, claim)));
             boolean unknown = importsSlots
                     || mayInheritClaims(shard, election, candidate)
                     || node.reportedState().isEmpty()

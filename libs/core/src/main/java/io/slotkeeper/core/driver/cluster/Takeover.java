@@ -18,7 +18,11 @@ import java.util.Optional;
  * @param upstreamPrimarySlots if the replica still sees its primary as a replica, the slots of that node's primary
  * @param claims the slots of each node, according to the replica
  */
-public record Takeover(AgentCommand.Promote command, Optional<SlotSet> primarySlots, SlotSet upstreamPrimarySlots, List<SlotSet> claims) {
+public record Takeover(
+        AgentCommand.Promote command,
+        Optional<SlotSet> primarySlots,
+        SlotSet upstreamPrimarySlots,
+        List<SlotSet> claims) {
     public Takeover {
         claims = List.copyOf(claims);
     }
@@ -66,7 +70,9 @@ public record Takeover(AgentCommand.Promote command, Optional<SlotSet> primarySl
         if (imported.isEmpty()) {
             return imported;
         }
-        SlotSet own = command.slots().isEmpty() ? imported.minus(command.otherShardsSlots()) : imported.intersect(command.slots());
+        SlotSet own = command.slots().isEmpty()
+                ? imported.minus(command.otherShardsSlots())
+                : imported.intersect(command.slots());
         return own.intersect(claimed()).minus(transferred()).minus(slotsToAdd());
     }
 
@@ -78,7 +84,10 @@ public record Takeover(AgentCommand.Promote command, Optional<SlotSet> primarySl
      * @param open the slots for which the replica has an IMPORTING or MIGRATING state
      */
     public SlotSet slotsWithoutState(SlotSet open) {
-        return slotsInState(SlotStateChange.Kind.IMPORTING).minus(open).minus(transferred()).minus(slotsToAdd());
+        return slotsInState(SlotStateChange.Kind.IMPORTING)
+                .minus(open)
+                .minus(transferred())
+                .minus(slotsToAdd());
     }
 
     /** Returns the slot states of the command, without IMPORTING states for slots that the replica will own. */
@@ -121,7 +130,9 @@ public record Takeover(AgentCommand.Promote command, Optional<SlotSet> primarySl
      * delete its keys.
      */
     public boolean gainsNoSlots() {
-        return !command.slots().isEmpty() && !transferred().intersects(command.slots()) && slotsToAdd().isEmpty();
+        return !command.slots().isEmpty()
+                && !transferred().intersects(command.slots())
+                && slotsToAdd().isEmpty();
     }
 
     /**

@@ -1,15 +1,15 @@
 package io.slotkeeper.core.driver.cluster;
 
-import io.slotkeeper.core.analysis.ShardConditions;
 import io.slotkeeper.core.analysis.ObservedNode;
+import io.slotkeeper.core.analysis.ShardConditions;
 import io.slotkeeper.core.analysis.ShardView;
 import io.slotkeeper.core.context.LoopContext;
 import io.slotkeeper.core.detect.AgentSession;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.operation.SlotBatch;
 import io.slotkeeper.core.protocol.DataReport;
-import io.slotkeeper.core.protocol.ReplicationHistory;
 import io.slotkeeper.core.protocol.NodeRole;
+import io.slotkeeper.core.protocol.ReplicationHistory;
 import io.slotkeeper.core.protocol.ReportedNodeState;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -62,8 +62,8 @@ final class UnelectedPrimary {
 
     private static Stream<ObservedNode> claimantsWithHigherEpoch(ShardView view, ReportedNodeState loser) {
         return view.replicas().stream()
-                .filter(node ->
-                        ShardConditions.claims(view, node) && node.reportedState().orElseThrow().configEpoch() > loser.configEpoch());
+                .filter(node -> ShardConditions.claims(view, node)
+                        && node.reportedState().orElseThrow().configEpoch() > loser.configEpoch());
     }
 
     /**

@@ -1,9 +1,9 @@
 package io.slotkeeper.core.driver.cluster;
 
-import static io.slotkeeper.core.analysis.Views.following;
 import static io.slotkeeper.core.analysis.Views.down;
-import static io.slotkeeper.core.analysis.Views.shard;
+import static io.slotkeeper.core.analysis.Views.following;
 import static io.slotkeeper.core.analysis.Views.observed;
+import static io.slotkeeper.core.analysis.Views.shard;
 import static io.slotkeeper.core.analysis.Views.silent;
 import static io.slotkeeper.core.analysis.Views.up;
 import static org.assertj.core.api.Assertions.assertThat;

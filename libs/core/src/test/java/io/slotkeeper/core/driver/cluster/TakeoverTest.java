@@ -3,8 +3,8 @@ package io.slotkeeper.core.driver.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slotkeeper.core.map.NodeId;
-import io.slotkeeper.core.protocol.LeaseTiming;
 import io.slotkeeper.core.protocol.AgentCommand;
+import io.slotkeeper.core.protocol.LeaseTiming;
 import io.slotkeeper.core.protocol.SlotStateChange;
 import io.slotkeeper.core.slot.SlotSet;
 import java.util.List;
@@ -54,7 +54,8 @@ class TakeoverTest {
     @ParameterizedTest
     @CsvSource({"0-99,false", "0-49,true", "-,false"})
     void aTakeoverIsPartialWhileSomeSlotsHaveNoKnownOwner(String primary, boolean partial) {
-        Takeover takeover = new Takeover(COMMAND, Optional.of(slots(primary)), SlotSet.empty(), List.of(slots(primary)));
+        Takeover takeover =
+                new Takeover(COMMAND, Optional.of(slots(primary)), SlotSet.empty(), List.of(slots(primary)));
 
         assertThat(takeover.isPartial()).isEqualTo(partial);
     }
@@ -70,7 +71,13 @@ class TakeoverTest {
             the log gives them to another shard | IMPORTING | 100-149 | 0-99    | -     | -       | 1
             """)
     void handlesSlotsUnderMigration(
-            String name, SlotStateChange.Kind kind, String batch, String primary, String added, String awaited, int slotStates) {
+            String name,
+            SlotStateChange.Kind kind,
+            String batch,
+            String primary,
+            String added,
+            String awaited,
+            int slotStates) {
         Takeover takeover = withSlotState(kind, batch, primary);
 
         assertThat(takeover.slotsToAdd()).isEqualTo(slots(added));
@@ -88,7 +95,8 @@ class TakeoverTest {
             the takeover gains some      | IMPORTING | 0-119   | -       | 120-149
             the shard has released them  | NODE      | 0-99    | -       | -
             """)
-    void findsMissingSlotStatesOfAKeyByKeyMigration(String name, SlotStateChange.Kind kind, String primary, String open, String missing) {
+    void findsMissingSlotStatesOfAKeyByKeyMigration(
+            String name, SlotStateChange.Kind kind, String primary, String open, String missing) {
         Takeover takeover = withSlotState(kind, "100-149", primary);
 
         assertThat(takeover.slotsWithoutState(slots(open))).isEqualTo(slots(missing));
@@ -97,7 +105,14 @@ class TakeoverTest {
     private static Takeover withSlotState(SlotStateChange.Kind kind, String batch, String primary) {
         SlotStateChange change = new SlotStateChange(kind, slots(batch), new NodeId("a".repeat(40)));
         AgentCommand.Promote command = new AgentCommand.Promote(
-                COMMAND.slots(), COMMAND.otherShardsSlots(), 0, "", "", LeaseTiming.defaults(), List.of(change), List.of());
+                COMMAND.slots(),
+                COMMAND.otherShardsSlots(),
+                0,
+                "",
+                "",
+                LeaseTiming.defaults(),
+                List.of(change),
+                List.of());
         SlotSet own = slots(primary);
         return new Takeover(
                 command,
