@@ -28,7 +28,7 @@ public final class ShutdownSave {
     /**
      * Returns whether the process is saving its final RDB. Blocks.
      *
-     * @param logFile the server's {@code logfile} setting; empty for standard output
+     * @param logFile the server's "logfile" setting; empty for standard output
      */
     public static boolean isRunning(ProcessFiles process, String directory, String logFile) throws IOException {
         if (!Files.exists(process.resolve(directory).resolve("temp-" + process.pid() + ".rdb"))) {

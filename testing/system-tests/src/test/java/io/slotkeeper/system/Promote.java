@@ -73,8 +73,8 @@ final class Promote {
      * Returns whether a switchover timed out and was rolled back. The same code is also used for a partitioned replica,
      * and that case may lose writes.
      */
-                && answer.body().path("detail").asText().matches("(?s).*was (rolled back|undone).*");
+    private static boolean isRolledBack(Rest.Response answer) {
         return answer.code().equals("TIMED_OUT")
-                && answer.body().path("detail").asText().contains("was rolled back");
+                && answer.body().path("detail").asText().matches("(?s).*was (rolled back|undone).*");
     }
 }
